@@ -1,8 +1,6 @@
 package org.gridspace.client;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -10,15 +8,11 @@ import net.jini.core.entry.Entry;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.client.session.Session;
-import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
-import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
-import org.gridspace.wire.WireLimits;
 
 /**
  * An entry that has been taken provisionally, under a lease. Unless {@link #commit} is called first, the entry returns
@@ -28,9 +22,6 @@ import org.gridspace.wire.WireLimits;
  */
 @PublicApi
 public final class Held<E extends Entry> {
-    /** Maximum total size of the entries in one commit, which must fit in one frame. */
-    private static final long MAX_COMMIT_BYTES = WireLimits.FRAME_BYTES - (1 << 20);
-
     private final SpaceClient client;
     private final Session session;
     private final long transaction;
@@ -139,25 +130,10 @@ public final class Held<E extends Entry> {
             throw new IllegalArgumentException("the lease duration must not be 0 ms");
         }
         var packed = new ArrayList<PackedEntry>(writes.size());
-        var types = new LinkedHashSet<EntryType>();
-        long bytes = 0;
         for (Entry write : writes) {
-            PackedEntry one = client.pack(BatchArguments.requireEntry(write));
-            packed.add(one);
-            types.add(one.type());
-            bytes += one.fields().length + 32;
+            packed.add(client.pack(BatchArguments.requireEntry(write)));
         }
-        if (bytes > MAX_COMMIT_BYTES || packed.size() > RequestLimits.BATCH_ENTRIES) {
-            throw new IllegalArgumentException("too much data for one commit: " + packed.size() + " entries totalling "
-                    + bytes + " bytes; the limits are " + RequestLimits.BATCH_ENTRIES + " entries and "
-                    + MAX_COMMIT_BYTES + " bytes");
-        }
-        if (session.isClosed()) {
-            return lost();
-        }
-        var call = SimpleCall.withoutResult(Reply.Committed.class);
-        new Commit(call, packed, bytes, lease).withTypes(new ArrayList<>(types), new HashMap<>());
-        return call.future();
+        return new CommitCall(packed, lease).send(session, transaction, null, false);
     }
 
     /** Returns the entry to the space. Also succeeds if the entry is no longer held. */
@@ -202,41 +178,7 @@ public final class Held<E extends Entry> {
                 .thenApply(opened -> client.attach(name));
     }
 
-    private static <T> CompletableFuture<T> lost() {
+    static <T> CompletableFuture<T> lost() {
         return CompletableFuture.failedFuture(new HoldLost("the session that held the entry has ended"));
-    }
-
-    /** A commit that is sent once the type ids of all its entries are known. */
-    private final class Commit {
-        private final SimpleCall<Reply.Committed, Void> call;
-        private final List<PackedEntry> entries;
-        private final long bytes;
-        private final long lease;
-
-        Commit(SimpleCall<Reply.Committed, Void> call, List<PackedEntry> entries, long bytes, long lease) {
-            this.call = call;
-            this.entries = entries;
-            this.bytes = bytes;
-            this.lease = lease;
-        }
-
-        void withTypes(List<EntryType> missing, Map<EntryType, Integer> ids) {
-            if (missing.isEmpty()) {
-                List<NewEntry> news = entries.stream()
-                        .map(one -> new NewEntry(ids.getOrDefault(one.type(), 0), one.fields(), lease))
-                        .toList();
-                call.send(session, bytes, sequence -> new Request.Commit(sequence, transaction, news));
-                return;
-            }
-            EntryType next = missing.remove(missing.size() - 1);
-            session.typeIds()
-                    .with(
-                            next,
-                            id -> {
-                                ids.put(next, id);
-                                withTypes(missing, ids);
-                            },
-                            call::failed);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import java.time.Duration;
 import net.jini.core.lease.Lease;
 
 /** Validates and converts the lease durations, timeouts and limits of the Jini API. Durations are in milliseconds. */
@@ -27,6 +28,23 @@ final class JiniDurations {
             throw new IllegalArgumentException("the lease duration must not be 0 ms; use a positive one");
         }
         return lease(millis);
+    }
+
+    /** Converts a lease duration of the typed API to its wire form. */
+    static long lease(Duration lease) {
+        return positiveLease(millis(lease));
+    }
+
+    /** Converts a duration of the typed API to milliseconds, rounding up. */
+    static long millis(Duration duration) {
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException("the duration must not be negative: " + duration);
+        }
+        try {
+            return duration.plusNanos(999_999).toMillis();
+        } catch (ArithmeticException e) {
+            return Long.MAX_VALUE;
+        }
     }
 
     /** Checks that a maximum number of entries is at least 1 and returns it. */

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import net.jini.admin.Administrable;
 import net.jini.core.entry.Entry;
 import net.jini.core.entry.UnusableEntryException;
@@ -73,6 +74,9 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
     /** Null stands for the default of the process, as in a deserialized copy. */
     private final transient @Nullable Identity identity;
 
+    /** Null if nothing but the proxy's address is known, as in a deserialized copy. */
+    private transient volatile @Nullable Supplier<SpaceClient> finder;
+
     /** Creates a proxy for the space at the given address. It connects on first use. */
     @Internal
     public RemoteSpace(SpaceAddress address) {
@@ -120,6 +124,22 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
      */
     public RemoteSpace guarded(String lock, long token) {
         return new RemoteSpace(address, control, Guards.and(guards, lock, token), identity);
+    }
+
+    /**
+     * Lets the consumers that are started on this proxy follow a space that has moved or has been started afresh.
+     *
+     * @param search searches for the space briefly, and returns the client to try next
+     */
+    @Internal
+    public void setFinder(Supplier<SpaceClient> search) {
+        finder = search;
+    }
+
+    /** Returns the client to try after the given one has failed. May block. */
+    SpaceClient findAgain(SpaceClient failed) {
+        Supplier<SpaceClient> search = finder;
+        return search == null ? failed : search.get();
     }
 
     /** Returns the guards of this proxy, or null if there are none. */

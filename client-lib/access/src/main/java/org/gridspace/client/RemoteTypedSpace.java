@@ -1,5 +1,8 @@
 package org.gridspace.client;
 
+import static org.gridspace.client.JiniDurations.lease;
+import static org.gridspace.client.JiniDurations.millis;
+
 import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +35,11 @@ final class RemoteTypedSpace implements TypedSpace {
     @Override
     public RemoteSpace standard() {
         return space;
+    }
+
+    /** Returns whether this view belongs to a transaction. */
+    boolean hasTransaction() {
+        return transaction != 0;
     }
 
     // writing
@@ -71,7 +79,7 @@ final class RemoteTypedSpace implements TypedSpace {
         return entries.stream().map(RemoteTypedSpace::pack).toList();
     }
 
-    private static PackedEntry pack(Object entry) {
+    static PackedEntry pack(Object entry) {
         if (entry == null) {
             throw new IllegalArgumentException("the entry to write is null; pass a record or an Entry");
         }
@@ -272,7 +280,7 @@ final class RemoteTypedSpace implements TypedSpace {
 
     // waiting
 
-    private SpaceClient client() {
+    SpaceClient client() {
         try {
             return space.client();
         } catch (RemoteException e) {
@@ -288,7 +296,7 @@ final class RemoteTypedSpace implements TypedSpace {
         }
     }
 
-    private static <T> Optional<T> await(PendingMatch<T> match) throws InterruptedException {
+    static <T> Optional<T> await(PendingMatch<T> match) throws InterruptedException {
         try {
             return BlockingCalls.await(match);
         } catch (RemoteException e) {
@@ -342,27 +350,9 @@ final class RemoteTypedSpace implements TypedSpace {
         return result;
     }
 
-    private static void requireUninterrupted() throws InterruptedException {
+    static void requireUninterrupted() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
-        }
-    }
-
-    // durations
-
-    private static long lease(Duration lease) {
-        return JiniDurations.positiveLease(millis(lease));
-    }
-
-    /** Converts a duration to milliseconds, rounding up. */
-    private static long millis(Duration duration) {
-        if (duration.isNegative()) {
-            throw new IllegalArgumentException("the duration must not be negative: " + duration);
-        }
-        try {
-            return duration.plusNanos(999_999).toMillis();
-        } catch (ArithmeticException e) {
-            return Long.MAX_VALUE;
         }
     }
 

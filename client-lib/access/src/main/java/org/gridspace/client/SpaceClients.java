@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
+import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.keys.Identity;
@@ -94,6 +95,12 @@ public final class SpaceClients {
     /** Returns the shared client that has the default credentials of the process. */
     public static SpaceClient shared(SpaceAddress address) throws IOException {
         return shared(address, ProcessCredentials.identity());
+    }
+
+    /** Starts a consumer whose handler runs elsewhere. This is how an executor implements {@code consume}. */
+    public static <T> EntryConsumer consume(
+            TypedSpace space, Query<T> query, Retry retry, ResultOptions results, HandlerRunner<T> runner) {
+        return new PipelinedConsumer<>(space, query, retry, results, runner).start(1);
     }
 
     /** Returns an identity's view of the locks of a space. */

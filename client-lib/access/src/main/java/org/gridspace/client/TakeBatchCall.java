@@ -62,8 +62,12 @@ final class TakeBatchCall extends WaitingCall<List<PackedEntry>> {
     static List<PackedEntry> packed(Session session, List<FoundEntry> found) {
         var entries = new ArrayList<PackedEntry>(found.size());
         for (FoundEntry one : found) {
-            entries.add(new PackedEntry(Objects.requireNonNull(session.types().known(one.typeId())), one.fields()));
+            entries.add(packed(session, one));
         }
         return entries;
+    }
+
+    static PackedEntry packed(Session session, FoundEntry found) {
+        return new PackedEntry(Objects.requireNonNull(session.types().known(found.typeId())), found.fields());
     }
 }

@@ -240,6 +240,76 @@ public interface TypedSpace {
     <T> Flow.Publisher<T> publisher(Collection<? extends Query<? extends T>> queries);
 
     /**
+     * Writes an entry that is absent until a delay has passed. The space keeps the delay, so it survives this program.
+     *
+     * @param lease the maximum time for which the entry stays in the space after the delay; must be positive
+     * @return the entry's lease; cancelling it removes the entry, also during the delay
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default SpaceLease writeAfter(Object entry, Duration delay, Duration lease) {
+        return new ClaimOperations(this).writeAfter(entry, delay, lease);
+    }
+
+    /**
+     * Reserves a matching entry for one attempt, waiting for one if necessary. An entry that this process cannot deserialize
+     * counts as a failed attempt, and is skipped.
+     *
+     * <pre>{@code
+     * try (Claim<Order> claim = space.claim(open, Retry.attempts(5), TypedSpace.FOREVER).orElseThrow()) {
+     *   claim.commit(List.of(ship(claim.entry())));
+     * }
+     * }</pre>
+     *
+     * @param retry determines what becomes of the entry if this attempt fails
+     * @param timeout the maximum time to wait, or zero not to wait
+     * @return the claim, or empty if no entry matched in time
+     * @throws InterruptedException if the thread is interrupted while waiting; nothing is claimed in that case
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default <T> Optional<Claim<T>> claim(Query<T> query, Retry retry, Duration timeout) throws InterruptedException {
+        return new ClaimOperations(this).claim(query, retry, timeout);
+    }
+
+    /** Like {@link #consume(Query, Retry, ResultOptions, int, EntryHandler)}, with {@link Retry#DEFAULT} and results that never expire. */
+    default <T> EntryConsumer consume(Query<T> query, int threads, EntryHandler<? super T> handler) {
+        return consume(query, Retry.DEFAULT, threads, handler);
+    }
+
+    /** Like {@link #consume(Query, Retry, ResultOptions, int, EntryHandler)}, with results that never expire. */
+    default <T> EntryConsumer consume(Query<T> query, Retry retry, int threads, EntryHandler<? super T> handler) {
+        return consume(query, retry, ResultOptions.DEFAULT, threads, handler);
+    }
+
+    /**
+     * Starts to pass each matching entry to a handler, on threads of this program and without a sandbox. The entry is replaced
+     * atomically by those that the handler returns. If the handler throws or the program crashes, the entry is retried.
+     * {@code GridExecutor.consume} runs the handler in the sandboxes of workers instead.
+     *
+     * @param threads the number of entries that are handled at the same time
+     * @return the running consumer
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default <T> EntryConsumer consume(
+            Query<T> query, Retry retry, ResultOptions results, int threads, EntryHandler<? super T> handler) {
+        return ThreadConsumer.start(this, query, retry, results, threads, handler);
+    }
+
+    /** Returns the matching dead entries, oldest first. They are fetched in pages as the stream is consumed. */
+    default <T> Stream<DeadEntry<T>> dead(Query<T> query) {
+        return new ClaimOperations(this).dead(query);
+    }
+
+    /** Makes the matching dead entries available again, with all their attempts, and returns their number. */
+    default long revive(Query<?> query) {
+        return new ClaimOperations(this).revive(query, false);
+    }
+
+    /** Removes the matching dead entries, and returns their number. */
+    default long removeDead(Query<?> query) {
+        return new ClaimOperations(this).revive(query, true);
+    }
+
+    /**
      * Begins a transaction.
      *
      * <pre>{@code

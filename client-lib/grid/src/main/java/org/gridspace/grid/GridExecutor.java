@@ -9,6 +9,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.EntryHandler;
+import org.gridspace.client.Query;
+import org.gridspace.client.ResultOptions;
+import org.gridspace.client.Retry;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridFunction;
 import org.gridspace.task.GridRunnable;
@@ -166,6 +172,56 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
     default <T extends @Nullable Object, R extends @Nullable Object> Mapping<R> map(
             Iterable<T> elements, GridFunction<? super T, ? extends R> function) {
         return map(StreamSupport.stream(elements.spliterator(), false), function);
+    }
+
+    /** Like {@link #consume(Query, Retry, ResultOptions, EntryHandler)}, with {@link Retry#DEFAULT} and {@link ResultOptions#DEFAULT}. */
+    default <T> EntryConsumer consume(Query<T> query, EntryHandler<? super T> handler) {
+        return consume(query, Retry.DEFAULT, handler);
+    }
+
+    /** Like {@link #consume(Query, Retry, ResultOptions, EntryHandler)}, with {@link ResultOptions#DEFAULT}. */
+    default <T> EntryConsumer consume(Query<T> query, Retry retry, EntryHandler<? super T> handler) {
+        return consume(query, retry, ResultOptions.DEFAULT, handler);
+    }
+
+    /**
+     * Starts to pass each matching entry of the grid's space to a handler, which runs as a task in the sandboxes of the workers.
+     * This program claims the entry, and replaces it atomically by the entries that the handler returns. If the handler throws,
+     * exceeds a limit or ends its process, the entry is retried, and is dead after its last attempt. The job's own
+     * {@code retries} and cache do not apply. Closing this executor closes the consumer. See docs/guides/consumers.md.
+     *
+     * <pre>{@code
+     * pool.consume(Query.of(Work.class), work -> List.of(new Done(work.number(), solve(work)))).await();
+     * }</pre>
+     *
+     * @param results the lease of the returned entries, and whether untrusted workers run the handler
+     * @return the running consumer
+     * @throws IllegalArgumentException if the handler cannot be serialized
+     * @throws RejectedExecutionException if the executor has been shut down
+     * @throws UnsupportedOperationException if called in a task
+     */
+    default <T> EntryConsumer consume(
+            Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
+        throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");
+    }
+
+    /** Like {@link #consume(Query, EntryHandler)}, for the entries of another space. */
+    default <T> EntryConsumer consume(TypedSpace space, Query<T> query, EntryHandler<? super T> handler) {
+        return consume(space, query, Retry.DEFAULT, handler);
+    }
+
+    /** Like {@link #consume(Query, Retry, EntryHandler)}, for the entries of another space. */
+    default <T> EntryConsumer consume(TypedSpace space, Query<T> query, Retry retry, EntryHandler<? super T> handler) {
+        return consume(space, query, retry, ResultOptions.DEFAULT, handler);
+    }
+
+    /**
+     * Like {@link #consume(Query, Retry, ResultOptions, EntryHandler)}, for the entries of another space. With the executor of a
+     * {@code Grid.local}, this makes the program a sandboxed worker of that space.
+     */
+    default <T> EntryConsumer consume(
+            TypedSpace space, Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
+        throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");
     }
 
     /**

@@ -17,6 +17,8 @@ import java.util.function.ToLongFunction;
 import org.gridspace.cache.SavedFailure;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.code.GeneratorUse;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedValues;
 import org.gridspace.common.DaemonThreads;
@@ -29,6 +31,7 @@ import org.gridspace.grid.connection.CurrentConnection;
 import org.gridspace.grid.connection.JobConnection;
 import org.gridspace.grid.connection.SpaceMonitor;
 import org.gridspace.grid.connection.SpaceStateUse;
+import org.gridspace.grid.consume.HandlerTasks;
 import org.gridspace.grid.dispatch.JobDispatcher;
 import org.gridspace.grid.dispatch.SpaceLink;
 import org.gridspace.grid.map.MapBatchSizer;
@@ -108,6 +111,7 @@ final class JobMaster {
     private final CreditReporter creditReporter;
     private final JobDispatcher dispatcher;
     private final JobTasks tasks;
+    private final HandlerTasks.Job forConsumers;
     private final Supplier<CompletableFuture<?>> onExit = this::endAtExit;
     private final JobProgress progress;
     private final @Nullable JobCache cache;
@@ -164,6 +168,8 @@ final class JobMaster {
         this.failures =
                 JobSettings.flag(SavedFailure.PROPERTY, cache != null) ? new FailureSaver(context, sender) : null;
         this.tasks = new JobTasks(context, dispatcher, outcomes);
+        this.forConsumers = new HandlerTasks.Job(
+                context, workers, tasks, this::announce, task -> submit(task, new GeneratorUse()::streamOfTask));
         var parts = new JobRecovery.Parts(sender, dispatcher, tasks, reader, heap, state, checkpoints);
         this.recovery = new JobRecovery(context, connection, parts, this::abort);
     }
@@ -172,7 +178,8 @@ final class JobMaster {
         WorkerAvailabilityMonitor workers = session.workerMonitor();
         return workers == null
                 ? TaskWindow.fixed()
-                : new TaskWindow(workers::slots, count -> DaemonThreads.start("gridspace-count-slots", count));
+                : new TaskWindow(
+                        () -> workers.slots(any -> true), count -> DaemonThreads.start("gridspace-count-slots", count));
     }
 
     /** See {@link JobLifecycle#widenWindow}. */
@@ -224,6 +231,11 @@ final class JobMaster {
         }
     }
 
+    /** Returns the space of the job's grid. */
+    TypedSpace space() {
+        return TypedSpace.of(session.space().proxy());
+    }
+
     UUID id() {
         return job;
     }
@@ -263,7 +275,7 @@ final class JobMaster {
         }
         BatchAttempt batch = future.attempt();
         CacheMiss miss = batch == null ? null : batch.miss();
-        if (cache != null && batch == null) {
+        if (cache != null && batch == null && future.handlerAttempt() == null) {
             miss = cache.tryReuse(task, future, streams);
             if (miss == null) {
                 return;
@@ -273,11 +285,7 @@ final class JobMaster {
         boolean sent = false;
         try {
             ReferencedSharedObjects mentions = SharedObjectUsageFlag.hasBegun() ? new ReferencedSharedObjects() : null;
-            PackedTask packed = Uploads.run(() -> heap.pack(future, mentions, shared -> {
-                CapturedValueStore values = sender.captured(shared);
-                end(last.getAndSet(values));
-                return sender.pack(task, future, values, streams);
-            }));
+            PackedTask packed = pack(task, future, mentions, streams, last);
             CapturedValueStore captured = Objects.requireNonNull(last.get());
             TaskRecorder recorder =
                     miss == null && failures == null ? null : new TaskRecorder(cache, miss, failures, packed, captured);
@@ -295,6 +303,39 @@ final class JobMaster {
             if (!sent) {
                 end(last.get());
             }
+        }
+    }
+
+    /** Serializes a task. {@code last} receives the store of its large values, which the caller must release. */
+    private PackedTask pack(
+            Object task,
+            TaskFuture<?> future,
+            @Nullable ReferencedSharedObjects mentions,
+            ToLongFunction<Object> streams,
+            AtomicReference<@Nullable CapturedValueStore> last) {
+        return Uploads.run(() -> heap.pack(future, mentions, shared -> {
+            CapturedValueStore values = sender.captured(shared);
+            end(last.getAndSet(values));
+            return sender.pack(task, future, values, streams);
+        }));
+    }
+
+    HandlerTasks.Job forConsumers() {
+        return forConsumers;
+    }
+
+    /** Does everything that precedes the submission of a task, so that the job appears in the space before it has work. */
+    private void announce(TaskFuture<?> future) {
+        lifecycle.requireOpen();
+        var last = new AtomicReference<@Nullable CapturedValueStore>();
+        try {
+            PackedTask packed = pack(Objects.requireNonNull(future.body()), future, null, generator -> 0, last);
+            Uploads.run(() -> {
+                sender.prepare(packed, this::begin);
+                return packed;
+            });
+        } finally {
+            end(last.get());
         }
     }
 

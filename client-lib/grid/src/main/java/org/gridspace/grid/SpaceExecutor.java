@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -18,8 +19,16 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.EntryHandler;
+import org.gridspace.client.Query;
+import org.gridspace.client.ResultOptions;
+import org.gridspace.client.Retry;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.code.GeneratorUse;
 import org.gridspace.failure.GridException;
+import org.gridspace.grid.consume.HandlerTasks;
 import org.gridspace.grid.executor.JdkFutureCommand;
 import org.gridspace.grid.executor.JvmKeepAlive;
 import org.gridspace.grid.executor.WrapperTaskAdvice;
@@ -42,6 +51,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     private final String name;
     private final transient JvmKeepAlive callbacks;
     private final transient Consumer<SpaceExecutor> onClose;
+    private final transient List<EntryConsumer> consumers = new CopyOnWriteArrayList<>();
     private final transient Class<?> creator = CallerFinder.callerClass();
     /**
      * The future that the JDK last requested on this thread and will pass to {@code execute} next, possibly wrapped.
@@ -119,6 +129,21 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
             Stream<T> elements, GridFunction<? super T, ? extends R> function) {
         MapJobContext target = master.mapTarget(this::sendBatch, batch -> future((Callable<?>) batch));
         return new LazyMapping<>(target, elements, function);
+    }
+
+    @Override
+    public <T> EntryConsumer consume(
+            Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
+        return consume(master.space(), query, retry, results, handler);
+    }
+
+    @Override
+    public <T> EntryConsumer consume(
+            TypedSpace space, Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
+        var tasks = new HandlerTasks<T>(master.forConsumers(), creator, results.acceptedFromUntrusted(), handler);
+        EntryConsumer consumer = SpaceClients.consume(space, query, retry, results, tasks);
+        consumers.add(consumer);
+        return consumer;
     }
 
     @Override
@@ -331,6 +356,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
 
     @Override
     public void close() {
+        consumers.forEach(EntryConsumer::close);
         shutdown();
         boolean interrupted = false;
         try {

@@ -14,6 +14,9 @@ public final class StackTraces {
     private static final Pattern TERMINAL_CONTROL =
             Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\r\\n\\t]]|\\r(?!\\n)");
 
+    /** Causes can form a cycle. */
+    private static final int MAX_CAUSES = 32;
+
     private StackTraces() {}
 
     /** Returns null if an exception is safe to print, and otherwise as much of its stack trace as there is, uncleaned. */
@@ -33,6 +36,21 @@ public final class StackTraces {
             return TERMINAL_CONTROL.matcher(trace.getBuffer()).find() ? trace.toString() : null;
         } catch (RuntimeException | StackOverflowError e) {
             return trace.toString();
+        }
+    }
+
+    /** Returns the text of an exception, followed by that of its root cause if the first does not contain it. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // a program's exception may override its methods
+    public static String summary(Throwable thrown) {
+        try {
+            Throwable root = thrown;
+            for (int depth = 0; depth < MAX_CAUSES && root.getCause() != null; depth++) {
+                root = root.getCause();
+            }
+            String text = String.valueOf(thrown.toString());
+            return text.contains(root.toString()) ? text : text + ", caused by " + root;
+        } catch (RuntimeException | StackOverflowError e) {
+            return thrown.getClass().getName();
         }
     }
 }

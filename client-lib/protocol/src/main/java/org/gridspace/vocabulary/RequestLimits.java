@@ -13,5 +13,12 @@ public final class RequestLimits {
     /** Maximum number of locks that guard a request. */
     public static final int GUARDS = 16;
 
+    /** Maximum number of entries that one request claims, revives or removes from the dead entries. */
+    public static final int CLAIMED_ENTRIES = 4096;
+    /** Maximum number of entries on a page of dead entries. */
+    public static final int DEAD_ENTRIES = 256;
+    /** Maximum length of the reason for a failed attempt, in characters. */
+    public static final int REASON_CHARS = 1024;
+
     private RequestLimits() {}
 }

@@ -29,6 +29,11 @@ final class Opcode {
     static final int TAKE_BATCH = 0x26;
     static final int OPEN_CONTENTS = 0x27;
     static final int READ_CONTENTS = 0x28;
+    static final int CLAIM = 0x29;
+    static final int RELEASE = 0x2a;
+    static final int WRITE_AFTER = 0x2b;
+    static final int LIST_DEAD = 0x2c;
+    static final int REVIVE = 0x2d;
     static final int BEGIN = 0x30;
     static final int COMMIT = 0x32;
     static final int ABORT = 0x33;
@@ -78,6 +83,7 @@ final class Opcode {
     static final int WRITTEN_BATCH = 0xa5;
     static final int FOUND_BATCH = 0xa6;
     static final int CONTENTS_PAGE = 0xa7;
+    static final int ATTEMPTED = 0xa8;
     static final int BEGUN = 0xb0;
     static final int COMMITTED = 0xb1;
     static final int ENLISTED = 0xb2;

@@ -19,7 +19,8 @@ public sealed interface Operation extends Request
                 Operation.Acquiring,
                 Operation.Transactional,
                 Operation.Guardable,
-                HeapRequest {
+                HeapRequest,
+                ClaimRequest {
     /** Calls the handler method for this request. */
     <C, R> R accept(OperationHandlers<C, R> handlers, C context);
 
@@ -55,7 +56,10 @@ public sealed interface Operation extends Request
                     Request.AcquireLock,
                     Request.ReleaseLock,
                     Request.AwaitSignal,
-                    Request.Signal {
+                    Request.Signal,
+                    ClaimRequest.Release,
+                    ClaimRequest.WriteAfter,
+                    ClaimRequest.Revive {
         @Override
         default boolean isDeduplicated() {
             return true;
@@ -72,7 +76,8 @@ public sealed interface Operation extends Request
                     Request.GetState,
                     Request.Guarded,
                     HeapRequest.ReadHeap,
-                    HeapRequest.FindHeap {
+                    HeapRequest.FindHeap,
+                    ClaimRequest.ListDead {
         @Override
         default boolean isDeduplicated() {
             return false;
@@ -84,7 +89,7 @@ public sealed interface Operation extends Request
      * must be restored if the session ends.
      */
     sealed interface Searching extends Operation
-            permits Request.Match, Request.TakeBatch, Request.OpenContents, HeapRequest.Sync {
+            permits Request.Match, Request.TakeBatch, Request.OpenContents, HeapRequest.Sync, ClaimRequest.Claim {
         @Override
         default boolean isDeduplicated() {
             return false;
@@ -96,7 +101,12 @@ public sealed interface Operation extends Request
      * a closing client withdraws these operations.
      */
     sealed interface Waiting extends Operation
-            permits Request.Match, Request.TakeBatch, Request.AcquireLock, Request.AwaitSignal, HeapRequest.Sync {
+            permits Request.Match,
+                    Request.TakeBatch,
+                    Request.AcquireLock,
+                    Request.AwaitSignal,
+                    HeapRequest.Sync,
+                    ClaimRequest.Claim {
         /** Returns the maximum time to wait; 0 for no waiting. */
         long timeoutMillis();
 
@@ -138,10 +148,10 @@ public sealed interface Operation extends Request
     }
 
     /**
-     * An operation that acquires something that others may wait for: a lock, or a shared object's monitor or
+     * An operation that acquires something that others may wait for: a lock, a claim, or a shared object's monitor or
      * session-bound slot.
      */
-    sealed interface Acquiring extends Operation permits Request.AcquireLock, HeapRequest.Sync {}
+    sealed interface Acquiring extends Operation permits Request.AcquireLock, HeapRequest.Sync, ClaimRequest.Claim {}
 
     /** An operation that may run under a transaction. */
     sealed interface Transactional extends Operation
@@ -167,5 +177,7 @@ public sealed interface Operation extends Request
                     Request.WriteBatch,
                     Request.TakeBatch,
                     Request.Commit,
-                    Request.Settle {}
+                    Request.Settle,
+                    ClaimRequest.WriteAfter,
+                    ClaimRequest.Revive {}
 }

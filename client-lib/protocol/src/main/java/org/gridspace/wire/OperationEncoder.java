@@ -45,6 +45,51 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
     }
 
     @Override
+    public WireWriter claim(ClaimRequest.Claim request, WireWriter out) {
+        template(request.template(), out.begin(Opcode.CLAIM, request.sequence()));
+        out.number(request.timeoutMillis());
+        out.number(request.retry().attempts());
+        out.number(request.retry().firstDelayMillis());
+        out.number(request.retry().longestDelayMillis());
+        out.number(request.count());
+        out.number(request.ahead());
+        return out;
+    }
+
+    @Override
+    public WireWriter release(ClaimRequest.Release request, WireWriter out) {
+        out.begin(Opcode.RELEASE, request.sequence());
+        out.number(request.transaction());
+        out.constant(request.kind());
+        out.number(request.delayMillis());
+        out.string(request.reason());
+        return out;
+    }
+
+    @Override
+    public WireWriter writeAfter(ClaimRequest.WriteAfter request, WireWriter out) {
+        entry(request.entry(), out.begin(Opcode.WRITE_AFTER, request.sequence()));
+        out.number(request.delayMillis());
+        return out;
+    }
+
+    @Override
+    public WireWriter listDead(ClaimRequest.ListDead request, WireWriter out) {
+        template(request.template(), out.begin(Opcode.LIST_DEAD, request.sequence()));
+        out.number(request.afterEntryId());
+        return out;
+    }
+
+    @Override
+    public WireWriter revive(ClaimRequest.Revive request, WireWriter out) {
+        template(request.template(), out.begin(Opcode.REVIVE, request.sequence()));
+        out.number(request.afterEntryId());
+        out.number(request.lastEntryId());
+        out.flag(request.removes());
+        return out;
+    }
+
+    @Override
     public WireWriter withdraw(Request.Withdraw request, WireWriter out) {
         out.begin(Opcode.WITHDRAW, request.sequence());
         out.number(request.matchSequence());

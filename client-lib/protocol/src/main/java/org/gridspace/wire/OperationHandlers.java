@@ -7,6 +7,7 @@ package org.gridspace.wire;
  * @param <C> the context that is passed with a request, such as its session
  * @param <R> the result type
  * @param entries handles requests that write, read and take entries
+ * @param claims handles requests for claimed, delayed and dead entries
  * @param leases handles requests for leases of any kind
  * @param subscriptions handles requests for match sets and event registrations
  * @param transactions handles requests that control transactions
@@ -17,6 +18,7 @@ package org.gridspace.wire;
  */
 public record OperationHandlers<C, R>(
         Entries<C, R> entries,
+        Claims<C, R> claims,
         Leases<C, R> leases,
         Subscriptions<C, R> subscriptions,
         Transactions<C, R> transactions,
@@ -26,12 +28,13 @@ public record OperationHandlers<C, R>(
         Guards<C, R> guards) {
     /** Creates an instance that passes all operations to one handler. */
     public OperationHandlers(All<C, R> all) {
-        this(all, all, all, all, all, all, all, all);
+        this(all, all, all, all, all, all, all, all, all);
     }
 
     /** Handles every operation. */
     public interface All<C, R>
             extends Entries<C, R>,
+                    Claims<C, R>,
                     Leases<C, R>,
                     Subscriptions<C, R>,
                     Transactions<C, R>,
@@ -49,6 +52,19 @@ public record OperationHandlers<C, R>(
         R match(Request.Match request, C context);
 
         R takeBatch(Request.TakeBatch request, C context);
+    }
+
+    /** Handles requests for claimed, delayed and dead entries. */
+    public interface Claims<C, R> {
+        R claim(ClaimRequest.Claim request, C context);
+
+        R release(ClaimRequest.Release request, C context);
+
+        R writeAfter(ClaimRequest.WriteAfter request, C context);
+
+        R listDead(ClaimRequest.ListDead request, C context);
+
+        R revive(ClaimRequest.Revive request, C context);
     }
 
     /** Handles requests that renew or cancel leases of any kind. */

@@ -3,6 +3,7 @@ package org.gridspace.wire;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.FoundEntry;
@@ -156,6 +157,19 @@ public sealed interface Reply {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.foundBatch(this);
+        }
+    }
+
+    /** Returns the entries that were claimed, or a page of dead entries. */
+    record Attempted(long sequence, List<AttemptedEntry> entries) implements Reply {
+        /** Copies the list. */
+        public Attempted {
+            entries = List.copyOf(entries);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.attempted(this);
         }
     }
 
@@ -419,6 +433,8 @@ public sealed interface Reply {
         R writtenBatch(WrittenBatch reply);
 
         R foundBatch(FoundBatch reply);
+
+        R attempted(Attempted reply);
 
         R contentsPage(ContentsPage reply);
 

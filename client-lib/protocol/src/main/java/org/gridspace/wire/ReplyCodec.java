@@ -2,6 +2,7 @@ package org.gridspace.wire;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
@@ -100,6 +101,7 @@ public final class ReplyCodec {
             case Opcode.GRANTED -> new Reply.Granted(sequence, in.number());
             case Opcode.WRITTEN_BATCH -> readWrittenBatch(sequence, in);
             case Opcode.FOUND_BATCH -> new Reply.FoundBatch(sequence, readFound(in));
+            case Opcode.ATTEMPTED -> readAttempted(sequence, in);
             case Opcode.CONTENTS_PAGE ->
                 new Reply.ContentsPage(sequence, in.number(), in.number(), in.flag(), readFound(in));
             case Opcode.REGISTERED -> new Reply.Registered(sequence, in.number(), in.number(), in.number());
@@ -156,6 +158,16 @@ public final class ReplyCodec {
             entries.add(readFoundEntry(in));
         }
         return entries;
+    }
+
+    private static Reply readAttempted(long sequence, WireReader in) throws WireFormatException {
+        int count = in.count(RequestLimits.CLAIMED_ENTRIES, MIN_FOUND_BYTES, "claimed or dead entries");
+        var entries = new ArrayList<AttemptedEntry>(count);
+        for (int i = 0; i < count; i++) {
+            entries.add(new AttemptedEntry(
+                    readFoundEntry(in), in.number(), RequestCodec.readAttempts(in), RequestCodec.readReason(in)));
+        }
+        return new Reply.Attempted(sequence, entries);
     }
 
     private static FoundEntry readFoundEntry(WireReader in) throws WireFormatException {
@@ -314,6 +326,19 @@ public final class ReplyCodec {
         public WireWriter foundBatch(Reply.FoundBatch reply) {
             begin(Opcode.FOUND_BATCH, reply);
             entries(reply.entries());
+            return out;
+        }
+
+        @Override
+        public WireWriter attempted(Reply.Attempted reply) {
+            begin(Opcode.ATTEMPTED, reply);
+            out.number(reply.entries().size());
+            for (AttemptedEntry each : reply.entries()) {
+                entry(each.entry());
+                out.number(each.transaction());
+                out.number(each.failedAttempts());
+                out.string(each.reason());
+            }
             return out;
         }
 

@@ -9,12 +9,14 @@ import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
 
 /** Encodes requests as frames and decodes them. Stateless; {@code docs/internals/formats/wire-format.md} specifies the format. */
 public final class RequestCodec {
     private static final MatchKind[] MATCHES = MatchKind.values();
     private static final LeaseKind[] LEASES = LeaseKind.values();
+    private static final ClaimRequest.Release.Kind[] RELEASES = ClaimRequest.Release.Kind.values();
     private static final EventKind[] EVENTS = EventKind.values();
     private static final Comparison[] COMPARISONS = Comparison.values();
     /** Minimum encoded size of a message: an opcode and a sequence number. */
@@ -147,10 +149,38 @@ public final class RequestCodec {
             case Opcode.SIGNAL ->
                 new Request.Signal(sequence, readLockName(in), in.number(), readLockName(in), in.flag());
             case Opcode.GUARDED -> readGuarded(sequence, in);
-            default -> HeapCodec.read(opcode, sequence, in);
+            default -> readClaimRequest(opcode, sequence, in);
         };
         in.finish();
         return request;
+    }
+
+    private static Request readClaimRequest(int opcode, long sequence, WireReader in) throws WireFormatException {
+        return switch (opcode) {
+            case Opcode.CLAIM ->
+                new ClaimRequest.Claim(
+                        sequence,
+                        readTemplate(in),
+                        in.number(),
+                        new RetryPolicy(readAttempts(in), in.number(), in.number()),
+                        in.number(RequestLimits.CLAIMED_ENTRIES, "entries to be claimed"),
+                        in.number(RequestLimits.CLAIMED_ENTRIES, "entries to be claimed"));
+            case Opcode.RELEASE ->
+                new ClaimRequest.Release(sequence, in.number(), in.constant(RELEASES), in.number(), readReason(in));
+            case Opcode.WRITE_AFTER -> new ClaimRequest.WriteAfter(sequence, readEntry(in), in.number());
+            case Opcode.LIST_DEAD -> new ClaimRequest.ListDead(sequence, readTemplate(in), in.number());
+            case Opcode.REVIVE ->
+                new ClaimRequest.Revive(sequence, readTemplate(in), in.number(), in.number(), in.flag());
+            default -> HeapCodec.read(opcode, sequence, in);
+        };
+    }
+
+    static int readAttempts(WireReader in) throws WireFormatException {
+        return in.number(Integer.MAX_VALUE, "number of attempts");
+    }
+
+    static String readReason(WireReader in) throws WireFormatException {
+        return in.string(RequestLimits.REASON_CHARS, "reason");
     }
 
     private static String readClientName(WireReader in) throws WireFormatException {

@@ -38,6 +38,9 @@ final class ReplyDelivery {
             return !took() && found.fields().length <= MAX_MINOR_BYTES;
         }
         return reply instanceof Reply.Written
+                || reply instanceof Reply.Attempted claimed
+                        && claimed.entries().size() == 1
+                        && claimed.entries().get(0).entry().bytes() <= MAX_MINOR_BYTES
                 || reply instanceof Reply.Granted
                 || reply instanceof Reply.Done
                 || reply instanceof Reply.NothingFound

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.gridspace.entry.EntryType;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Reply;
@@ -138,6 +139,8 @@ final class ReplyDispatcher {
     private static List<FoundEntry> entries(Reply reply) {
         if (reply instanceof Reply.FoundBatch batch) {
             return batch.entries();
+        } else if (reply instanceof Reply.Attempted attempted) {
+            return attempted.entries().stream().map(AttemptedEntry::entry).toList();
         }
         return reply instanceof Reply.ContentsPage page ? page.entries() : List.of();
     }

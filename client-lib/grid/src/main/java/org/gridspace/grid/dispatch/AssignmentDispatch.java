@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gridspace.common.DaemonThreads;
@@ -158,11 +159,11 @@ final class AssignmentDispatch implements TaskDispatch {
     }
 
     @Override
-    public Set<Integer> withdrawUnstarted() {
+    public Set<Integer> withdrawUnstarted(IntPredicate isChosen) {
         var cancelled = new CompletableFuture<Set<Integer>>();
         thread.execute(() -> {
             synchronized (this) {
-                cancelled.complete(scheduler.cancelUnassigned());
+                cancelled.complete(scheduler.cancelUnassigned(isChosen));
             }
         });
         return thread.isShutdown() ? Set.of() : cancelled.join();

@@ -39,6 +39,11 @@ public interface DispatchedTask {
     /** Returns whether the task may run again after it has succeeded, which is true if it uses no shared objects. */
     boolean isRepeatable();
 
+    /** Returns whether only a trusted worker may run the task, even if the job allows others. */
+    default boolean needsTrustedWorker() {
+        return false;
+    }
+
     /** Returns the most times that the task may be retried, even if the job allows more. */
     default int maxRetries() {
         return Integer.MAX_VALUE;

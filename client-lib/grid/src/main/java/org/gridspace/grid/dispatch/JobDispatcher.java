@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.gridspace.common.MachineName;
@@ -112,9 +113,14 @@ public final class JobDispatcher {
         supervisor.forget(task);
     }
 
-    /** Withdraws the tasks that no worker has started, and returns their numbers. */
-    public Set<Integer> withdrawUnstarted() {
-        return dispatch.withdrawUnstarted();
+    /** Withdraws those of the chosen tasks that no worker has started, and returns their numbers. */
+    public Set<Integer> withdrawUnstarted(IntPredicate isChosen) {
+        return dispatch.withdrawUnstarted(isChosen);
+    }
+
+    /** Sends the tasks that wait for their batch to fill. May block. */
+    public void flush() {
+        dispatch.flush();
     }
 
     /** Records, during an outage, that the space has lost the job's entry or is a new one. */

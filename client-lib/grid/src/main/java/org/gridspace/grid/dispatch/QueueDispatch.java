@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -150,7 +151,7 @@ final class QueueDispatch implements TaskDispatch {
     }
 
     private boolean isForTrusted(TaskRunRequest order) {
-        return order.isRerun() || context.isForTrustedWorkersOnly();
+        return order.needsTrustedWorker() || context.isForTrustedWorkersOnly();
     }
 
     private boolean hasOtherWorker(TaskRunRequest order) {
@@ -285,12 +286,24 @@ final class QueueDispatch implements TaskDispatch {
     }
 
     @Override
-    public Set<Integer> withdrawUnstarted() {
+    public void flush() {
+        batcher.resend(batcher.drain());
+    }
+
+    @Override
+    public Set<Integer> withdrawUnstarted(IntPredicate isChosen) {
         List<TaskRunRequest> unstarted = batcher.drain();
         unstarted.addAll(recall(attempts.values().stream()
                 .distinct()
-                .filter(attempt -> attempt.first.isFirst() && !continued.contains(attempt))));
-        return unstarted.stream().map(TaskRunRequest::number).collect(Collectors.toSet());
+                .filter(attempt -> attempt.first.isFirst() && !continued.contains(attempt))
+                .filter(attempt -> attempt.orders.stream().anyMatch(order -> isChosen.test(order.number())))));
+        resend(unstarted.stream()
+                .filter(order -> !isChosen.test(order.number()))
+                .toList());
+        return unstarted.stream()
+                .map(TaskRunRequest::number)
+                .filter(isChosen::test)
+                .collect(Collectors.toSet());
     }
 
     /** Takes back those attempts that no worker has leased, and returns their tasks in order. Blocks. */

@@ -140,6 +140,7 @@ final class TaskBatcher {
         return entry != null
                 && other != null
                 && order.number() == previous.number() + 1
+                && order.needsTrustedWorker() == previous.needsTrustedWorker()
                 && Objects.equals(entry.code, other.code)
                 && Objects.equals(entry.java, other.java);
     }

@@ -3,6 +3,7 @@ package org.gridspace.grid.dispatch;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import org.gridspace.job.TaskResultEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,10 @@ interface TaskDispatch {
     void withdraw(DispatchedTask task, boolean stops);
 
     /** Withdraws the tasks that no worker has started, and returns their numbers. Blocks. */
-    Set<Integer> withdrawUnstarted();
+    Set<Integer> withdrawUnstarted(IntPredicate isChosen);
+
+    /** Sends the tasks that wait for their batch to fill. May block. */
+    default void flush() {}
 
     /** Accepts a result without blocking. Returns the action that reads or discards it, which may block, or null. */
     @Nullable

@@ -17,6 +17,10 @@ record TaskRunRequest(DispatchedTask task, int retry, String failedAt, boolean i
         return task.number();
     }
 
+    boolean needsTrustedWorker() {
+        return isRerun || task.needsTrustedWorker();
+    }
+
     boolean isFirst() {
         return retry == 0 && !isRerun && failedAt.isEmpty();
     }

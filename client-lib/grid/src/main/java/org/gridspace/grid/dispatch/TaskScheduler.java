@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -353,7 +354,7 @@ final class TaskScheduler {
 
     private void decide(TaskState task, List<TaskState.Ballot> agreeing) {
         List<TaskState.Ballot> outvoted = task.outvotedBy(agreeing);
-        if (scheduling.needs().quorum() > 1 && !task.order().isRerun()) {
+        if (scheduling.needs().quorum() > 1 && !task.order().needsTrustedWorker()) {
             quorumStats.recordDecision(agreeing, outvoted);
             if (!outvoted.isEmpty()) {
                 selector.rankAll();
@@ -394,9 +395,9 @@ final class TaskScheduler {
     }
 
     /** Cancels the tasks that were never assigned and returns their numbers. */
-    Set<Integer> cancelUnassigned() {
+    Set<Integer> cancelUnassigned(IntPredicate isChosen) {
         List<TaskState> unassigned = all.values().stream()
-                .filter(task -> !task.hasBegun() && !task.isOver())
+                .filter(task -> !task.hasBegun() && !task.isOver() && isChosen.test(task.number()))
                 .toList();
         unassigned.forEach(task -> end(task, false));
         return unassigned.stream().map(TaskState::number).collect(Collectors.toSet());

@@ -88,7 +88,7 @@ final class TaskState {
 
     /** A rerun needs no quorum, because its worker is trusted. */
     private int quorum() {
-        return order.isRerun() || reputableOwner != null && reputableOwner.checkRate() < 1
+        return order.needsTrustedWorker() || reputableOwner != null && reputableOwner.checkRate() < 1
                 ? 1
                 : scheduling.needs().quorum();
     }
@@ -119,7 +119,7 @@ final class TaskState {
 
     /** Returns whether any worker of an owner may be eligible. Under a quorum, no owner may run the task twice. */
     boolean isEligibleOwner(OwnerReputation owner) {
-        return (!order.isRerun() || context.trusts(owner.owner()))
+        return (!order.needsTrustedWorker() || context.trusts(owner.owner()))
                 && (scheduling.needs().quorum() == 1 || askedWorkers().noneMatch(other -> other.reputation() == owner));
     }
 
@@ -130,7 +130,7 @@ final class TaskState {
 
     /** Returns whether a result of the worker counts for the current order. */
     boolean accepts(CandidateWorker worker) {
-        return !order.isRerun() || context.trusts(worker.reputation().owner());
+        return !order.needsTrustedWorker() || context.trusts(worker.reputation().owner());
     }
 
     boolean hasFailedAt(CandidateWorker worker) {

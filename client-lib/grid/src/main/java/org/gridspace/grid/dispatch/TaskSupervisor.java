@@ -194,7 +194,7 @@ final class TaskSupervisor {
 
     private void rerunOnTrustedWorker(TaskRunRequest order, List<ResultVote> refused) {
         DispatchedTask task = order.task();
-        if (order.isRerun() || !task.isRepeatable() || !context.hasWorker(task, true, "")) {
+        if (order.needsTrustedWorker() || !task.isRepeatable() || !context.hasWorker(task, true, "")) {
             retryOrEnd(order, refused);
             return;
         }

@@ -130,7 +130,10 @@ final class WorkerReportHandler {
         }
         boolean isFirst = namedWorkers.size() < MAX_NAMED_WORKERS && namedWorkers.add(worker);
         if (now - remindAtMillis >= 0
-                && !context.hasWorkerOutside(task, context.isForTrustedWorkersOnly(), faultsByWorker.keySet())) {
+                && !context.hasWorkerOutside(
+                        task,
+                        context.isForTrustedWorkersOnly() || task.needsTrustedWorker(),
+                        faultsByWorker.keySet())) {
             remindAtMillis = now + REMINDER_MILLIS;
             warnings.accept("Tasks of job " + job + " are waiting, because every worker has given them back. They run"
                     + " when a worker has recovered or another one joins. Reasons: "

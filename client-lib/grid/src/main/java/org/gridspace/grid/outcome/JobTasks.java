@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.TaskFailed;
@@ -23,6 +24,7 @@ import org.gridspace.grid.result.ResultReader;
 import org.gridspace.grid.result.ResultRefusedException;
 import org.gridspace.grid.space.SpaceOutage;
 import org.gridspace.grid.state.FailureCauses;
+import org.gridspace.grid.state.HandlerAttempt;
 import org.gridspace.grid.state.JobContext;
 import org.gridspace.grid.state.JobLifecycle;
 import org.gridspace.grid.state.SubmittedTask;
@@ -142,7 +144,7 @@ public final class JobTasks {
      */
     public List<Runnable> withdrawAll() {
         List<SubmittedTask> tasks = new ArrayList<>(lifecycle.unfinished());
-        Set<Integer> unstarted = dispatcher.withdrawUnstarted();
+        Set<Integer> unstarted = dispatcher.withdrawUnstarted(number -> true);
         tasks.addAll(lifecycle.unfinished()); // including those that other threads have submitted meanwhile
         List<Runnable> neverStarted = new ArrayList<>();
         tasks.stream()
@@ -166,6 +168,23 @@ public final class JobTasks {
             releaseCancelled();
         }
         return neverStarted;
+    }
+
+    /** Cancels those of the chosen tasks that no worker has started, after passing each to the listener. Blocks. */
+    public void withdrawUnstarted(IntPredicate isChosen, Consumer<TaskFuture<?>> listener) {
+        Set<Integer> unstarted = dispatcher.withdrawUnstarted(isChosen);
+        for (SubmittedTask task : lifecycle.unfinished()) {
+            if (unstarted.contains(task.number())) {
+                listener.accept(task.future());
+                task.future().cancel(false);
+                lifecycle.drop(task);
+            }
+        }
+    }
+
+    /** Sends the tasks that wait for their batch to fill. May block. */
+    public void flush() {
+        dispatcher.flush();
     }
 
     /**
@@ -204,6 +223,14 @@ public final class JobTasks {
             this.submitted = submitted;
             this.entry = entry;
             this.isRepeatable = isRepeatable;
+            HandlerAttempt handler = submitted.future().handlerAttempt();
+            this.avoidsBatches = handler != null && !handler.mayBatch();
+        }
+
+        @Override
+        public boolean needsTrustedWorker() {
+            HandlerAttempt handler = submitted.future().handlerAttempt();
+            return handler != null && handler.needsTrustedWorker();
         }
 
         @Override
@@ -400,6 +427,7 @@ public final class JobTasks {
             if (!future.isDone()) {
                 long bytes = ResultReader.sizeOf(vote.result());
                 future.setResult(vote.result().kind, bytes + fileBytes);
+                future.setResultTrusted(vote.isTrusted());
                 lifecycle.statistics().addResultBytes(bytes);
             }
             Throwable failure = vote.failure();

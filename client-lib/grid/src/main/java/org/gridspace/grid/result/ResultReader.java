@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Deserializes result entries and completes the corresponding futures. Thread-safe. */
 public final class ResultReader {
+    /** Part of the failure of a task whose worker lacks one of Gridspace's own classes. */
+    public static final String OLDER_WORKER =
+            "the worker runs an older release than this program; upgrade the grid's services first";
+
     static final String UNSAFE_EXCEPTION =
             " (the exception itself is not safe to print, and its worker is not trusted)";
 
@@ -362,8 +366,9 @@ public final class ResultReader {
     }
 
     private static TaskFailed notLoadable(ResultEntry result) {
-        String reason = text(result.className).matches("org\\.gridspace\\.(travel|graph|task)\\..*")
-                ? "the worker runs an older release than this program; upgrade the grid's services first"
+        String reason = text(result.className)
+                        .matches("org\\.gridspace\\.((travel|graph|task|grid\\.consume)\\..*|client\\.EntryHandler)")
+                ? OLDER_WORKER
                 : "a task can use only classes on the program's class path; classes generated at run time are not sent to workers";
         return new TaskFailed(
                 "the worker cannot load " + text(result.className) + ": " + text(result.message) + " (" + reason + ")");

@@ -43,6 +43,9 @@ public final class CurrentSpace implements AutoCloseable {
     public CurrentSpace(RemoteSpace proxy, SpaceClient client, @Nullable SpaceFinder finder) {
         this.place = new Place(proxy, client);
         this.finder = finder;
+        if (finder != null) {
+            proxy.setFinder(this::findAgain);
+        }
     }
 
     public SpaceClient client() {
@@ -119,6 +122,11 @@ public final class CurrentSpace implements AutoCloseable {
         }
     }
 
+    private SpaceClient findAgain() {
+        refresh();
+        return client();
+    }
+
     private void onFound(SpaceAddress address) {
         SpaceClient known = client();
         if (address.spaceId().equals(known.address().spaceId())) {
@@ -126,6 +134,7 @@ public final class CurrentSpace implements AutoCloseable {
             return;
         }
         var proxy = new RemoteSpace(address, null, known.identity());
+        proxy.setFinder(this::findAgain);
         try {
             place = new Place(proxy, proxy.client());
         } catch (RemoteException e) {

@@ -83,9 +83,10 @@ public final class WorkerAvailabilityMonitor {
         return directory.workers(query);
     }
 
-    /** Returns the number of slots of all workers. May block. */
-    public long slots() {
+    /** Returns the number of slots of the suitable workers. May block. */
+    public long slots(Predicate<MemberInfo> isSuitable) {
         return workers(MemberQuery.WORKERS).stream()
+                .filter(isSuitable)
                 .mapToLong(worker -> Math.min(MAX_SLOTS_PER_WORKER, JobNeeds.number(worker.attributes(), "slots")))
                 .sum();
     }

@@ -1,6 +1,7 @@
 package org.gridspace.grid.state;
 
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,7 @@ public final class JobLifecycle {
     private final JobStatistics statistics = new JobStatistics();
     private final ConcurrentHashMap<Integer, SubmittedTask> unfinished = new ConcurrentHashMap<>();
 
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ended = lock.newCondition();
     private final Condition notFull = lock.newCondition();
@@ -159,6 +161,11 @@ public final class JobLifecycle {
         return broken;
     }
 
+    /** Returns a future that completes when the job stops accepting tasks. */
+    public CompletableFuture<Void> closed() {
+        return closed.copy();
+    }
+
     /** Returns the counters of task outcomes. */
     public TaskCounters counters() {
         return counters;
@@ -257,6 +264,7 @@ public final class JobLifecycle {
         } finally {
             lock.unlock();
         }
+        closed.complete(null);
         unfinished.values().stream().filter(task -> !task.hasValue()).forEach(task -> fail(task, why));
     }
 
@@ -277,6 +285,7 @@ public final class JobLifecycle {
         } finally {
             lock.unlock();
         }
+        closed.complete(null);
         closeIfDrained();
     }
 

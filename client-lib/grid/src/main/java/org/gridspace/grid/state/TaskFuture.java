@@ -50,10 +50,12 @@ public class TaskFuture<V extends @Nullable Object> extends FutureTask<V> implem
     private volatile boolean local;
     private volatile boolean isAwaited;
     private @Nullable BatchAttempt attempt; // set before the task is submitted
+    private @Nullable HandlerAttempt handlerAttempt; // likewise
     private @Nullable ResultCopy copy; // set before a scratch future is read into
 
-    private long resultBytes; // set before the future is completed, as is the next field
+    private long resultBytes; // set before the future is completed, as are the next two fields
     private @Nullable String resultKind;
+    private boolean isResultTrusted;
     private volatile int number = -1;
     private volatile @Nullable TaskStatusReader statusReader;
     private volatile @Nullable String worker;
@@ -179,11 +181,33 @@ public class TaskFuture<V extends @Nullable Object> extends FutureTask<V> implem
         return attempt;
     }
 
+    /** Marks the task as the run of a consumer's handler. */
+    public void setHandlerAttempt(HandlerAttempt how) {
+        handlerAttempt = how;
+    }
+
+    /** Returns how the task is sent as the run of a consumer's handler, or null if it is none. */
+    public @Nullable HandlerAttempt handlerAttempt() {
+        return handlerAttempt;
+    }
+
+    /** Records whether the result with which this future is about to be completed is from a trusted worker. */
+    public void setResultTrusted(boolean isTrusted) {
+        isResultTrusted = isTrusted;
+    }
+
+    public boolean isResultTrusted() {
+        return isResultTrusted;
+    }
+
     public String failedAt() {
         return attempt == null ? "" : attempt.failedAt();
     }
 
     public int maxRetries() {
+        if (handlerAttempt != null) {
+            return 0;
+        }
         return attempt == null ? Integer.MAX_VALUE : attempt.maxRetries();
     }
 

@@ -32,8 +32,15 @@ public final class TrustedWorkers {
         if (credentials == null && !options.owners().isEmpty() && grid.placement() == WorkerPlacement.STANDING) {
             throw new IllegalArgumentException("the job trusts the owners " + options.owners()
                     + ", but owners can prove who they are only in a secured grid; see `gridspace keys init`");
-        } else if (key == null && isRequired()) {
-            throw new IllegalArgumentException("the job is for trusted workers only, but no worker can be trusted"
+        } else if (isRequired()) {
+            requireKey("the job is for trusted workers only");
+        }
+    }
+
+    /** Throws {@code IllegalArgumentException} if no worker can be trusted. {@code need} starts its message. */
+    public void requireKey(String need) {
+        if (key == null) {
+            throw new IllegalArgumentException(need + ", but no worker can be trusted"
                     + " because the secret of this user, " + OwnerSecret.localFile()
                     + ", cannot be loaded; make sure that this user, and no other, can read and write that file");
         }

@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import net.jini.core.entry.Entry;
+import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.dispatch.DispatchContext;
 import org.gridspace.grid.dispatch.DispatchedTask;
@@ -84,10 +85,23 @@ public final class JobDispatchContext implements DispatchContext {
         WorkerAvailabilityMonitor monitor = grid.workerMonitor();
         var requirement = WorkerRequirement.of(options, task.java(), grid.ownerId(), trusted);
         return monitor != null
-                && monitor.hasWorker(worker -> !excluded.contains(worker.id().toString())
-                        && requirement.isMetNowBy(worker.attributes())
-                        && (!mustBeTrusted
-                                || trusts(Owner.of(worker.attributes().get(Owner.ATTRIBUTE)))));
+                && monitor.hasWorker(worker ->
+                        !excluded.contains(worker.id().toString()) && isSuitable(worker, requirement, mustBeTrusted));
+    }
+
+    /** Returns the number of slots that currently take tasks of the job. May block. */
+    public long slots(boolean mustBeTrusted) {
+        WorkerAvailabilityMonitor monitor = grid.workerMonitor();
+        if (monitor == null) {
+            return Runtime.getRuntime().availableProcessors();
+        }
+        var requirement = WorkerRequirement.of(options, QueuedTaskEntry.OLDEST_JAVA, grid.ownerId(), trusted);
+        return monitor.slots(worker -> isSuitable(worker, requirement, mustBeTrusted));
+    }
+
+    private boolean isSuitable(MemberInfo worker, WorkerRequirement requirement, boolean mustBeTrusted) {
+        return requirement.isMetNowBy(worker.attributes())
+                && (!mustBeTrusted || trusts(Owner.of(worker.attributes().get(Owner.ATTRIBUTE))));
     }
 
     @Override

@@ -277,7 +277,7 @@ class BatchDispatchTest {
         submit(FIRST + 2 * SIZE + 3);
         job.sent.get(FIRST).isLeased = true;
 
-        assertThat(supervisor.dispatch().withdrawUnstarted())
+        assertThat(supervisor.dispatch().withdrawUnstarted(any -> true))
                 .hasSize(FIRST + SIZE + 3)
                 .doesNotContain(FIRST, FIRST + SIZE - 1);
     }

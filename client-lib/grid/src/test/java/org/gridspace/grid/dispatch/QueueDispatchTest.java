@@ -174,7 +174,7 @@ class QueueDispatchTest {
         job.last().isLeased = true;
         new Task(2, supervisor);
 
-        assertThat(supervisor.dispatch().withdrawUnstarted()).containsExactly(2);
+        assertThat(supervisor.dispatch().withdrawUnstarted(any -> true)).containsExactly(2);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gridspace.grid.dispatch.FakeJob.Sent;
@@ -43,8 +44,8 @@ class TaskSchedulerTest {
         }
 
         @Override
-        public Set<Integer> withdrawUnstarted() {
-            return scheduler.cancelUnassigned();
+        public Set<Integer> withdrawUnstarted(IntPredicate isChosen) {
+            return scheduler.cancelUnassigned(isChosen);
         }
 
         @Override

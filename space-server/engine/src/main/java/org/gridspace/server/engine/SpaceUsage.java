@@ -18,6 +18,7 @@ import org.gridspace.server.engine.work.SharedHeapTable;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
@@ -103,6 +104,11 @@ public final class SpaceUsage {
         return store.indexBytes();
     }
 
+    /** Returns the memory used by the failed attempts and due times of entries, in bytes. */
+    public long attemptBytes() {
+        return store.attempts().bytes();
+    }
+
     /** Returns the accounted size of the shared objects in all heaps, in bytes. */
     public long heapBytes() {
         return heaps.weight();
@@ -135,6 +141,8 @@ public final class SpaceUsage {
     public boolean hasImmediateMatch(Operation request) {
         if (request instanceof Request.Match match) {
             return hasImmediateMatch(List.of(match.template()), match.kind().takes());
+        } else if (request instanceof ClaimRequest.Claim claim) {
+            return hasImmediateMatch(List.of(claim.template()), true);
         }
         return request instanceof Request.TakeBatch take && hasImmediateMatch(take.templates(), true);
     }

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.gridspace.insight.Question;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Request;
@@ -39,6 +40,7 @@ public final class RequiredRights {
             Set.of(Right.READ),
             List.of(
                     Request.TakeCensus.class,
+                    ClaimRequest.ListDead.class,
                     Request.Ask.class,
                     HeapRequest.ReadHeap.class,
                     PieceRequest.Get.class,
@@ -48,7 +50,12 @@ public final class RequiredRights {
             EnumSet.of(Right.READ, Right.WRITE),
             List.of(HeapRequest.Sync.class, HeapRequest.FindHeap.class),
             Set.of(Right.WRITE),
-            List.of(PieceRequest.Put.class, Request.AcquireLock.class, Request.AwaitSignal.class, Request.Signal.class),
+            List.of(
+                    ClaimRequest.WriteAfter.class,
+                    PieceRequest.Put.class,
+                    Request.AcquireLock.class,
+                    Request.AwaitSignal.class,
+                    Request.Signal.class),
             EnumSet.of(Right.WRITE, Right.SUBMIT_JOBS),
             List.of(PieceRequest.Drop.class),
             Set.of(Right.NOTIFY),
@@ -60,6 +67,8 @@ public final class RequiredRights {
                     Request.Join.class,
                     Request.GetState.class,
                     Request.Settle.class),
+            EnumSet.of(Right.TAKE, Right.TRANSACTIONS),
+            List.of(ClaimRequest.Claim.class, ClaimRequest.Release.class),
             Set.of(Right.ADMINISTER),
             List.of(Request.CutShort.class)));
 
@@ -100,6 +109,8 @@ public final class RequiredRights {
             return register.kind() == EventKind.WRITTEN ? Set.of(Right.NOTIFY) : EnumSet.of(Right.NOTIFY, Right.READ);
         } else if (request instanceof Request.Ask ask && ask.question() instanceof Question.Time) {
             return NONE;
+        } else if (request instanceof ClaimRequest.Revive revive) {
+            return revive.removes() ? Set.of(Right.TAKE) : EnumSet.of(Right.TAKE, Right.WRITE);
         } else if (request instanceof AccessRequest access) {
             return access.text().isEmpty() ? NONE : Set.of(Right.ADMINISTER);
         }

@@ -79,7 +79,10 @@ final class MemoryAdmissionControl {
 
     private boolean hasCapacity(SpaceUsage space, long more, boolean follows) {
         long entries = space.entries();
-        long kept = space.fieldBytes() + entries * MemoryEstimator.ENTRY_BYTES + COPIES * inFlightBytes;
+        long kept = space.fieldBytes()
+                + space.attemptBytes()
+                + entries * MemoryEstimator.ENTRY_BYTES
+                + COPIES * inFlightBytes;
         return heapBudget.hasCapacity(kept, entries * GROWTH_BYTES, space::indexBytes, more, follows);
     }
 

@@ -7,6 +7,7 @@ import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.OperationHandlers;
@@ -97,6 +98,34 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
     @Override
     public MemoryEstimate takeBatch(Request.TakeBatch request, MemoryEstimate sum) {
         return request.timeoutMillis() == 0 ? sum : blocking(sum, bytes(request.templates()));
+    }
+
+    // ----- claimed, delayed and dead entries
+
+    @Override
+    public MemoryEstimate claim(ClaimRequest.Claim request, MemoryEstimate sum) {
+        return request.timeoutMillis() == 0 ? sum : blocking(sum, bytes(request.template()));
+    }
+
+    /** Not counted: a consumer must be able to set a bad entry aside in order to take the others. */
+    @Override
+    public MemoryEstimate release(ClaimRequest.Release request, MemoryEstimate sum) {
+        return sum;
+    }
+
+    @Override
+    public MemoryEstimate writeAfter(ClaimRequest.WriteAfter request, MemoryEstimate sum) {
+        return entries(sum, 0, List.of(request.entry()));
+    }
+
+    @Override
+    public MemoryEstimate listDead(ClaimRequest.ListDead request, MemoryEstimate sum) {
+        return sum;
+    }
+
+    @Override
+    public MemoryEstimate revive(ClaimRequest.Revive request, MemoryEstimate sum) {
+        return sum;
     }
 
     // ----- leases

@@ -34,6 +34,8 @@ final class ReplyTranslator {
     private static Reply ofRareOutcome(long sequence, Outcome outcome, long nowMillis) {
         if (outcome instanceof Outcome.Committed committed) {
             return new Reply.Committed(sequence, committed.entryIds());
+        } else if (outcome instanceof Outcome.Attempted attempted) {
+            return new Reply.Attempted(sequence, attempted.entries());
         } else if (outcome instanceof Outcome.WrittenBatch written) {
             long[] leases = new long[written.entryIds().length];
             Arrays.setAll(leases, i -> remainingMillis(written.expiresAtMillis()[i], nowMillis));

@@ -2,6 +2,7 @@ package org.gridspace.server.service;
 
 import java.util.List;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 
@@ -24,6 +25,8 @@ final class RequestDefaults {
             return new Request.WriteBatch(write.sequence(), write.transaction(), withDefaults(write.entries()));
         } else if (request instanceof Request.Commit commit && anyUsesDefaultLease(commit.lastWrites())) {
             return new Request.Commit(commit.sequence(), commit.transaction(), withDefaults(commit.lastWrites()));
+        } else if (request instanceof ClaimRequest.WriteAfter write) {
+            return new ClaimRequest.WriteAfter(write.sequence(), withDefaults(write.entry()), write.delayMillis());
         } else if (request instanceof Request.RenewLease renew && renew.leaseMillis() == 0) {
             return new Request.RenewLease(renew.sequence(), renew.kind(), renew.id(), LEASE);
         } else if (request instanceof Request.Begin begin && begin.leaseMillis() == 0) {

@@ -2,6 +2,7 @@ package org.gridspace.server.engine.command;
 
 import java.util.List;
 import org.gridspace.entry.EntryType;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.TransactionState;
@@ -65,6 +66,9 @@ public sealed interface Outcome permits Outcome.Transient, Outcome.Retained {
 
         /** See {@link FoundBatch}. */
         R foundBatch(FoundBatch outcome);
+
+        /** See {@link Attempted}. */
+        R attempted(Attempted outcome);
 
         /** See {@link ContentsPage}. */
         R contentsPage(ContentsPage outcome);
@@ -199,6 +203,23 @@ public sealed interface Outcome permits Outcome.Transient, Outcome.Retained {
         }
     }
 
+    /** The entries that were claimed, or a page of dead entries. */
+    record Attempted(List<AttemptedEntry> entries) implements Retained {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.attempted(this);
+        }
+
+        @Override
+        public long bytes() {
+            long bytes = 0;
+            for (AttemptedEntry each : entries) {
+                bytes += each.entry().bytes();
+            }
+            return bytes;
+        }
+    }
+
     /**
      * One page of a match set, oldest entry first.
      *
@@ -252,7 +273,8 @@ public sealed interface Outcome permits Outcome.Transient, Outcome.Retained {
         }
     }
 
-    /** The transaction was committed. {@code entryIds} are the IDs of the entries written with the commit. */
+    /** The transaction was committed. {@code entryIds} are the IDs of the entries written with the commit, or of the dead
+     * entries that were revived or removed. */
     record Committed(long[] entryIds) implements StateChange {
         @Override
         public <R> R accept(Visitor<R> visitor) {

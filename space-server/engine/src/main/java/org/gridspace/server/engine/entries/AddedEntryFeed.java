@@ -49,7 +49,7 @@ public final class AddedEntryFeed {
         }
     }
 
-    /** Records that an entry was added to the visible or the held set. */
+    /** Records that an entry was added to one of the sets. */
     void onAdded(long id) {
         if (subscription != null) {
             enqueue(subscription, id);

@@ -3,6 +3,8 @@ package org.gridspace.server.engine.entries;
 import it.unimi.dsi.fastutil.longs.Long2ObjectMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectMaps;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -12,8 +14,8 @@ import org.gridspace.vocabulary.NewEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the entries of a space and their locks. Separates the entries that all clients can see from those held by
- * transactions, and decides which entries a request may read or take.
+ * Stores the entries of a space and their locks. Separates the entries that all clients can see from those that are
+ * held by transactions, delayed or dead, and decides which entries a request may read or take.
  */
 public final class EntryStore {
     private static final LongPredicate ANY = id -> true;
@@ -23,6 +25,10 @@ public final class EntryStore {
     private final TypeTree types;
     private final IndexedEntrySet visible;
     private final IndexedEntrySet held;
+    private final IndexedEntrySet delayed;
+    private final IndexedEntrySet dead;
+    private final List<IndexedEntrySet> sets; // in the order of their indexes
+    private final AttemptTable attempts = new AttemptTable();
     private final Long2ObjectOpenHashMap<EntryLock> locks = new Long2ObjectOpenHashMap<>();
     private final AddedEntryFeed arrivals = new AddedEntryFeed();
     private final DeadlineQueue deadlines = new DeadlineQueue(table);
@@ -35,13 +41,18 @@ public final class EntryStore {
         this.hash = hash;
         this.visible = new IndexedEntrySet(0, table, types, hash, arrivals);
         this.held = new IndexedEntrySet(1, table, types, hash, arrivals);
+        this.delayed = new IndexedEntrySet(2, table, types, hash, arrivals);
+        this.dead = new IndexedEntrySet(3, table, types, hash, arrivals);
+        this.sets = List.of(visible, held, delayed, dead);
     }
 
     /** Returns the memory used by the indexes that were built for queries, in bytes. */
     public long indexBytes() {
         long bytes = 0;
         for (TypeNode type : types.nodes()) {
-            bytes += type.partition(0).indexBytes() + type.partition(1).indexBytes();
+            for (int i = 0; i < sets.size(); i++) {
+                bytes += type.partition(i).indexBytes();
+            }
         }
         return bytes;
     }
@@ -60,7 +71,34 @@ public final class EntryStore {
         return held;
     }
 
-    /** Returns the feed of entries that are added or restored to either set. */
+    /** Returns the entries that are absent until their due time. */
+    public IndexedEntrySet delayed() {
+        return delayed;
+    }
+
+    /** Returns the entries that are absent until they are revived. */
+    public IndexedEntrySet dead() {
+        return dead;
+    }
+
+    /** Returns the failed attempts and due times of the entries. */
+    public AttemptTable attempts() {
+        return attempts;
+    }
+
+    /**
+     * Sets the attempts and the due time of an entry, and takes the entry out of its set. A delayed or dead entry is added to
+     * the set for such entries; a ready one is left in no set.
+     */
+    public void setAttempts(long id, AttemptTable.Row row) {
+        attempts.put(id, row);
+        removeFromSet(id);
+        if (!row.isReady()) {
+            addToSet(id);
+        }
+    }
+
+    /** Returns the feed of entries that are added or restored to any set. */
     public AddedEntryFeed arrivals() {
         return arrivals;
     }
@@ -80,7 +118,7 @@ public final class EntryStore {
         return made;
     }
 
-    /** Inserts a new entry and returns its ID. The entry is not yet in the visible or the held set. */
+    /** Inserts a new entry and returns its ID. The entry is not yet in any set. */
     public long insert(NewEntry entry, long nowMillis) {
         long id = ++lastId;
         unusedPrefetchSink = visible.prefetch(id, types.node(entry.typeId()), entry.fields(), watches);
@@ -89,7 +127,7 @@ public final class EntryStore {
         return id;
     }
 
-    /** Inserts an entry under its previous ID. The entry is not yet in the visible or the held set. */
+    /** Inserts an entry under its previous ID. The entry is not yet in any set. */
     public void insert(long id, int typeId, byte[] fields, long expiresAtMillis) {
         table.insert(id, typeId, fields, expiresAtMillis);
         typeOf(id).statistics().addBytes(fields.length);
@@ -115,16 +153,16 @@ public final class EntryStore {
     public void remove(long id) {
         removeFromSet(id);
         locks.remove(id);
+        attempts.remove(id);
         typeOf(id).statistics().addBytes(-table.fields(id).length);
         table.remove(id);
     }
 
-    /** Removes an entry from the visible or the held set, if it is in one. */
+    /** Removes an entry from its set, if it is in one. */
     public void removeFromSet(long id) {
-        if (visible.contains(id)) {
-            visible.remove(id);
-        } else if (held.contains(id)) {
-            held.remove(id);
+        byte mark = table.entrySet(id);
+        if (mark != EntryTable.NO_SET) {
+            sets.get(mark - 1).remove(id);
         }
     }
 
@@ -167,8 +205,13 @@ public final class EntryStore {
         lastId = id;
     }
 
-    /** Adds a newly inserted entry to the visible or the held set, depending on its lock. */
+    /** Adds an entry that is in no set to the one that its lock and its due time determine. */
     public void addToSet(long id) {
+        AttemptTable.Row row = attempts.get(id);
+        if (!row.isReady()) {
+            (row.isDead() ? dead : delayed).add(id);
+            return;
+        }
         EntryLock lock = locks.get(id);
         IndexedEntrySet entrySet = lock != null && (lock.writer() != null || lock.taker() != null) ? held : visible;
         entrySet.add(id);
@@ -206,14 +249,34 @@ public final class EntryStore {
      */
     MatchCursor search(
             CompiledTemplate pattern, boolean byAge, long after, boolean takes, @Nullable EntryLockOwner transaction) {
+        return search(visible, pattern, byAge, after, takes, transaction);
+    }
+
+    private MatchCursor search(
+            IndexedEntrySet set,
+            CompiledTemplate pattern,
+            boolean byAge,
+            long after,
+            boolean takes,
+            @Nullable EntryLockOwner transaction) {
         if (!pattern.hasVersions()) {
-            return new TemplateCursor(this, pattern, byAge, after, takes, transaction);
+            return new TemplateCursor(this, set, pattern, byAge, after, takes, transaction);
         }
         var searches = new ArrayList<TemplateCursor>();
         for (CompiledTemplate each : inVersions(pattern)) {
-            searches.add(new TemplateCursor(this, each, byAge, after, takes, transaction));
+            searches.add(new TemplateCursor(this, set, each, byAge, after, takes, transaction));
         }
         return new MultiVersionCursor(searches);
+    }
+
+    /** Returns the IDs of the oldest matching dead entries above {@code after}, up to {@code last} and at most {@code most}. */
+    public LongList findDead(CompiledTemplate pattern, long after, long last, int most) {
+        var ids = new LongArrayList();
+        MatchCursor cursor = search(dead, pattern, true, after, false, null);
+        for (long id; (id = cursor.current()) >= 0 && id <= last && ids.size() < most; cursor.advance()) {
+            ids.add(id);
+        }
+        return ids;
     }
 
     /**
@@ -224,7 +287,10 @@ public final class EntryStore {
         var patterns = new ArrayList<CompiledTemplate>();
         patterns.add(pattern.forOwnVersion());
         for (ClassVersions.OtherVersion version : pattern.type().otherVersions()) {
-            boolean anyThere = visible.countWithin(version.type()) + held.countWithin(version.type()) > 0;
+            boolean anyThere = visible.countWithin(version.type())
+                            + held.countWithin(version.type())
+                            + dead.countWithin(version.type())
+                    > 0;
             CompiledTemplate translated = anyThere ? pattern.translated(version, hash) : null;
             if (translated != null) {
                 patterns.add(translated);

@@ -6,8 +6,8 @@ import org.gridspace.server.engine.command.SpaceTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores all entries by ID: their packed fields, type, expiry time, and whether they are visible to all clients or held
- * by a transaction. There is no object per entry other than its byte array.
+ * Stores all entries by ID: their packed fields, type, expiry time, and the {@link IndexedEntrySet} that
+ * contains them. There is no object per entry other than its byte array.
  *
  * <p>With millions of entries, the cost of an operation is dominated by cache misses, so each entry's metadata is one
  * row of three adjacent longs. The most recently freed row is reused first, which keeps short-lived entries in the CPU
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A snapshot shares the table's pages, which are then copied on write.
  */
 public final class EntryTable implements DeadlineQueue.DeadlineSource {
-    /** Marks an entry that is in neither the visible nor the held set. */
+    /** Marks an entry that is in no {@link IndexedEntrySet}. */
     public static final byte NO_SET = 0;
 
     private static final int ID = 0; // 0 marks a free row, since IDs start at 1

@@ -9,9 +9,9 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of entries that can be searched by template, oldest first, and that builds indexes on demand. A space has two
- * such sets: the visible entries, and the entries held by transactions (taken, or written but not committed). An entry
- * is in at most one of them.
+ * A set of entries that can be searched by template, oldest first, and that builds indexes on demand. A space has four
+ * such sets: the visible entries, the entries held by transactions (taken, or written but not committed), the delayed
+ * entries and the dead ones. An entry is in at most one of them.
  */
 public final class IndexedEntrySet {
     /** Maximum number of hash indexes per entry type. */
@@ -56,7 +56,7 @@ public final class IndexedEntrySet {
         return entries.entrySet(id) == mark;
     }
 
-    /** Adds an entry, which must be in the entry table and in neither set. Its ID determines its position. */
+    /** Adds an entry, which must be in the entry table and in no set. Its ID determines its position. */
     public void add(long id) {
         TypeNode type = typeOf(id);
         byte[] fields = entries.fields(id);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemplateCursor implements MatchCursor {
     private final EntryStore store;
+    private final IndexedEntrySet set;
     private final CompiledTemplate pattern;
     private final LongPredicate acceptable;
     private final IndexedEntrySet.QueryPlan plan;
@@ -27,7 +28,8 @@ final class TemplateCursor implements MatchCursor {
     /**
      * Creates a cursor at the first match.
      *
-     * @param store the entries to search
+     * @param store the entries
+     * @param set the set to search
      * @param pattern the template
      * @param byAge whether to order by age even if the template has a range
      * @param after only entries with a greater ID are returned; must be 0 unless the order is by age
@@ -36,15 +38,17 @@ final class TemplateCursor implements MatchCursor {
      */
     TemplateCursor(
             EntryStore store,
+            IndexedEntrySet set,
             CompiledTemplate pattern,
             boolean byAge,
             long after,
             boolean takes,
             @Nullable EntryLockOwner transaction) {
         this.store = store;
+        this.set = set;
         this.pattern = pattern;
         this.acceptable = store.acceptable(takes, transaction);
-        this.plan = store.visible().plan(pattern, byAge);
+        this.plan = set.plan(pattern, byAge);
         this.order = plan.order();
         this.transaction = transaction;
         this.visible = after;
@@ -95,7 +99,7 @@ final class TemplateCursor implements MatchCursor {
     }
 
     private void nextVisible() {
-        visible = store.visible().next(plan, visible, visibleFields, acceptable);
+        visible = set.next(plan, visible, visibleFields, acceptable);
         visibleFields = visible < 0 ? null : store.table().fields(visible);
     }
 

@@ -6,8 +6,7 @@ import org.gridspace.entry.EntryType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in the hierarchy of entry types. It holds one type and two collections of that type's entries: the visible
- * ones, and the ones that transactions hold.
+ * A node in the hierarchy of entry types. It holds one type, and that type's part of each {@link IndexedEntrySet}.
  */
 public final class TypeNode {
     private final int id;
@@ -27,7 +26,9 @@ public final class TypeNode {
         this.parent = parent;
         this.fieldCount = type.fieldCount();
         this.isJobEntry = type.isJobEntry();
-        this.partitions = new TypePartition[] {new TypePartition(), new TypePartition()};
+        this.partitions =
+                new TypePartition[] {new TypePartition(), new TypePartition(), new TypePartition(), new TypePartition()
+                };
         if (parent == null) {
             versions = new ClassVersions();
             return;
@@ -88,7 +89,7 @@ public final class TypeNode {
         return null;
     }
 
-    /** Returns this type's partition of an entry set: 0 for the visible set, 1 for the held set. */
+    /** Returns this type's partition of an entry set: 0 for the visible, 1 for the held, 2 for the delayed and 3 for the dead entries. */
     public TypePartition partition(int setIndex) {
         return partitions[setIndex];
     }

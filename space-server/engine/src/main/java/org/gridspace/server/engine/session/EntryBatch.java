@@ -23,6 +23,10 @@ public final class EntryBatch {
         return entries.isEmpty();
     }
 
+    public int size() {
+        return entries.size();
+    }
+
     public boolean isFull() {
         return entries.size() >= maxEntries;
     }

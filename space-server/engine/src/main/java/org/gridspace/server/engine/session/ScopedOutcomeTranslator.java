@@ -57,6 +57,11 @@ record ScopedOutcomeTranslator(SessionScope scope) implements Outcome.Visitor<Ou
     }
 
     @Override
+    public Outcome attempted(Outcome.Attempted outcome) {
+        return outcome;
+    }
+
+    @Override
     public Outcome contentsPage(Outcome.ContentsPage outcome) {
         return outcome;
     }

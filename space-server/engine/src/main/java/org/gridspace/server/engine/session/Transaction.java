@@ -4,7 +4,10 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectRBTreeMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.TreeMap;
+import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLockOwner;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +45,27 @@ public final class Transaction extends EntryLockOwner {
         void resendEffects(Transaction transaction);
     }
 
+    /** The entry that a transaction was started to claim, and the policy for a failed attempt. */
+    public record Claim(long entryId, RetryPolicy retry) {
+        /** Returns the state of the entry after this claim has been released. */
+        public AttemptTable.Row after(
+                AttemptTable.Row before,
+                ClaimRequest.Release.Kind kind,
+                long delayMillis,
+                String reason,
+                long nowMillis) {
+            boolean counts = kind != ClaimRequest.Release.Kind.POSTPONED;
+            int failed = (int) Math.min(Integer.MAX_VALUE - 1L, before.failedAttempts() + (counts ? 1L : 0));
+            if (kind == ClaimRequest.Release.Kind.REJECTED || counts && failed >= retry.attempts()) {
+                return new AttemptTable.Row(failed, reason, AttemptTable.Row.DEAD);
+            }
+            long delay = kind == ClaimRequest.Release.Kind.FAILED ? retry.delayMillis(failed, entryId) : delayMillis;
+            return new AttemptTable.Row(failed, reason, AttemptTable.Row.dueAfter(nowMillis, delay));
+        }
+    }
+
     private final @Nullable Session session;
+    private @Nullable Claim claim;
     private long leaseMillis;
     private long expiresAtMillis;
     private State state = State.ACTIVE;
@@ -86,6 +109,15 @@ public final class Transaction extends EntryLockOwner {
 
     public void lease(long millis) {
         leaseMillis = millis;
+    }
+
+    /** Returns what this transaction claims, or null if it is an ordinary transaction. */
+    public @Nullable Claim claim() {
+        return claim;
+    }
+
+    public void claim(Claim claimed) {
+        claim = claimed;
     }
 
     public State state() {

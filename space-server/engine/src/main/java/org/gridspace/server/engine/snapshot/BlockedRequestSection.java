@@ -10,6 +10,7 @@ import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryWatcher;
@@ -20,6 +21,7 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.MatchKind;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Snapshot section for blocked read and take requests, in queue order. The stored fields of a request are immutable, so
@@ -27,9 +29,11 @@ import org.gridspace.vocabulary.MatchKind;
  */
 final class BlockedRequestSection implements SnapshotSection {
     private final Long2ObjectOpenHashMap<BlockedRequest> waits;
+    private final boolean hasClaims;
 
     BlockedRequestSection(SpaceState state) {
         waits = state.waits().freeze();
+        hasClaims = state.context().level() >= FeatureLevel.CONSUMERS;
     }
 
     private BlockedRequest[] inOrder() {
@@ -71,6 +75,14 @@ final class BlockedRequestSection implements SnapshotSection {
             sink.constant(parameters.kind());
             sink.number(parameters.holdMillis());
             sink.number(parameters.maxEntries());
+            MatchParameters.Claims claims = parameters.claims();
+            if (hasClaims) {
+                sink.flag(claims != null);
+            }
+            if (claims != null) {
+                AttemptSection.writePolicy(claims.retry(), sink);
+                sink.number(claims.count());
+            }
             sink.number(transaction == null ? 0 : transaction.id());
             StoredValueCodec.time(wait.deadlineMillis(), sink);
             templates(wait, sink);
@@ -90,8 +102,8 @@ final class BlockedRequestSection implements SnapshotSection {
         long order = to.requireIssued(source.number(), waits.lastOrder(), source);
         Session session = to.session(source);
         var origin = new Command.Origin(session.number(), source.number());
-        var parameters =
-                new MatchParameters(origin, source.constant(MatchKind.values()), source.number(), source.number());
+        var parameters = new MatchParameters(
+                origin, source.constant(MatchKind.values()), source.number(), source.number(), readClaims(source, to));
         RestoreContext.require(
                 parameters.holdMillis() >= 0 && parameters.maxEntries() >= 0,
                 "a blocked request has a negative lease duration or batch size",
@@ -100,6 +112,14 @@ final class BlockedRequestSection implements SnapshotSection {
         RestoreContext.require(
                 transaction == null || transaction.isActive(),
                 "a blocked request belongs to a transaction that is not active",
+                source);
+        RestoreContext.require(
+                parameters.claims() == null
+                        || parameters.claims().count() > 0
+                                && parameters.isBatch()
+                                && parameters.takes()
+                                && transaction == null,
+                "a blocked claim is inconsistent with its other fields",
                 source);
         long deadline = StoredValueCodec.time(source);
         List<CompiledTemplate> patterns = to.patterns(session, source);
@@ -110,5 +130,12 @@ final class BlockedRequestSection implements SnapshotSection {
         boolean isNew = waits.add(new BlockedRequest(
                 parameters, patterns, session, transaction, session.firstAttachment(), order, deadline));
         RestoreContext.require(isNew, "duplicate blocked request", source);
+    }
+
+    private static MatchParameters.@Nullable Claims readClaims(ByteSource source, RestoreContext to)
+            throws MalformedBytesException {
+        return to.state().context().level() >= FeatureLevel.CONSUMERS && source.flag()
+                ? new MatchParameters.Claims(AttemptSection.readPolicy(source), source.int32("entries"))
+                : null;
     }
 }

@@ -7,6 +7,7 @@ import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.StoredValueCodec;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.TransactionState;
 
@@ -29,6 +30,7 @@ final class OutcomeCodec {
     private static final int NOTHING_FOUND = 12;
     private static final int WITHDRAWN = 13;
     private static final int INHERITED = 14;
+    private static final int ATTEMPTED = 15;
 
     private static final int MIN_ENTRY_BYTES = 3;
 
@@ -52,6 +54,19 @@ final class OutcomeCodec {
         public ByteSink foundBatch(Outcome.FoundBatch outcome) {
             sink.u8(FOUND_BATCH);
             entries(outcome.entries(), sink);
+            return sink;
+        }
+
+        /** Only claims have receipts, and their entries have no reasons. */
+        @Override
+        public ByteSink attempted(Outcome.Attempted outcome) {
+            sink.u8(ATTEMPTED);
+            sink.number(outcome.entries().size());
+            for (AttemptedEntry each : outcome.entries()) {
+                entry(each.entry(), sink);
+                sink.number(each.transaction());
+                sink.number(each.failedAttempts());
+            }
             return sink;
         }
 
@@ -157,6 +172,13 @@ final class OutcomeCodec {
                 yield new Outcome.Found(entry.entryId(), entry.typeId(), entry.fields(), source.number());
             }
             case FOUND_BATCH -> new Outcome.FoundBatch(entries(source));
+            case ATTEMPTED -> {
+                var claimed = new ArrayList<AttemptedEntry>();
+                for (int left = source.count(MIN_ENTRY_BYTES, "entries"); left > 0; left--) {
+                    claimed.add(new AttemptedEntry(entry(source), source.number(), source.int32("attempts"), ""));
+                }
+                yield new Outcome.Attempted(List.copyOf(claimed));
+            }
             case WRITTEN -> new Outcome.Written(source.number(), StoredValueCodec.time(source));
             case WRITTEN_BATCH -> {
                 long[] ids = source.numbers("entries");

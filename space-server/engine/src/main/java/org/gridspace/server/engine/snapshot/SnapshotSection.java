@@ -35,6 +35,7 @@ interface SnapshotSection {
         static final int TALLIES = 16;
         static final int ACCESS = 17;
         static final int PARTIES = 18;
+        static final int ATTEMPTS = 19;
 
         private Kinds() {}
     }

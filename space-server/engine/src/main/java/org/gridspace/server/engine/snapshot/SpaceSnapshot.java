@@ -58,7 +58,8 @@ public final class SpaceSnapshot {
                         new HeapSection(state),
                         new OperationCountSection(state),
                         new AccessRulesSection(state),
-                        entries::writeParties));
+                        entries::writeParties,
+                        new AttemptSection(state)));
     }
 
     /**

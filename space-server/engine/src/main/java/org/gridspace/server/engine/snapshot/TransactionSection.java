@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class TransactionSection implements SnapshotSection {
     private static final int FOREIGN = 1;
     private static final int VOTED_ON = 2;
+    private static final int CLAIM = 4;
 
     private final List<CapturedTransaction> transactions = new ArrayList<>();
 
@@ -40,6 +41,7 @@ final class TransactionSection implements SnapshotSection {
             Transaction.State state,
             ExternalTransaction.@Nullable Frozen foreign,
             @Nullable TwoPhaseCommitState commitState,
+            Transaction.@Nullable Claim claim,
             LongSortedSet written,
             LongSortedSet taken,
             LongSortedSet read) {}
@@ -58,6 +60,7 @@ final class TransactionSection implements SnapshotSection {
                     transaction.state(),
                     external == null ? null : external.freeze(),
                     commitState == null ? null : commitState.copy(),
+                    transaction.claim(),
                     transaction.written(),
                     transaction.taken(),
                     transaction.read()));
@@ -78,8 +81,9 @@ final class TransactionSection implements SnapshotSection {
     private static void write(CapturedTransaction transaction, ByteSink sink) {
         ExternalTransaction.Frozen foreign = transaction.foreign();
         TwoPhaseCommitState commitState = transaction.commitState();
+        Transaction.Claim claim = transaction.claim();
         sink.number(transaction.id());
-        sink.u8((foreign == null ? 0 : FOREIGN) | (commitState == null ? 0 : VOTED_ON));
+        sink.u8((foreign == null ? 0 : FOREIGN) | (commitState == null ? 0 : VOTED_ON) | (claim == null ? 0 : CLAIM));
         sink.number(transaction.session());
         sink.number(transaction.leaseMillis());
         StoredValueCodec.time(transaction.expiresAtMillis(), sink);
@@ -92,6 +96,10 @@ final class TransactionSection implements SnapshotSection {
         }
         if (commitState != null) {
             write(commitState, sink);
+        }
+        if (claim != null) {
+            sink.number(claim.entryId());
+            AttemptSection.writePolicy(claim.retry(), sink);
         }
     }
 
@@ -153,13 +161,19 @@ final class TransactionSection implements SnapshotSection {
         transaction.enter(source.constant(Transaction.State.values()));
         readEntries(transaction, state.store(), source);
         RestoreContext.require(
-                flags <= VOTED_ON && (flags == 0 || session == null), "invalid transaction flags", source);
+                session == null ? flags <= VOTED_ON : flags == 0 || flags == CLAIM,
+                "invalid transaction flags",
+                source);
         if (flags == FOREIGN) {
             transaction.participate(
                     readForeign(source), state.transactionHandler().externalParticipant());
         } else if (flags == VOTED_ON) {
             transaction.coordinate(
                     readBallot(source), state.transactionHandler().coordinator());
+        } else if (flags == CLAIM) {
+            long entry = source.number();
+            RestoreContext.require(transaction.taken().contains(entry), "a claim has not taken its entry", source);
+            transaction.claim(new Transaction.Claim(entry, AttemptSection.readPolicy(source)));
         }
         requireValidState(transaction, source);
         RestoreContext.require(state.transactions().restore(transaction), "duplicate transaction", source);

@@ -1,11 +1,13 @@
 package org.gridspace.server.engine.work;
 
+import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongIterable;
 import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Outcome;
@@ -26,6 +28,8 @@ import org.gridspace.server.engine.session.MatchParameters;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
+import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Operation;
@@ -51,6 +55,8 @@ public final class EntryMatcher {
     private final EngineLimits limits;
     private final List<RemovedEntry> gone = new ArrayList<>();
     private final List<BlockedRequest> gatherers = new ArrayList<>();
+
+    private final LongArrayList deferred = new LongArrayList(); // see searchesItself
 
     private record RemovedEntry(TypeNode type, byte[] fields) {}
 
@@ -85,14 +91,14 @@ public final class EntryMatcher {
         return waitFor(request, parameters, List.of(pattern), session, transaction);
     }
 
-    /** Takes the matching entries that are available now, or blocks until there is at least one. */
-    public Outcome takeBatch(
-            Request.TakeBatch request,
+    /** Takes or claims the matching entries that are available now, or blocks until there is at least one. */
+    Outcome takeBatch(
+            Operation.Waiting request,
+            MatchParameters parameters,
             List<CompiledTemplate> patterns,
             Session session,
             @Nullable Transaction transaction) {
-        MatchParameters parameters = MatchParameters.of(request, session);
-        EntryBatch batch = take(parameters, patterns, transaction);
+        EntryBatch batch = take(parameters, patterns, session, transaction);
         if (!batch.isEmpty()) {
             return deliver(parameters, session, transaction, batch);
         }
@@ -126,7 +132,7 @@ public final class EntryMatcher {
     public void retry(BlockedRequest wait) {
         MatchParameters parameters = wait.parameters();
         if (parameters.isBatch()) {
-            EntryBatch batch = take(parameters, wait.patterns(), wait.transaction());
+            EntryBatch batch = take(parameters, wait.patterns(), wait.session(), wait.transaction());
             if (batch.isEmpty()) {
                 waits.list(wait);
             } else {
@@ -156,6 +162,28 @@ public final class EntryMatcher {
             offer(each.nextLong());
         }
         endGathering();
+        for (int i = 0; i < deferred.size(); i++) {
+            offerDeferred(deferred.getLong(i));
+        }
+        deferred.clear();
+    }
+
+    /** Returns whether a blocked take chooses its entries itself, once all entries of the command have become visible. */
+    private static boolean searchesItself(BlockedRequest taker) {
+        return taker.parameters().claims() != null;
+    }
+
+    private void offerDeferred(long id) {
+        boolean wasServed = true;
+        while (wasServed && store.visible().contains(id)) {
+            TypeNode type = store.typeOf(id);
+            byte[] fields = store.table().fields(id);
+            BlockedRequest taker = firstTaker(waits.linesFor(type, fields), id, type, fields);
+            if (taker != null) {
+                retry(taker);
+            }
+            wasServed = taker != null && !taker.isListed();
+        }
     }
 
     private void offer(long id) {
@@ -201,6 +229,10 @@ public final class EntryMatcher {
     private void giveToFirst(Supplier<@Nullable BlockedRequest> first, long id, byte[] fields) {
         BlockedRequest taker;
         while ((taker = first.get()) != null) {
+            if (searchesItself(taker)) {
+                deferred.add(id);
+                return;
+            }
             if (!taker.parameters().isBatch()) {
                 satisfy(taker, id);
                 return;
@@ -333,6 +365,12 @@ public final class EntryMatcher {
 
     private Outcome deliver(
             MatchParameters parameters, Session session, @Nullable Transaction transaction, EntryBatch batch) {
+        if (parameters.claims() != null) {
+            var claimed = new Outcome.Attempted(
+                    batch.entries().stream().map(this::claimed).toList());
+            session.storeReceipt(parameters.origin().sequence(), claimed);
+            return claimed;
+        }
         var found = new Outcome.FoundBatch(batch.entries());
         if (transaction == null) {
             session.storeTakeReceipt(parameters.origin().sequence(), found, batch.expiries());
@@ -342,18 +380,46 @@ public final class EntryMatcher {
         return found;
     }
 
+    private AttemptedEntry claimed(FoundEntry entry) {
+        long id = entry.entryId();
+        return new AttemptedEntry(
+                entry,
+                Objects.requireNonNull(store.lock(id).taker()).id(),
+                store.attempts().get(id).failedAttempts(),
+                "");
+    }
+
     private EntryBatch take(
-            MatchParameters parameters, List<CompiledTemplate> patterns, @Nullable Transaction transaction) {
+            MatchParameters parameters,
+            List<CompiledTemplate> patterns,
+            Session session,
+            @Nullable Transaction transaction) {
+        MatchParameters.Claims claims = parameters.claims();
         var batch = new EntryBatch(parameters.maxEntries(), limits);
         var available = new MultiTemplateCursor(store, patterns, false, 0, true, transaction);
         long id;
         while (!batch.isFull() && (id = available.next()) >= 0) {
-            if (!batch.hasRoomFor(store.table().fields(id))) {
+            if (!batch.hasRoomFor(store.table().fields(id)) || claims != null && !mayClaim(claims, batch, id)) {
                 break;
             }
-            take(batch, transaction, id);
+            take(batch, claims == null ? transaction : beginClaim(claims, session, id), id);
         }
         return batch;
+    }
+
+    /**
+     * A client's crash counts against all entries that it has claimed, so an entry that has failed before is not claimed
+     * ahead. The batch ends at such an entry, because skipping them would be a scan.
+     */
+    private boolean mayClaim(MatchParameters.Claims claims, EntryBatch batch, long id) {
+        return (batch.isEmpty() || !transactions.isFull())
+                && (batch.size() < claims.count() || store.attempts().get(id).failedAttempts() == 0);
+    }
+
+    private Transaction beginClaim(MatchParameters.Claims claims, Session session, long id) {
+        Transaction transaction = transactions.begin(session, Long.MAX_VALUE, context.nowMillis());
+        transaction.claim(new Transaction.Claim(id, claims.retry()));
+        return transaction;
     }
 
     private void take(EntryBatch batch, @Nullable Transaction transaction, long id) {

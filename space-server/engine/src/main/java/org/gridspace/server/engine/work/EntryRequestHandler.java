@@ -11,6 +11,7 @@ import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.session.ApplyContext;
+import org.gridspace.server.engine.session.MatchParameters;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
 import org.gridspace.server.engine.session.Transaction;
@@ -114,6 +115,6 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
         }
         List<CompiledTemplate> patterns =
                 SessionScope.restrictToScope(validator.patterns(request.templates()), session);
-        return matcher.takeBatch(request, patterns, session, transaction);
+        return matcher.takeBatch(request, MatchParameters.of(request, session), patterns, session, transaction);
     }
 }

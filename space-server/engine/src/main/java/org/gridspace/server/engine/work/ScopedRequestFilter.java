@@ -10,6 +10,7 @@ import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.OperationHandlers;
@@ -68,6 +69,31 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
                 ? Math.min(ScopedCommandFilter.MAX_RANGE_BATCH_ENTRIES, request.maxEntries())
                 : request.maxEntries();
         return new Request.TakeBatch(request.sequence(), transaction, templates, request.timeoutMillis(), maxEntries);
+    }
+
+    @Override
+    public Operation claim(ClaimRequest.Claim request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
+    public Operation release(ClaimRequest.Release request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
+    public Operation writeAfter(ClaimRequest.WriteAfter request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
+    public Operation listDead(ClaimRequest.ListDead request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
+    public Operation revive(ClaimRequest.Revive request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
     }
 
     @Override

@@ -91,6 +91,7 @@ public final class SessionCommandHandler
         if (wait != null) {
             matcher.endWithoutEntry(wait, new Outcome.NothingFound());
         } else if (transaction != null) {
+            terminations.failClaim(transaction, "an administrator has aborted its claim");
             transactionHandler.fence(transaction);
         } else {
             return refused(Refusal.BAD_REQUEST, "it has ended already");

@@ -10,6 +10,7 @@ import org.gridspace.server.engine.session.BlockedRequestTable;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapNews;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.OperationHandlers;
@@ -39,6 +40,7 @@ public final class SessionRequestDispatcher {
         heapHandler = new HeapRequestHandler(state, lockHandler);
         handlers = new OperationHandlers<>(
                 new EntryRequestHandler(state),
+                new ClaimRequestHandler(state),
                 new LeaseRequestHandler(state),
                 new RegistrationAndMatchSetHandler(state),
                 state.transactionHandler(),
@@ -80,6 +82,7 @@ public final class SessionRequestDispatcher {
     private static boolean releasesResources(Operation request) {
         return request instanceof Request.Withdraw
                 || request instanceof Request.ReleaseLock
+                || request instanceof ClaimRequest.Release
                 || request instanceof HeapRequest.Sync sync
                         && !sync.step().releases().isEmpty()
                         && sync.timeoutMillis() == 0;

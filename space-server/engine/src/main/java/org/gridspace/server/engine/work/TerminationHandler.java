@@ -6,6 +6,7 @@ import it.unimi.dsi.fastutil.longs.LongList;
 import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import java.util.List;
 import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.session.ApplyContext;
@@ -20,6 +21,7 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +79,7 @@ public final class TerminationHandler {
         heaps.expire();
         long now = context.nowMillis();
         long id;
+        releaseDue();
         while ((id = transactions.deadlines().pollDue(now)) >= 0) {
             Transaction due = transactions.get(id);
             if (due != null) {
@@ -86,7 +89,7 @@ public final class TerminationHandler {
         while ((id = sessions.deadlines().pollDue(now)) >= 0) {
             Session due = sessions.get(id);
             if (due != null) {
-                endSession(due, true);
+                expireSession(due);
             }
         }
         while ((id = waits.deadlines().pollDue(now)) >= 0) {
@@ -103,9 +106,59 @@ public final class TerminationHandler {
         }
     }
 
+    private void releaseDue() {
+        long id = store.attempts().deadlines().pollDue(context.nowMillis());
+        if (id < 0) {
+            return;
+        }
+        var written = new LongRBTreeSet();
+        var returned = new LongRBTreeSet();
+        do {
+            AttemptTable.Row row = store.attempts().get(id);
+            store.setAttempts(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), AttemptTable.Row.READY));
+            (row.reason().isEmpty() ? written : returned).add(id);
+        } while ((id = store.attempts().deadlines().pollDue(context.nowMillis())) >= 0);
+        available(returned, AvailabilityCause.RETURNED);
+        available(written, AvailabilityCause.WRITTEN);
+    }
+
+    /** Makes dead entries available again, with all their attempts. */
+    void revive(LongList ids) {
+        ids.forEach(id -> store.setAttempts(id, AttemptTable.Row.NONE));
+        available(ids, AvailabilityCause.RETURNED);
+    }
+
+    /** Only the expiry of a session counts against its claims. In every other case, its client has ended it on purpose. */
+    private void expireSession(Session session) {
+        for (Transaction transaction : session.transactions().values()) {
+            failClaim(transaction, "the program that had claimed it has crashed, hung or lost its connection");
+        }
+        endSession(session, true);
+    }
+
+    /** Counts a failed attempt if the transaction is a claim. The caller must then abort the transaction. */
+    void failClaim(Transaction transaction, String reason) {
+        releaseClaim(transaction, ClaimRequest.Release.Kind.FAILED, 0, reason);
+    }
+
+    /** Decides what becomes of a claimed entry that still exists. The caller must then abort the transaction. */
+    void releaseClaim(Transaction transaction, ClaimRequest.Release.Kind kind, long delayMillis, String reason) {
+        Transaction.Claim claim = transaction.claim();
+        if (claim == null || !store.table().contains(claim.entryId())) {
+            return;
+        }
+        long id = claim.entryId();
+        AttemptTable.Row row = claim.after(store.attempts().get(id), kind, delayMillis, reason, context.nowMillis());
+        if (!row.isReady()) {
+            matcher.beforeRemoval(id);
+        }
+        store.setAttempts(id, row);
+    }
+
     private void onDeadline(Transaction transaction) {
         Transaction.CommitProtocol commitProtocol = transaction.commitProtocol();
         if (commitProtocol == null) {
+            failClaim(transaction, "its claim has expired");
             abort(transaction);
             return;
         }
@@ -138,7 +191,8 @@ public final class TerminationHandler {
 
     /** Returns the next time at which {@link #expire} has work to do. */
     public long nextDeadlineMillis() {
-        long entries = store.deadlines().next();
+        long entries =
+                Math.min(store.deadlines().next(), store.attempts().deadlines().next());
         long grants = Math.min(
                 registrations.grants().deadlines().next(),
                 matchSets.grants().deadlines().next());
@@ -193,8 +247,10 @@ public final class TerminationHandler {
             if (store.table().contains(id)) {
                 store.lock(id).takenBy(null);
                 store.removeLockIfFree(id);
-                store.removeFromSet(id);
-                freed.add(id);
+                if (store.attempts().get(id).isReady()) { // otherwise its claim has just made it delayed or dead
+                    store.removeFromSet(id);
+                    freed.add(id);
+                }
             }
         }
         available(freed, AvailabilityCause.RETURNED);

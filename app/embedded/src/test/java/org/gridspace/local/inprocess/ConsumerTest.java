@@ -1,0 +1,196 @@
+package org.gridspace.local.inprocess;
+
+import java.util.UUID;
+import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.gridspace.client.DeadEntry;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.EntryHandler;
+import org.gridspace.client.Query;
+import org.gridspace.client.ResultOptions;
+import org.gridspace.client.Retry;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks what the two kinds of consumer have in common.  */
+class ConsumerTest {
+    private static final Query<Work> WORK = Query.of(Work.class);
+    private static final Query<Done> DONE = Query.of(Done.class);
+    private static final Retry THRICE = Retry.attempts(3).backoff(Duration.ofMillis(1), Duration.ofMillis(5));
+    private static final Duration LONG = Duration.ofSeconds(30);
+
+    private final Grid grid = Grid.inProcess();
+    private final TypedSpace space = grid.typedSpace();
+    private final GridExecutor pool = grid.executor("consumers");
+
+    record Work(int number) {}
+
+    record Done(int number) {}
+
+    enum Kind {
+        THREADS,
+        POOL
+    }
+
+    @AfterEach
+    void close() {
+        pool.close();
+        grid.close();
+    }
+
+    private EntryConsumer consume(Kind kind, ResultOptions results, EntryHandler<Work> handler) {
+        return kind == Kind.THREADS
+                ? space.consume(WORK, THRICE, results, 4, handler)
+                : pool.consume(WORK, THRICE, results, handler);
+    }
+
+    private void write(int count) {
+        space.writeAll(IntStream.range(0, count).mapToObj(Work::new).toList(), TypedSpace.FOREVER);
+    }
+
+    private static Collection<?> solve(Work work) throws IOException {
+        return switch (work.number()) {
+            case 1 -> throw new IOException("no such street", new IllegalStateException("map is missing"));
+            case 2 -> throw new AssertionError("impossible");
+            case 3 -> null;
+            case 4 -> List.of(new Done(4), "no entry");
+            default -> List.of(new Done(work.number()));
+        };
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @SuppressWarnings("try")
+    void consume_someEntriesAreBad_handlesTheOthersOnceAndNamesTheCauses(Kind kind) {
+        write(500);
+
+        try (EntryConsumer consumer = consume(kind, ResultOptions.DEFAULT, ConsumerTest::solve)) {
+            await().until(() ->
+                    space.dead(WORK).count() == 4 && space.contents(DONE).count() >= 496);
+        }
+
+        assertThat(space.contents(DONE).map(Done::number))
+                .hasSize(496)
+                .doesNotHaveDuplicates()
+                .doesNotContain(1, 2, 3, 4);
+        List<DeadEntry<Work>> dead = space.dead(WORK).toList();
+        assertThat(dead).extracting(DeadEntry::attempts).containsOnly(3);
+        assertThat(dead.get(0).reason()).contains("IOException: no such street", "map is missing");
+        assertThat(dead.get(1).reason()).contains("impossible");
+        assertThat(dead.get(2).reason()).contains("returned null");
+        assertThat(dead.get(3).reason()).contains("cannot write", "String");
+    }
+
+    /** Uses system properties, because a task gets copies of the objects that it captures. */
+    private static Collection<?> waitForSignal(Work work, String signal) {
+        System.setProperty(signal + ".started." + work.number(), "yes");
+        await().until(() -> System.getProperty(signal) != null);
+        return List.of(new Done(work.number()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void close_whileHandlersRun_commitsThemAndReturnsTheRestUncounted(Kind kind) throws Exception {
+        String signal = "test.signal." + UUID.randomUUID();
+        write(200);
+        EntryConsumer consumer = consume(kind, ResultOptions.DEFAULT, work -> waitForSignal(work, signal));
+        await().until(() -> System.getProperty(signal + ".started.0") != null);
+        var closer = new Thread(consumer::close);
+
+        closer.start();
+        await().until(() -> closer.getState() == Thread.State.WAITING);
+        System.setProperty(signal, "go");
+        closer.join();
+
+        consumer.await();
+        List<Integer> started = IntStream.range(0, 200)
+                .filter(n -> System.clearProperty(signal + ".started." + n) != null)
+                .boxed()
+                .toList();
+        assertThat(space.contents(DONE).map(Done::number)).containsExactlyInAnyOrderElementsOf(started);
+        assertThat(started)
+                .hasSizeLessThanOrEqualTo(Math.max(4, Runtime.getRuntime().availableProcessors() + 1));
+        for (int i = started.size(); i < 200; i++) {
+            assertThat(space.claim(WORK, THRICE, Duration.ZERO).orElseThrow().attempt())
+                    .isEqualTo(1);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @SuppressWarnings("try")
+    void consume_withALease_writesResultsThatExpire(Kind kind) throws Exception {
+        CompletableFuture<Optional<Done>> seen = space.readAsync(DONE, LONG);
+        write(1);
+
+        try (EntryConsumer consumer =
+                consume(kind, ResultOptions.DEFAULT.lease(Duration.ofMillis(50)), ConsumerTest::solve)) {
+            assertThat(seen.get()).contains(new Done(0));
+        }
+
+        await().until(() -> space.read(DONE, Duration.ZERO).isEmpty());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void await_gridIsClosed_returns(Kind kind) throws Exception {
+        EntryConsumer consumer = consume(kind, ResultOptions.DEFAULT, ConsumerTest::solve);
+        write(1);
+        assertThat(space.take(DONE, LONG)).isPresent();
+
+        grid.close();
+
+        consumer.await();
+    }
+
+    @Test
+    void close_calledByTheHandler_commitsAndEnds() throws Exception {
+        var self = new CompletableFuture<EntryConsumer>();
+        self.complete(space.consume(WORK, 1, work -> {
+            self.get().close();
+            return solve(work);
+        }));
+        write(10);
+
+        self.get().await();
+
+        assertThat(space.contents(DONE)).containsExactly(new Done(0));
+        assertThat(space.contents(WORK)).hasSize(9);
+    }
+
+    @Test
+    void consume_entriesOfAnotherSpace_writesTheResultsThere() throws Exception {
+        try (Grid other = Grid.inProcess()) {
+            other.typedSpace().write(new Work(7), TypedSpace.FOREVER);
+
+            EntryConsumer consumer = pool.consume(other.typedSpace(), WORK, ConsumerTest::solve);
+
+            assertThat(other.typedSpace().take(DONE, LONG)).contains(new Done(7));
+            pool.shutdown();
+            consumer.await();
+        }
+    }
+
+    @Test
+    void consume_handlerCannotBeSent_isRefusedBeforeAnyClaim() {
+        var thread = new Thread(() -> {});
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> pool.consume(WORK, work -> List.of(new Done(thread.getPriority()))))
+                .withMessageContaining("Thread");
+    }
+}

@@ -1,0 +1,171 @@
+package org.gridspace.client;
+
+import java.rmi.RemoteException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.gridspace.client.session.Session;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.failure.RequestDenied;
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.Reply;
+import org.gridspace.wire.Request;
+
+/** Implements the methods of {@link TypedSpace} for single claims, delayed entries and dead entries. Immutable. */
+final class ClaimOperations {
+    /** Says why a space below feature level 6 refuses these operations. */
+    static final String NEEDS_UPGRADE =
+            "a host of the space runs a release without claims, delayed entries and dead entries";
+
+    private final RemoteSpace space;
+
+    /** @throws IllegalStateException if the view belongs to a transaction */
+    ClaimOperations(TypedSpace view) {
+        if (view instanceof RemoteTypedSpace remote && remote.hasTransaction()) {
+            throw new IllegalStateException("claims, delayed entries and dead entries cannot be part of a transaction;"
+                    + " call this method on the space itself");
+        }
+        space = view.standard();
+    }
+
+    RemoteSpace space() {
+        return space;
+    }
+
+    /** Returns the client's session once it is open, because only then is the version of the space known. */
+    static Session open(SpaceClient client) {
+        Session session = client.session();
+        if (!session.isConnected()) {
+            try {
+                return client.opened();
+            } catch (RemoteException e) {
+                throw TypedExceptionTranslator.translate(e);
+            }
+        }
+        return session;
+    }
+
+    SpaceClient client() {
+        return new RemoteTypedSpace(space, 0).client();
+    }
+
+    private Session session() {
+        Session session = open(client());
+        if (session.version() < ClaimRequest.SINCE) {
+            throw new RequestDenied(NEEDS_UPGRADE + "; upgrade all its hosts first", null);
+        }
+        return session;
+    }
+
+    <T> Optional<Claim<T>> claim(Query<T> query, Retry retry, Duration timeout) throws InterruptedException {
+        long timeoutMillis = JiniDurations.millis(timeout);
+        long startNanos = System.nanoTime();
+        for (long left = timeoutMillis;
+                ;
+                left = Math.max(0, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))) {
+            RemoteTypedSpace.requireUninterrupted();
+            Optional<SessionClaim<T>> found = RemoteTypedSpace.await(
+                            new ClaimCall<>(session(), space.guards(), query, retry, left, 1, 0)
+                                    .awaited()
+                                    .start())
+                    .map(claims -> claims.get(0));
+            if (found.isEmpty()) {
+                return Optional.empty();
+            }
+            String unusable = found.get().unpack(QuerySet.of(query));
+            if (unusable == null) {
+                return Optional.of(found.get());
+            }
+            RemoteTypedSpace.await(found.get().fail(unusable));
+        }
+    }
+
+    SpaceLease writeAfter(Object entry, Duration delay, Duration lease) {
+        PackedEntry packed = RemoteTypedSpace.pack(entry);
+        long delayMillis = JiniDurations.millis(delay);
+        long leaseMillis = JiniDurations.lease(lease);
+        SpaceClient client = client();
+        return call(
+                session(),
+                packed,
+                Reply.Written.class,
+                (sequence, typeId) -> Guards.over(
+                        space.guards(),
+                        new ClaimRequest.WriteAfter(
+                                sequence, new NewEntry(typeId, packed.fields(), leaseMillis), delayMillis)),
+                (written, sent) -> client.entryLease(
+                        written.entryId(), JiniDurations.expiration(sent, written.leaseMillis()), space.guards()));
+    }
+
+    <T> Stream<DeadEntry<T>> dead(Query<T> query) {
+        return Stream.iterate(
+                        deadAfter(query, 0),
+                        page -> !page.isEmpty(),
+                        page -> deadAfter(query, page.get(page.size() - 1).id()))
+                .flatMap(List::stream);
+    }
+
+    private <T> List<DeadEntry<T>> deadAfter(Query<T> query, long afterEntryId) {
+        Session session = session();
+        QuerySet<T> queries = QuerySet.of(query);
+        return call(
+                session,
+                query.template().entry(),
+                Reply.Attempted.class,
+                (sequence, typeId) ->
+                        new ClaimRequest.ListDead(sequence, query.template().numbered(typeId, session), afterEntryId),
+                (page, sent) -> page.entries().stream()
+                        .map(each -> new DeadEntry<>(queries, TakeBatchCall.packed(session, each.entry()), each))
+                        .toList());
+    }
+
+    /** Revives or removes the matching dead entries. An entry that dies again meanwhile is not revived twice. */
+    long revive(Query<?> query, boolean removes) {
+        long count = 0;
+        long[] ids = {0};
+        do {
+            long after = ids[ids.length - 1];
+            Session session = session();
+            ids = call(
+                    session,
+                    query.template().entry(),
+                    Reply.Committed.class,
+                    (sequence, typeId) -> Guards.over(
+                            space.guards(),
+                            new ClaimRequest.Revive(
+                                    sequence,
+                                    query.template().numbered(typeId, session),
+                                    after,
+                                    Long.MAX_VALUE,
+                                    removes)),
+                    (revived, sent) -> revived.entryIds());
+            count += ids.length;
+        } while (ids.length > 0);
+        return count;
+    }
+
+    /** Creates a request from its sequence number and the type ID of its entry or template. */
+    @FunctionalInterface
+    private interface RequestFactory {
+        Request create(long sequence, int typeId);
+    }
+
+    private static <R extends Reply, T> T call(
+            Session session,
+            PackedEntry entry,
+            Class<R> reply,
+            RequestFactory request,
+            SimpleCall.ResultMapper<R, T> mapper) {
+        var call = new SimpleCall<>(reply, mapper).awaitedIn(session);
+        session.typeIds()
+                .with(
+                        entry.type(),
+                        typeId ->
+                                call.send(session, entry.fields().length, sequence -> request.create(sequence, typeId)),
+                        call::failed);
+        return RemoteTypedSpace.await(call.future());
+    }
+}

@@ -1,0 +1,272 @@
+package org.gridspace.client;
+
+import java.lang.System.Logger.Level;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.gridspace.client.session.Session;
+import org.gridspace.common.Backoff;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.TokenBucket;
+import org.gridspace.failure.GridException;
+import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.LeaseExpired;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.failure.RequestDenied;
+import org.gridspace.failure.TransactionEnded;
+import org.gridspace.vocabulary.Timeout;
+import org.gridspace.wire.ClaimRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part that all consumers share: it finds a session to claim in, ends claims, reports failures, and tracks the consumer's
+ * threads. A subclass decides when to claim, and runs the handler. Thread-safe.
+ */
+abstract class ConsumerCore<T> implements EntryConsumer {
+    private static final System.Logger LOG = System.getLogger(EntryConsumer.class.getName());
+    private static final Backoff PAUSE_MILLIS = new Backoff(50, 1_000);
+
+    /** A warning costs ten tokens, so there are ten at once, and then one in ten seconds. */
+    private static final int WARNING_COST = 10;
+
+    private final RemoteSpace space;
+    private final Query<T> query;
+    private final QuerySet<T> unpacker;
+    private final Retry retry;
+    private final long leaseMillis;
+    private final long outageNanos = Timeout.SPACE_OUTAGE.nanos();
+    private final TokenBucket warnings = new TokenBucket(1, 10L * WARNING_COST, System.nanoTime());
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final Supplier<CompletableFuture<?>> exitAction = this::onExit;
+    private final AtomicReference<@Nullable GridException> failure = new AtomicReference<>();
+    private volatile SpaceClient client;
+    private volatile String obstacle = ""; // why claims fail at present; written under the monitor
+    private long pauseMillis; // guarded by this, as is the next field
+    private long obstacleSinceNanos;
+
+    ConsumerCore(TypedSpace view, Query<T> query, Retry retry, ResultOptions results) {
+        if (query.template().entry().type().isJobEntry()) {
+            throw new IllegalArgumentException(
+                    query.type().getName() + " is reserved for running jobs, and cannot be consumed");
+        }
+        var operations = new ClaimOperations(view);
+        this.space = operations.space();
+        this.query = query;
+        this.unpacker = QuerySet.of(query);
+        this.retry = Objects.requireNonNull(retry, "retry must not be null");
+        this.leaseMillis = results.leaseMillis();
+        this.client = operations.client();
+    }
+
+    /** Claims and handles entries until the consumer stops. Runs on each of its threads. */
+    abstract void run() throws InterruptedException;
+
+    /** Wakes the threads, because the consumer is stopping. Must not block. */
+    abstract void wake();
+
+    /** Called when the JVM exits. The session is closed afterwards, which returns all claims without counting an attempt. */
+    CompletableFuture<?> onExit() {
+        stop(null);
+        return CompletableFuture.completedFuture(null);
+    }
+
+    final EntryConsumer start(int threadCount) {
+        SpaceClients.addExitAction(exitAction);
+        for (int i = 1; i <= threadCount; i++) {
+            threads.add(DaemonThreads.create(
+                    "gridspace-consumer-" + query.type().getSimpleName() + "-" + i, this::runToEnd));
+        }
+        List.copyOf(threads).forEach(Thread::start);
+        return this;
+    }
+
+    @SuppressWarnings("checkstyle:IllegalCatch") // the boundary of a thread
+    private void runToEnd() {
+        try {
+            run();
+        } catch (InterruptedException | RuntimeException | Error e) {
+            stop(new GridUnavailable(this + " has ended unexpectedly: " + e, e));
+        } finally {
+            threads.remove(Thread.currentThread());
+            if (threads.isEmpty()) {
+                SpaceClients.removeExitAction(exitAction);
+                ended.countDown();
+            }
+        }
+    }
+
+    /** Makes the consumer end, without waiting. {@code why} is null for an orderly end. */
+    final void stop(@Nullable GridException why) {
+        if (why != null && !isStopping() && failure.compareAndSet(null, why)) {
+            LOG.log(Level.ERROR, "{0} stops: {1}", this, why.getMessage());
+        }
+        stopping.countDown();
+        wake();
+    }
+
+    final boolean isStopping() {
+        return stopping.getCount() == 0;
+    }
+
+    @Override
+    public final void await() throws InterruptedException {
+        ended.await();
+        GridException why = failure.get();
+        if (why != null) {
+            throw why;
+        }
+    }
+
+    @Override
+    public final void close() {
+        stop(null);
+        try {
+            if (!threads.contains(Thread.currentThread())) {
+                ended.await();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns a session in which to claim. If there is none at present, pauses and returns null. */
+    final @Nullable Session session() throws InterruptedException {
+        try {
+            Session session = ClaimOperations.open(client);
+            if (session.version() >= ClaimRequest.SINCE) {
+                return session;
+            }
+            pause("waits for an upgrade: " + ClaimOperations.NEEDS_UPGRADE);
+        } catch (GridException e) {
+            onClaimFailed(e);
+        }
+        return null;
+    }
+
+    /** Prepares a request for {@code count} entries and {@code ahead} further ones. It waits unless {@code count} is 0. */
+    final ClaimCall<T> newClaim(Session session, int count, int ahead) {
+        if (!obstacle.isEmpty() && session.isConnected()) {
+            onReachable();
+        }
+        return new ClaimCall<>(session, space.guards(), query, retry, count == 0 ? 0 : Long.MAX_VALUE, count, ahead);
+    }
+
+    private synchronized void onReachable() {
+        obstacle = "";
+        pauseMillis = 0;
+    }
+
+    /** Pauses before the next claim, or stops the consumer if none can succeed. */
+    final void onClaimFailed(Throwable problem) throws InterruptedException {
+        RuntimeException why = TypedExceptionTranslator.translate(problem);
+        PolicyDenied denial = RequestRefused.denialOf(problem);
+        if (client.isClosed() || denial != null) {
+            stop(denial);
+        } else if (why instanceof RequestDenied) { // a limit of the space
+            warn("cannot claim an entry, and tries again: " + why.getMessage(), null);
+            stopping.await(PAUSE_MILLIS.longest(), TimeUnit.MILLISECONDS);
+        } else if (pause("waits for the space " + client.address().name() + ", which is unreachable") > outageNanos) {
+            stop(new GridUnavailable(
+                    "the space has been unreachable for longer than " + Timeout.SPACE_OUTAGE.property() + " allows: "
+                            + why.getMessage(),
+                    why));
+        } else if (!isStopping()) {
+            client = space.findAgain(client);
+        }
+    }
+
+    /** Reports an obstacle once, and waits. Returns for how many nanoseconds the obstacle has lasted. */
+    private long pause(String cause) throws InterruptedException {
+        long millis;
+        long lastedNanos;
+        synchronized (this) {
+            if (!cause.equals(obstacle)) {
+                obstacle = cause;
+                obstacleSinceNanos = System.nanoTime();
+                LOG.log(Level.WARNING, "{0} {1}", this, cause);
+            }
+            pauseMillis = PAUSE_MILLIS.after(pauseMillis);
+            millis = pauseMillis;
+            lastedNanos = System.nanoTime() - obstacleSinceNanos;
+        }
+        stopping.await(millis, TimeUnit.MILLISECONDS);
+        return lastedNanos;
+    }
+
+    /** Returns null if the entry is ready for its handler. Otherwise ends the claim, and returns the future of that request. */
+    final @Nullable CompletableFuture<Void> endIfUnusable(SessionClaim<T> claim) {
+        if (isStopping()) {
+            return claim.abort();
+        }
+        String unusable = claim.unpack(unpacker);
+        return unusable == null ? null : fail(claim, unusable, null);
+    }
+
+    /** Commits a handler's results, or fails the attempt if they cannot be written. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // the program's accessors and serialization methods run
+    final CompletableFuture<Void> commit(SessionClaim<T> claim, @Nullable Collection<?> results, boolean awaited) {
+        if (results == null) {
+            return fail(claim, "the handler returned null; return List.of() to write nothing", null);
+        }
+        CommitCall commit;
+        try {
+            commit = SessionClaim.prepare(results, leaseMillis);
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            return fail(claim, "cannot write the handler's results: " + e, null);
+        }
+        CompletableFuture<Void> sent = claim.send(commit, awaited);
+        sent.whenComplete((done, problem) -> {
+            if (problem != null) {
+                onCommitFailed(claim, problem);
+            }
+        });
+        return sent;
+    }
+
+    private void onCommitFailed(SessionClaim<T> claim, Throwable problem) {
+        RuntimeException why = TypedExceptionTranslator.translate(problem);
+        if (why instanceof RequestDenied) {
+            fail(claim, "cannot write the handler's results: " + why.getMessage(), null);
+            return;
+        } else if (why instanceof PolicyDenied || why instanceof LeaseExpired) { // no other entry would fare better
+            stop(
+                    why instanceof GridException denied
+                            ? denied
+                            : new TransactionEnded(String.valueOf(why.getMessage()), why));
+        } else if (!client.isClosed()) {
+            warn("has lost its claim of " + claim + ", which may be handled again: " + why.getMessage(), null);
+        }
+        claim.abort();
+    }
+
+    /** Fails an attempt. {@code thrown} is the handler's exception, if there is one. */
+    final CompletableFuture<Void> fail(SessionClaim<T> claim, String reason, @Nullable Throwable thrown) {
+        String next = claim.isLast() ? "It is now dead; see `gridspace dead`" : "It will be retried";
+        warn(
+                "has failed attempt " + claim.attempt() + " of " + claim + ": " + SessionClaim.cleaned(reason) + ". "
+                        + next,
+                claim.attempt() == 1 ? thrown : null);
+        return claim.fail(reason);
+    }
+
+    /** Logs a warning, unless there have been many recently. */
+    final void warn(String what, @Nullable Throwable thrown) {
+        if (warnings.tryTake(WARNING_COST, System.nanoTime())) {
+            LOG.log(Level.WARNING, this + " " + what, thrown);
+        }
+    }
+
+    @Override
+    public final String toString() {
+        return "The consumer of " + query.type().getName();
+    }
+}

@@ -1,0 +1,174 @@
+package org.gridspace.client;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.client.consumer.HandlerRunner;
+import org.gridspace.client.consumer.HandlerRunner.Verdict;
+import org.gridspace.client.session.Session;
+import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.wire.ClaimRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes claimed entries to a {@link HandlerRunner}, and commits their results. One thread does all of this, and sends the commits
+ * that are ready and the next claim in one write.
+ *
+ * <p>Claimed entries that wait for a slot defeat priorities, and are kept from other consumers. So the consumer claims one entry
+ * for each slot, and as many more as it has recently finished in {@value #AHEAD_MILLIS} ms, which covers their way to the workers and
+ * back.
+ */
+final class PipelinedConsumer<T> extends ConsumerCore<T> {
+    private static final long AHEAD_MILLIS = 50;
+    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long POSTPONE_MILLIS = 10_000;
+
+    private final HandlerRunner<T> runner;
+
+    /** With a single attempt, a crash of this program would kill entries whose handler has never run. */
+    private final boolean claimsAhead;
+
+    private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
+
+    // The remaining fields are confined to the consumer's thread.
+    private final List<CompletableFuture<Void>> ending = new ArrayList<>();
+    private final Queue<SessionClaim<T>> claimed = new ArrayDeque<>();
+    private @Nullable PendingMatch<List<SessionClaim<T>>> request;
+    private @Nullable Throwable claimFailure;
+    private boolean hasFoundNothing; // since the last verdict
+    private int running;
+    private int ahead = 1;
+    private int finished; // since the last tick
+    private long tickedAtNanos = System.nanoTime();
+
+    PipelinedConsumer(TypedSpace space, Query<T> query, Retry retry, ResultOptions results, HandlerRunner<T> runner) {
+        super(space, query, retry, results);
+        this.runner = runner;
+        this.claimsAhead = retry.policy().attempts() > 1;
+    }
+
+    @Override
+    void run() throws InterruptedException {
+        runner.closed().thenAccept(why -> stop(why.orElse(null)));
+        List<Runnable> due = new ArrayList<>();
+        while (!isStopping() || running > 0 || request != null) {
+            Session session = isStopping() ? null : session();
+            events.drainTo(due);
+            if (session == null) {
+                due.forEach(Runnable::run);
+            } else {
+                session.batch(() -> {
+                    due.forEach(Runnable::run);
+                    claimIfNeeded(session);
+                });
+            }
+            due.clear();
+            startClaimed();
+            tickIfDue();
+            if (claimFailure != null) {
+                onClaimFailed(claimFailure);
+                claimFailure = null;
+            } else if (running > 0 || request != null) {
+                awaitEvent(due);
+            }
+        }
+        ending.forEach(end -> end.exceptionally(reported -> null).join());
+    }
+
+    private void awaitEvent(List<Runnable> due) throws InterruptedException {
+        if (request != null && isStopping()) {
+            request.withdraw();
+        }
+        Runnable event = events.poll(running > 0 ? TICK_NANOS : Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        if (event != null) {
+            due.add(event);
+        }
+    }
+
+    @Override
+    void wake() {
+        events.add(() -> {});
+    }
+
+    /** Returns the number of entries that share a message. Each slot has two such batches, so that it need not wait. */
+    private int batchSize() {
+        return Math.max(1, ahead / (2 * runner.slots()));
+    }
+
+    private void claimIfNeeded(Session session) {
+        int missing = runner.slots() - running - claimed.size();
+        int free = Math.min(RequestLimits.CLAIMED_ENTRIES, Math.max(0, missing));
+        int further = claimsAhead ? ahead + Math.min(0, missing) : 0;
+        if (request == null && claimFailure == null && (free > 0 || further >= batchSize() && !hasFoundNothing)) {
+            request = newClaim(session, free, further).start();
+            request.future().whenComplete((found, problem) -> events.add(() -> onClaimed(found, problem)));
+        }
+    }
+
+    private void onClaimed(Optional<List<SessionClaim<T>>> found, @Nullable Throwable problem) {
+        request = null;
+        claimFailure = problem;
+        if (problem == null) {
+            hasFoundNothing = found.isEmpty();
+            found.ifPresent(claimed::addAll);
+        }
+    }
+
+    private void startClaimed() {
+        int batchSize = batchSize();
+        for (int count = 1; !claimed.isEmpty(); count++) {
+            SessionClaim<T> claim = claimed.remove();
+            CompletableFuture<Void> ended = endIfUnusable(claim);
+            if (ended == null) {
+                running++;
+                runner.start(
+                        claim.entry(),
+                        claim.isLast(),
+                        batchSize > 1 && claim.attempt() == 1,
+                        verdict -> events.add(() -> onVerdict(claim, verdict)));
+            } else {
+                ending.add(ended);
+            }
+            if (count % batchSize == 0 || claimed.isEmpty()) {
+                runner.flush();
+            }
+        }
+    }
+
+    private void onVerdict(SessionClaim<T> claim, Verdict verdict) {
+        running--;
+        finished++;
+        hasFoundNothing = false;
+        if (verdict instanceof HandlerRunner.Handled handled) {
+            ending.add(commit(claim, handled.results(), false));
+        } else if (verdict instanceof HandlerRunner.Failed failed) {
+            ending.add(fail(claim, failed.reason(), failed.thrown()));
+        } else if (verdict instanceof HandlerRunner.Postponed postponed) {
+            warn("postpones " + claim + ": " + SessionClaim.cleaned(postponed.reason()), null);
+            ending.add(claim.send(ClaimRequest.Release.Kind.POSTPONED, POSTPONE_MILLIS, postponed.reason()));
+        } else {
+            ending.add(claim.abort());
+        }
+    }
+
+    private void tickIfDue() {
+        long elapsedNanos = System.nanoTime() - tickedAtNanos;
+        if (elapsedNanos < TICK_NANOS) {
+            return;
+        }
+        long recent = finished * TimeUnit.MILLISECONDS.toNanos(AHEAD_MILLIS) / elapsedNanos;
+        ahead = (int) Math.max(1, Math.min(RequestLimits.CLAIMED_ENTRIES, recent));
+        finished = 0;
+        tickedAtNanos += elapsedNanos;
+        ending.removeIf(CompletableFuture::isDone);
+        if (running > 0) {
+            runner.tick(isStopping());
+        }
+    }
+}

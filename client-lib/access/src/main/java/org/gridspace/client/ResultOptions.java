@@ -1,0 +1,64 @@
+package org.gridspace.client;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import org.gridspace.annotation.PublicApi;
+
+/**
+ * Determines how a consumer writes the entries that its handler returns. Immutable.
+ *
+ * <pre>{@code
+ * ResultOptions results = ResultOptions.DEFAULT.lease(Duration.ofDays(7)).acceptFromUntrusted(Shipment.class);
+ * }</pre>
+ */
+@PublicApi
+public final class ResultOptions {
+    /** The entries never expire, and only trusted workers run the handler. */
+    public static final ResultOptions DEFAULT = new ResultOptions(Long.MAX_VALUE, Set.of());
+
+    private final long leaseMillis;
+    private final Set<Class<?>> accepted;
+
+    private ResultOptions(long leaseMillis, Set<Class<?>> accepted) {
+        this.leaseMillis = leaseMillis;
+        this.accepted = accepted;
+    }
+
+    /**
+     * Returns a copy with which the entries expire.
+     *
+     * @param lease the maximum time for which each entry stays in the space; must be positive
+     */
+    public ResultOptions lease(Duration lease) {
+        return new ResultOptions(JiniDurations.lease(lease), accepted);
+    }
+
+    /**
+     * Returns a copy with which workers that the job does not trust also run the handler. Such a worker sees the entries that it
+     * handles, and can have any entries of exactly the given classes written, with the rights of the consuming program. If it
+     * returns another class, the handler runs again on a trusted worker.
+     *
+     * @param classes records or {@code Entry} classes, which are added to those named earlier
+     */
+    public ResultOptions acceptFromUntrusted(Class<?>... classes) {
+        var more = new HashSet<>(accepted);
+        for (Class<?> type : classes) {
+            if (SpaceClients.codec().typeOf(type).isJobEntry()) {
+                throw new IllegalArgumentException(
+                        type.getName() + " is reserved for running jobs; name your own entry classes");
+            }
+            more.add(type);
+        }
+        return new ResultOptions(leaseMillis, Set.copyOf(more));
+    }
+
+    /** Returns the classes that {@link #acceptFromUntrusted} has named. */
+    public Set<Class<?>> acceptedFromUntrusted() {
+        return accepted;
+    }
+
+    long leaseMillis() {
+        return leaseMillis;
+    }
+}

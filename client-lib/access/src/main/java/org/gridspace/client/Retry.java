@@ -1,0 +1,76 @@
+package org.gridspace.client;
+
+import java.time.Duration;
+import org.gridspace.annotation.PublicApi;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Determines how often a claimed entry is attempted, and how long it is delayed after a failed attempt. An entry whose last
+ * attempt has failed is <em>dead</em>: it stays in the space, but only {@link TypedSpace#dead} finds it. Immutable.
+ *
+ * <pre>{@code
+ * Retry retry = Retry.attempts(5).backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
+ * }</pre>
+ */
+@PublicApi
+public final class Retry {
+    /** Five attempts, with a backoff from one second to five minutes. */
+    public static final Retry DEFAULT = new Retry(new RetryPolicy(5, 1_000, 300_000));
+
+    private final RetryPolicy policy;
+
+    private Retry(RetryPolicy policy) {
+        this.policy = policy;
+    }
+
+    /**
+     * Returns a policy with the default backoff. A crash of the consuming program counts against every entry that it has
+     * claimed, so allow at least three attempts.
+     *
+     * @param attempts the number of attempts, including the first; at least 1
+     */
+    public static Retry attempts(int attempts) {
+        if (attempts < 1) {
+            throw new IllegalArgumentException("the number of attempts must be at least 1: " + attempts);
+        }
+        return new Retry(
+                new RetryPolicy(attempts, DEFAULT.policy.firstDelayMillis(), DEFAULT.policy.longestDelayMillis()));
+    }
+
+    /**
+     * Returns a copy with another backoff. The delay doubles with each failed attempt, and is lengthened by up to an eighth so
+     * that entries that fail together do not return together.
+     *
+     * @param first the delay after the first failed attempt; zero for no delays
+     * @param longest the upper bound of the delay; at least {@code first}
+     */
+    public Retry backoff(Duration first, Duration longest) {
+        var changed = new RetryPolicy(policy.attempts(), JiniDurations.millis(first), JiniDurations.millis(longest));
+        if (!changed.isValid()) {
+            throw new IllegalArgumentException(
+                    "the first delay, " + first + ", must not exceed the longest delay, " + longest);
+        }
+        return new Retry(changed);
+    }
+
+    RetryPolicy policy() {
+        return policy;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Retry retry && policy.equals(retry.policy);
+    }
+
+    @Override
+    public int hashCode() {
+        return policy.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "Retry[" + policy.attempts() + " attempts, backoff from " + policy.firstDelayMillis() + " to "
+                + policy.longestDelayMillis() + " ms]";
+    }
+}

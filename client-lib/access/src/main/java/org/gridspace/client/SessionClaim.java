@@ -1,0 +1,163 @@
+package org.gridspace.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.gridspace.client.session.Session;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.failure.EntryUnusable;
+import org.gridspace.failure.GridException;
+import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.wire.ClaimRequest.Release;
+import org.gridspace.wire.Reply;
+import org.gridspace.wire.Request;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link Claim} as a transaction of the session that made the claim. Thread-safe. */
+final class SessionClaim<T> implements Claim<T> {
+    private final Session session;
+    private final @Nullable Guards guards;
+    private final AttemptedEntry claimed;
+    private final PackedEntry packed;
+    private final RetryPolicy retry;
+    private final AtomicBoolean isDecided = new AtomicBoolean();
+    private volatile @Nullable T entry;
+
+    SessionClaim(
+            Session session, @Nullable Guards guards, AttemptedEntry claimed, PackedEntry packed, RetryPolicy retry) {
+        this.session = session;
+        this.guards = guards;
+        this.claimed = claimed;
+        this.packed = packed;
+        this.retry = retry;
+    }
+
+    /** Deserializes the entry, which {@link #entry} requires. Returns the reason why that has failed, or null. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // the program's constructors and deserialization methods run
+    @Nullable
+    String unpack(QuerySet<T> query) {
+        try {
+            entry = query.unpack(packed);
+            return null;
+        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+            return e instanceof EntryUnusable ? String.valueOf(e.getMessage()) : "cannot unpack the entry: " + e;
+        }
+    }
+
+    @Override
+    public T entry() {
+        return Objects.requireNonNull(entry);
+    }
+
+    @Override
+    public int attempt() {
+        return claimed.failedAttempts() + 1;
+    }
+
+    /** Returns whether the entry is dead if this attempt fails. */
+    boolean isLast() {
+        return attempt() >= retry.attempts();
+    }
+
+    @Override
+    public void commit(Collection<?> results, Duration lease) {
+        CommitCall commit = prepare(results, JiniDurations.lease(lease));
+        decide(() -> send(commit, true));
+    }
+
+    @Override
+    public void retryIn(Duration delay, String reason) {
+        long millis = JiniDurations.millis(delay);
+        decide(() -> send(Release.Kind.FAILED_WITH_DELAY, millis, reason));
+    }
+
+    @Override
+    public void reject(String reason) {
+        decide(() -> send(Release.Kind.REJECTED, 0, reason));
+    }
+
+    @Override
+    public void release() {
+        decide(this::abort);
+    }
+
+    @Override
+    public void close() {
+        if (!isDecided.getAndSet(true)) {
+            try {
+                RemoteTypedSpace.await(fail("its claim was closed without a commit"));
+            } catch (GridException lost) {
+                // The space returns the entry when the session ends.
+            }
+        }
+    }
+
+    private void decide(Supplier<CompletableFuture<Void>> request) {
+        if (isDecided.getAndSet(true)) {
+            throw new IllegalStateException("the claim of " + this + " has already been decided or closed");
+        }
+        boolean hasEnded = false;
+        try {
+            RemoteTypedSpace.await(request.get());
+            hasEnded = true;
+        } finally {
+            isDecided.set(hasEnded);
+        }
+    }
+
+    /** @throws IllegalArgumentException if the results are no valid entries, or are too large */
+    static CommitCall prepare(Collection<?> results, long leaseMillis) {
+        List<PackedEntry> entries = new ArrayList<>(results.size());
+        for (Object result : results) {
+            entries.add(RemoteTypedSpace.pack(result));
+        }
+        return new CommitCall(entries, leaseMillis);
+    }
+
+    /** Sends a commit. If {@code awaited}, the caller waits for the result immediately. */
+    CompletableFuture<Void> send(CommitCall commit, boolean awaited) {
+        return commit.send(session, claimed.transaction(), guards, awaited);
+    }
+
+    /** Fails this attempt. */
+    CompletableFuture<Void> fail(String reason) {
+        return send(Release.Kind.FAILED, 0, reason);
+    }
+
+    /** Returns the entry without counting an attempt. */
+    CompletableFuture<Void> abort() {
+        return send(sequence -> new Request.Abort(sequence, claimed.transaction()));
+    }
+
+    CompletableFuture<Void> send(Release.Kind kind, long delayMillis, String reason) {
+        String line = cleaned(reason);
+        return send(sequence -> new Release(sequence, claimed.transaction(), kind, delayMillis, line));
+    }
+
+    private CompletableFuture<Void> send(LongFunction<Request> request) {
+        return session.isClosed()
+                ? Held.lost()
+                : SimpleCall.withoutResult(Reply.Done.class).send(session, 0, request);
+    }
+
+    /** Returns a reason as the space stores it. */
+    static String cleaned(String reason) {
+        String line = reason.isBlank() ? "no reason was given" : reason.strip().replace('\n', ' ');
+        return DeathCertificate.cleaned(line, RequestLimits.REASON_CHARS);
+    }
+
+    /** Returns the entry's number, but not its content. */
+    @Override
+    public String toString() {
+        return "entry " + claimed.entry().entryId();
+    }
+}

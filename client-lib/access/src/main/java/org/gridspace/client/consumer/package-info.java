@@ -1,0 +1,10 @@
+/**
+ * The interface between a consumer and the executor that runs its handler on workers. The consumer's thread calls it. This package
+ * may import {@code org.gridspace.failure}.
+ */
+@Internal
+@NullMarked
+package org.gridspace.client.consumer;
+
+import org.gridspace.annotation.Internal;
+import org.jspecify.annotations.NullMarked;

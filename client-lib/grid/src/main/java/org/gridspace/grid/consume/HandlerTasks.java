@@ -1,0 +1,259 @@
+package org.gridspace.grid.consume;
+
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.gridspace.client.EntryHandler;
+import org.gridspace.client.consumer.HandlerRunner;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.StackTraces;
+import org.gridspace.failure.GridException;
+import org.gridspace.grid.outcome.JobTasks;
+import org.gridspace.grid.result.ResultReader;
+import org.gridspace.grid.state.HandlerAttempt;
+import org.gridspace.grid.state.JobContext;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.TaskWindow;
+import org.gridspace.grid.state.WorkerPlacement;
+import org.gridspace.grid.submit.JobDispatchContext;
+import org.gridspace.job.ResultEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the handler of one consumer as tasks of a job, and decides which workers may get an entry. An untrusted worker gets none
+ * unless the program has named the classes that it may return, and never an entry's last attempt. Thread-safe.
+ */
+public final class HandlerTasks<T> implements HandlerRunner<T> {
+    private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The pause between two counts of the workers is at least this many times as long as a count. */
+    private static final int COUNT_PAUSE_FACTOR = 50;
+
+    private static final String NO_TRUSTED_WORKER =
+            "the grid has no worker that this job trusts; start a worker of this program's"
+                    + " owner, or name another owner with JobOptions.Builder.trust";
+
+    private final Job job;
+    private final JobContext context;
+    private final EntryHandler<? super T> handler;
+    private final Class<?> program;
+    private final Set<Class<?>> accepted;
+    private final boolean areAllTrusted;
+    private final Map<TaskFuture<?>, Run> unfinished = new ConcurrentHashMap<>();
+    private final AtomicBoolean isCounting = new AtomicBoolean();
+    private final AtomicBoolean hasReportedRerun = new AtomicBoolean();
+    private volatile long nextCountNanos = System.nanoTime();
+    private volatile int slots = 1;
+    private volatile boolean lacksTrustedWorker;
+
+    /**
+     * The parts of a job's master that a consumer uses.
+     *
+     * @param announcer makes the job visible, and checks that a task can be sent
+     */
+    public record Job(
+            JobContext context,
+            JobDispatchContext workers,
+            JobTasks tasks,
+            Consumer<TaskFuture<?>> announcer,
+            Consumer<TaskFuture<?>> submitter) {}
+
+    /**
+     * Announces the job.
+     *
+     * @param creator the class that created the executor
+     * @param accepted the classes that untrusted workers may return
+     * @throws IllegalArgumentException if the handler cannot be serialized, or no worker can ever be trusted
+     */
+    public HandlerTasks(Job job, Class<?> creator, Set<Class<?>> accepted, EntryHandler<? super T> handler) {
+        this.job = job;
+        this.context = job.context();
+        this.handler = Objects.requireNonNull(handler, "handler must not be null");
+        this.program = TaskFuture.programOf(handler, creator);
+        this.accepted = accepted;
+        this.areAllTrusted = context.grid().placement() != WorkerPlacement.STANDING
+                || context.trusted().isRequired();
+        if (!areAllTrusted) {
+            context.trusted().requireKey("a consumer needs a trusted worker");
+        }
+        job.announcer().accept(future(null));
+        countIfDue();
+    }
+
+    private TaskFuture<@Nullable Object> future(@Nullable T entry) {
+        return new TaskFuture<>(
+                new HandlerTask<T>(handler, entry), program, context.grid().callbacks());
+    }
+
+    @Override
+    public void start(T entry, boolean isLast, boolean mayBatch, Consumer<Verdict> receiver) {
+        new Run(entry, new HandlerAttempt(!areAllTrusted && (isLast || accepted.isEmpty()), mayBatch), receiver)
+                .submit();
+    }
+
+    @Override
+    public void flush() {
+        job.tasks().flush();
+    }
+
+    @Override
+    public int slots() {
+        return slots;
+    }
+
+    @Override
+    public CompletableFuture<Optional<GridException>> closed() {
+        return context.lifecycle()
+                .closed()
+                .thenApply(any -> Optional.ofNullable(context.lifecycle().abortCause()));
+    }
+
+    @Override
+    public void tick(boolean isClosing) {
+        if (isClosing) {
+            withdraw(run -> true, new Returned());
+            return;
+        }
+        countIfDue();
+        if (lacksTrustedWorker
+                && !accepted.isEmpty()) { // these entries must not keep the others from the untrusted workers
+            withdraw(
+                    run -> run.attempt.needsTrustedWorker(),
+                    new Postponed("it needs a trusted worker, but " + NO_TRUSTED_WORKER));
+        }
+    }
+
+    private void withdraw(Predicate<Run> isChosen, Verdict verdict) {
+        Set<Integer> numbers = new HashSet<>();
+        unfinished.forEach((future, run) -> {
+            if (isChosen.test(run)) {
+                numbers.add(future.task());
+            }
+        });
+        if (!numbers.isEmpty()) {
+            job.tasks().withdrawUnstarted(numbers::contains, future -> end(future, verdict));
+        }
+    }
+
+    private void end(TaskFuture<?> future, Verdict verdict) {
+        Run run = unfinished.remove(future);
+        if (run != null) {
+            run.receiver.accept(verdict);
+        }
+    }
+
+    private void countIfDue() {
+        if (System.nanoTime() - nextCountNanos >= 0 && isCounting.compareAndSet(false, true)) {
+            DaemonThreads.start("gridspace-count-slots", this::count);
+        }
+    }
+
+    private void count() {
+        long startNanos = System.nanoTime();
+        long all = 0;
+        try {
+            all = job.workers().slots(false);
+            long trusted = areAllTrusted ? all : job.workers().slots(true);
+            boolean lacked = lacksTrustedWorker;
+            lacksTrustedWorker = trusted == 0 && all > 0;
+            slots = (int) Math.max(1, Math.min(TaskWindow.MIN_TASKS / 2, accepted.isEmpty() ? trusted : all));
+            if (lacksTrustedWorker && !lacked && accepted.isEmpty()) {
+                context.print(
+                        "The consumer waits, because " + NO_TRUSTED_WORKER
+                                + ". To use untrusted workers, name the handler's result classes with ResultOptions.acceptFromUntrusted");
+            }
+        } finally {
+            long now = System.nanoTime();
+            long pauseNanos =
+                    all == 0 ? COUNT_NANOS / 4 : Math.max(COUNT_NANOS, COUNT_PAUSE_FACTOR * (now - startNanos));
+            nextCountNanos = now + Math.min(pauseNanos, 30 * COUNT_NANOS);
+            isCounting.set(false);
+        }
+    }
+
+    /** One task for one entry. */
+    private final class Run {
+        private final T entry;
+        private final HandlerAttempt attempt;
+        private final Consumer<Verdict> receiver;
+
+        Run(T entry, HandlerAttempt attempt, Consumer<Verdict> receiver) {
+            this.entry = entry;
+            this.attempt = attempt;
+            this.receiver = receiver;
+        }
+
+        void submit() {
+            TaskFuture<@Nullable Object> future = future(entry);
+            future.setHandlerAttempt(attempt);
+            unfinished.put(future, this);
+            try {
+                job.submitter().accept(future);
+                future.onDone(this::onDone);
+            } catch (RejectedExecutionException e) {
+                end(future, new Returned());
+            } catch (GridException e) {
+                end(future, new Postponed(String.valueOf(e.getMessage())));
+            } catch (RuntimeException | StackOverflowError e) {
+                end(future, new Failed("cannot send the entry to a worker: " + StackTraces.summary(e), null));
+            }
+        }
+
+        private void onDone(TaskFuture<@Nullable Object> future) {
+            Throwable failure = future.failure();
+            boolean isTrusted = areAllTrusted || future.isResultTrusted();
+            if (future.isCancelled()) {
+                end(
+                        future,
+                        context.lifecycle().isShutdown() ? new Returned() : new Failed("its task was cancelled", null));
+            } else if (failure != null) {
+                end(future, verdictOn(future, failure, isTrusted));
+            } else if (isTrusted || isAccepted(future.join())) {
+                end(future, new Handled(future.join() instanceof Object[] results ? Arrays.asList(results) : null));
+            } else if (unfinished.remove(future, this)) {
+                rerunOnTrustedWorker();
+            }
+        }
+
+        private boolean isAccepted(@Nullable Object value) {
+            return !attempt.needsTrustedWorker()
+                    && value instanceof Object[] results
+                    && Stream.of(results).allMatch(result -> result != null && accepted.contains(result.getClass()));
+        }
+
+        private void rerunOnTrustedWorker() {
+            if (!hasReportedRerun.getAndSet(true)) {
+                context.print(
+                        "An untrusted worker has returned a class that ResultOptions.acceptFromUntrusted does not name."
+                                + " Nothing was written, and each such entry is handled again on a trusted worker");
+            }
+            context.grid().callbacks().execute(new Run(entry, new HandlerAttempt(true, false), receiver)::submit);
+        }
+
+        private Verdict verdictOn(TaskFuture<?> future, Throwable failure, boolean isTrusted) {
+            if (future.hasTaskThrown()) {
+                String place = future.machine().isEmpty() ? "" : " (on machine " + future.machine() + ")";
+                return new Failed(StackTraces.summary(failure) + place, isTrusted ? failure : null);
+            } else if (context.lifecycle().abortCause() != null) {
+                return new Returned();
+            }
+            String reason = failure instanceof GridException
+                    ? String.valueOf(failure.getMessage())
+                    : StackTraces.summary(failure);
+            boolean isWorkersFault = future.hasResult(ResultEntry.Kind.REFUSED)
+                    || future.hasResult(ResultEntry.Kind.NOT_LOADABLE) && reason.contains(ResultReader.OLDER_WORKER);
+            return isWorkersFault && isTrusted ? new Postponed(reason) : new Failed(reason, null);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package org.gridspace.wire;
+
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.vocabulary.Template;
+
+/** A request that concerns claimed, delayed or dead entries. None of these requests affects job entries. */
+public sealed interface ClaimRequest extends Operation {
+    /** The first protocol version with these requests. */
+    int SINCE = 6;
+
+    @Override
+    default int since() {
+        return SINCE;
+    }
+
+    /**
+     * Takes matching entries, each under a transaction of its own that lasts as long as the session, and blocks until there
+     * is one. {@link Request.Commit} finishes such a claim, and {@link Request.Abort} undoes it without counting an
+     * attempt. Reply: {@link Reply.Attempted}, {@link Reply.NothingFound} or {@link Reply.Withdrawn}.
+     *
+     * @param count the number of entries that the client can start on at once; may be 0 only without a timeout
+     * @param ahead the number of further entries. These end before the first entry that has failed before
+     */
+    record Claim(long sequence, Template template, long timeoutMillis, RetryPolicy retry, int count, int ahead)
+            implements ClaimRequest, Searching, Waiting, Acquiring {
+        @Override
+        public Claim after(long waitedMillis) {
+            return new Claim(sequence, template, left(waitedMillis), retry, count, ahead);
+        }
+
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().claim(this, context);
+        }
+    }
+
+    /**
+     * Ends a claim without a commit. Reply: {@link Reply.Done}.
+     *
+     * @param delayMillis the time after which the entry is available again, for the kinds that use it
+     * @param reason 1 to {@link RequestLimits#REASON_CHARS} characters
+     */
+    record Release(long sequence, long transaction, Kind kind, long delayMillis, String reason)
+            implements ClaimRequest, Deduplicated {
+        /** What happens to the entry. The ordinal is sent and stored, so only append constants. */
+        public enum Kind {
+            /** The attempt counts, and the claim's policy determines the delay. */
+            FAILED,
+            /** The attempt counts, and the request has the delay. */
+            FAILED_WITH_DELAY,
+            /** The attempt counts, and the entry is dead even if it has attempts left. */
+            REJECTED,
+            /** No attempt counts, and the request has the delay. */
+            POSTPONED
+        }
+
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().release(this, context);
+        }
+    }
+
+    /** Writes an entry that is absent until a delay has passed. Its lease starts then. Reply: {@link Reply.Written}. */
+    record WriteAfter(long sequence, NewEntry entry, long delayMillis)
+            implements ClaimRequest, Deduplicated, Guardable {
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().writeAfter(this, context);
+        }
+    }
+
+    /**
+     * Reads a page of the matching dead entries, oldest first. Reply: {@link Reply.Attempted}, which is empty after the last
+     * page.
+     *
+     * @param afterEntryId the last entry of the previous page; 0 for none
+     */
+    record ListDead(long sequence, Template template, long afterEntryId) implements ClaimRequest, Rerunnable {
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().listDead(this, context);
+        }
+    }
+
+    /**
+     * Makes the oldest {@link RequestLimits#CLAIMED_ENTRIES} matching dead entries within a range of IDs available again, with
+     * all their attempts, or removes them. Reply: {@link Reply.Committed} with their IDs in ascending order.
+     *
+     * @param afterEntryId the start of the range, exclusive
+     * @param lastEntryId the end of the range, inclusive
+     */
+    record Revive(long sequence, Template template, long afterEntryId, long lastEntryId, boolean removes)
+            implements ClaimRequest, Deduplicated, Guardable {
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().revive(this, context);
+        }
+    }
+}

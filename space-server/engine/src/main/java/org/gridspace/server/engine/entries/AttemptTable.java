@@ -1,0 +1,104 @@
+package org.gridspace.server.engine.entries;
+
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import org.gridspace.server.engine.command.SpaceTime;
+
+/**
+ * Stores the failed attempts and the due times of entries. Only entries that have failed or are delayed have a row, so the
+ * others cost nothing.
+ */
+public final class AttemptTable implements DeadlineQueue.DeadlineSource {
+    /** The memory of a row with its slots in the table and in the queue, without the characters of its reason. */
+    private static final int ROW_BYTES = 128;
+
+    private final Long2ObjectOpenHashMap<Row> rows = new Long2ObjectOpenHashMap<>();
+    private final DeadlineQueue deadlines = new DeadlineQueue(this);
+    private int delayed;
+    private long bytes;
+
+    /**
+     * The state of one entry.
+     *
+     * @param reason why the entry was last released, or empty if it has never been
+     * @param dueMillis the time at which a delayed entry becomes available, {@link #DEAD} or {@link #READY}
+     */
+    public record Row(int failedAttempts, String reason, long dueMillis) {
+        /** The due time of an entry that is neither delayed nor dead. */
+        public static final long READY = 0;
+
+        /** The due time of a dead entry. */
+        public static final long DEAD = SpaceTime.NEVER;
+
+        /** The state of an entry without a row. */
+        public static final Row NONE = new Row(0, "", READY);
+
+        /** Returns the due time for a delay, which is finite even if the delay is not. */
+        public static long dueAfter(long nowMillis, long delayMillis) {
+            return delayMillis == 0 ? READY : Math.min(DEAD - 1, SpaceTime.after(nowMillis, delayMillis));
+        }
+
+        public boolean isReady() {
+            return dueMillis == READY;
+        }
+
+        public boolean isDead() {
+            return dueMillis == DEAD;
+        }
+
+        public boolean isDelayed() {
+            return !isReady() && !isDead();
+        }
+    }
+
+    /** Returns the state of an entry. */
+    public Row get(long id) {
+        return rows.isEmpty() ? Row.NONE : rows.getOrDefault(id, Row.NONE);
+    }
+
+    void put(long id, Row row) {
+        remove(id);
+        if (row.failedAttempts() > 0 || !row.isReady()) {
+            rows.put(id, row);
+            count(row, 1);
+            deadlines.schedule(id, deadlineOf(id));
+        }
+    }
+
+    void remove(long id) {
+        Row removed = rows.isEmpty() ? null : rows.remove(id);
+        if (removed != null) {
+            count(removed, -1);
+        }
+    }
+
+    private void count(Row row, int change) {
+        delayed += row.isDelayed() ? change : 0;
+        bytes += change * (ROW_BYTES + (long) Character.BYTES * row.reason().length());
+    }
+
+    /** Returns an upper estimate of the memory that the rows use, in bytes. */
+    public long bytes() {
+        return bytes;
+    }
+
+    /** Returns a copy of the rows by entry ID. The table is cloned without visiting the rows, which would be slow. */
+    public Long2ObjectOpenHashMap<Row> freeze() {
+        return rows.clone();
+    }
+
+    /** Returns the due times of the delayed entries. */
+    public DeadlineQueue deadlines() {
+        return deadlines;
+    }
+
+    @Override
+    public long deadlineOf(long id) {
+        Row row = get(id);
+        return row.isDelayed() ? row.dueMillis() : SpaceTime.NEVER;
+    }
+
+    @Override
+    public int expiringCount() {
+        return delayed;
+    }
+}

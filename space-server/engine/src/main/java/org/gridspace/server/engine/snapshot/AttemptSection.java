@@ -1,0 +1,73 @@
+package org.gridspace.server.engine.snapshot;
+
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import java.io.IOException;
+import java.util.Arrays;
+import org.gridspace.server.bytes.BlockWriter;
+import org.gridspace.server.bytes.ByteSink;
+import org.gridspace.server.bytes.ByteSource;
+import org.gridspace.server.bytes.MalformedBytesException;
+import org.gridspace.server.engine.command.StoredValueCodec;
+import org.gridspace.server.engine.entries.AttemptTable;
+import org.gridspace.server.engine.entries.EntryStore;
+import org.gridspace.server.engine.work.SpaceState;
+import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.vocabulary.RetryPolicy;
+
+/** Snapshot section for the failed attempts and due times of entries, in ascending order of entry ID. Present since snapshot version 6. */
+final class AttemptSection implements SnapshotSection {
+    private final Long2ObjectOpenHashMap<AttemptTable.Row> rows;
+
+    AttemptSection(SpaceState state) {
+        rows = state.store().attempts().freeze();
+    }
+
+    @Override
+    public void write(BlockWriter out) throws IOException {
+        out.begin(Kinds.ATTEMPTS);
+        long[] ids = rows.keySet().toLongArray();
+        Arrays.sort(ids);
+        for (long id : ids) {
+            AttemptTable.Row row = rows.get(id);
+            ByteSink sink = out.sink();
+            sink.number(id);
+            sink.number(row.failedAttempts());
+            sink.string(row.reason(), RequestLimits.REASON_CHARS);
+            StoredValueCodec.time(row.dueMillis(), sink);
+            out.endItem();
+        }
+    }
+
+    static void read(ByteSource source, RestoreContext to) throws MalformedBytesException {
+        EntryStore store = to.state().store();
+        long id = source.number();
+        var row = new AttemptTable.Row(
+                source.int32("attempts"),
+                source.string(RequestLimits.REASON_CHARS, "reason"),
+                StoredValueCodec.time(source));
+        RestoreContext.require(
+                store.table().contains(id), "an entry that has attempts or a due time does not exist", source);
+        RestoreContext.require(
+                row.failedAttempts() >= 0 && row.dueMillis() >= 0,
+                "the attempts or the due time of an entry are negative",
+                source);
+        RestoreContext.require(
+                row.isReady() || store.lockIfAny(id) == null, "a delayed or dead entry is locked", source);
+        store.setAttempts(id, row);
+        if (row.isReady()) {
+            store.addToSet(id);
+        }
+    }
+
+    static void writePolicy(RetryPolicy retry, ByteSink sink) {
+        sink.number(retry.attempts());
+        sink.number(retry.firstDelayMillis());
+        sink.number(retry.longestDelayMillis());
+    }
+
+    static RetryPolicy readPolicy(ByteSource source) throws MalformedBytesException {
+        var retry = new RetryPolicy(source.int32("attempts"), source.number(), source.number());
+        RestoreContext.require(retry.isValid(), "a claim has an invalid retry policy", source);
+        return retry;
+    }
+}

@@ -1,0 +1,165 @@
+package org.gridspace.server.engine.work;
+
+import static org.gridspace.server.engine.entries.RequestValidator.refused;
+import static org.gridspace.server.engine.entries.RequestValidator.unknownTransaction;
+
+import it.unimi.dsi.fastutil.longs.LongList;
+import it.unimi.dsi.fastutil.longs.LongLists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.gridspace.entry.EntryType;
+import org.gridspace.server.engine.command.FeatureLevel;
+import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.SpaceTime;
+import org.gridspace.server.engine.entries.AttemptTable;
+import org.gridspace.server.engine.entries.CompiledTemplate;
+import org.gridspace.server.engine.entries.EntryStore;
+import org.gridspace.server.engine.entries.RequestValidator;
+import org.gridspace.server.engine.session.EntryBatch;
+import org.gridspace.server.engine.session.MatchParameters;
+import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.Transaction;
+import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.FoundEntry;
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.OperationHandlers;
+import org.jspecify.annotations.Nullable;
+
+/** Handles requests to claim and release entries, to write delayed entries, and to list, revive and remove dead ones. */
+final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Outcome> {
+    private final SpaceState state;
+    private final EntryStore store;
+    private final RequestValidator validator;
+
+    ClaimRequestHandler(SpaceState state) {
+        this.state = state;
+        store = state.store();
+        validator = state.validator();
+    }
+
+    @Override
+    public Outcome claim(ClaimRequest.Claim request, Session session) {
+        Outcome.Refused refusal = refusalOf(request.template());
+        if (refusal != null) {
+            return refusal;
+        } else if (!request.retry().isValid()
+                || request.timeoutMillis() < 0
+                || request.ahead() < 0
+                || request.count() < (request.ahead() == 0 || request.timeoutMillis() > 0 ? 1 : 0)) {
+            return refused(Refusal.BAD_REQUEST, "a claim has an invalid retry policy, timeout or number of entries");
+        } else if (state.transactions().isFull()) {
+            return refused(Refusal.LIMIT, "too many transactions");
+        }
+        return state.matcher()
+                .takeBatch(
+                        request,
+                        MatchParameters.of(request, session),
+                        List.of(pattern(request.template())),
+                        session,
+                        null);
+    }
+
+    @Override
+    public Outcome release(ClaimRequest.Release request, Session session) {
+        Transaction transaction = state.transactions().get(session, request.transaction());
+        if (transaction == null || transaction.claim() == null) {
+            return unknownTransaction(request.transaction());
+        } else if (request.delayMillis() < 0
+                || request.reason().isEmpty()
+                || request.reason().length() > RequestLimits.REASON_CHARS) {
+            return refused(Refusal.BAD_REQUEST, "the release of a claim has an invalid delay or reason");
+        }
+        state.terminations().releaseClaim(transaction, request.kind(), request.delayMillis(), request.reason());
+        state.terminations().abort(transaction);
+        return new Outcome.Done();
+    }
+
+    @Override
+    public Outcome writeAfter(ClaimRequest.WriteAfter request, Session session) {
+        NewEntry entry = request.entry();
+        Outcome.Refused refusal = refusalOf(validator.refusalOf(entry), entry.typeId());
+        if (refusal != null) {
+            return refusal;
+        } else if (request.delayMillis() < 0) {
+            return refused(Refusal.BAD_REQUEST, "the delay of an entry is negative");
+        }
+        long now = state.context().nowMillis();
+        long id = store.insert(entry, SpaceTime.after(now, request.delayMillis()));
+        var written = new Outcome.Written(id, store.table().expiresAtMillis(id));
+        store.table().chargeTo(state.context().partyOf(session), id);
+        store.setAttempts(id, new AttemptTable.Row(0, "", AttemptTable.Row.dueAfter(now, request.delayMillis())));
+        if (request.delayMillis() == 0) {
+            state.terminations().written(LongLists.singleton(id), null);
+        }
+        return written;
+    }
+
+    @Override
+    public Outcome listDead(ClaimRequest.ListDead request, Session session) {
+        Outcome.Refused refusal = refusalOf(request.template());
+        if (refusal != null) {
+            return refusal;
+        }
+        var batch = new EntryBatch(RequestLimits.DEAD_ENTRIES, state.limits());
+        var page = new ArrayList<AttemptedEntry>();
+        for (long id : store.findDead(
+                pattern(request.template()), request.afterEntryId(), Long.MAX_VALUE, RequestLimits.DEAD_ENTRIES)) {
+            FoundEntry entry = store.found(id);
+            if (!batch.hasRoomFor(entry.fields())) {
+                break;
+            }
+            batch.add(entry, 0);
+            AttemptTable.Row row = store.attempts().get(id);
+            page.add(new AttemptedEntry(entry, 0, row.failedAttempts(), row.reason()));
+        }
+        return new Outcome.Attempted(List.copyOf(page));
+    }
+
+    @Override
+    public Outcome revive(ClaimRequest.Revive request, Session session) {
+        Outcome.Refused refusal = refusalOf(request.template());
+        if (refusal != null) {
+            return refusal;
+        }
+        LongList ids = store.findDead(
+                pattern(request.template()),
+                request.afterEntryId(),
+                request.lastEntryId(),
+                RequestLimits.CLAIMED_ENTRIES);
+        if (request.removes()) {
+            ids.forEach(store::remove);
+        } else {
+            state.terminations().revive(ids);
+        }
+        return new Outcome.Committed(ids.toLongArray());
+    }
+
+    private Outcome.@Nullable Refused refusalOf(Template template) {
+        return refusalOf(validator.refusalOf(template), template.typeIdWithoutFlags());
+    }
+
+    /** @param invalid the refusal of the request's entry or template, or null if that is valid */
+    private Outcome.@Nullable Refused refusalOf(Outcome.@Nullable Refused invalid, int typeId) {
+        if (state.context().level() < FeatureLevel.CONSUMERS) {
+            return refused(Refusal.BAD_REQUEST, "claims, delayed entries and dead entries require feature level 6");
+        } else if (invalid == null
+                && Objects.requireNonNull(state.types().node(typeId)).isJobEntry()) {
+            return refused(
+                    Refusal.BAD_REQUEST, "the entries with which the grid runs jobs cannot be claimed or delayed");
+        }
+        return invalid;
+    }
+
+    /** Excludes the job entries, which a template of a common supertype would otherwise match. */
+    private CompiledTemplate pattern(Template template) {
+        return validator
+                .patterns(List.of(new Template(
+                        template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions())))
+                .get(0);
+    }
+}
