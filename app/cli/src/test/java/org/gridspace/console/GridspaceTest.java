@@ -244,7 +244,10 @@ class GridspaceTest {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Ran ran = Ran.gridspace("space", "render", NOBODY, "--port", "" + taken.getLocalPort());
             assertThat(ran.errorLines()).hasSize(1);
-            assertThat(ran.err()).startsWith("gridspace space: ").contains("" + taken.getLocalPort());
+            assertThat(ran.err())
+                    .startsWith("gridspace space: ")
+                    .contains("(now --port " + taken.getLocalPort())
+                    .containsOnlyOnce("choose another port");
             assertThat(ran.exitCode()).isEqualTo(5);
         }
     }
@@ -254,7 +257,10 @@ class GridspaceTest {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Ran ran = Ran.gridspace("tracker", "--http", "0", "--port", "" + taken.getLocalPort());
             assertThat(ran.errorLines()).hasSize(1);
-            assertThat(ran.err()).startsWith("gridspace tracker: ").contains("" + taken.getLocalPort());
+            assertThat(ran.err())
+                    .startsWith("gridspace tracker: ")
+                    .contains("(now --port " + taken.getLocalPort())
+                    .containsOnlyOnce("choose another port");
             assertThat(ran.exitCode()).isEqualTo(5);
         }
     }

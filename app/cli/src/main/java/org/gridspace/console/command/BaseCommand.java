@@ -55,6 +55,12 @@ public abstract class BaseCommand implements Callable<Integer> {
         return spec.commandLine().getErr();
     }
 
+    /** Prints a warning after the command's name. */
+    final void warn(String text) {
+        err().println(spec.qualifiedName() + ": " + text);
+        err().flush();
+    }
+
     /** Returns picocli's model of this command. */
     final CommandSpec spec() {
         return spec;

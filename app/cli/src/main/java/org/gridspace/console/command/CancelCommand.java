@@ -76,7 +76,7 @@ public final class CancelCommand extends BaseCommand {
             return ExitCode.DONE.number();
         }
         try (GridLookup grid = network.lookup(err())) {
-            JobListing jobs = JobListing.in(grid, space);
+            JobListing jobs = JobListing.in(grid, space, this::warn);
             JobSummary chosen = jobs.named(job);
             if (!chosen.isOpen()) {
                 jobs.requireComplete(); // a running job may have the same name
@@ -101,7 +101,7 @@ public final class CancelCommand extends BaseCommand {
     private void end(BackgroundRunRegistry.Run run, ProcessHandle process) throws Exception {
         run.tracker().ifPresent(network::preferTracker);
         try (GridLookup grid = network.lookup(err())) {
-            for (JobSummary its : JobListing.in(grid, null).all()) {
+            for (JobSummary its : JobListing.in(grid, null, this::warn).all()) {
                 if (its.job().equals(run.id())) {
                     end(its, grid);
                     awaitExit(process, timeoutMillis);

@@ -21,10 +21,8 @@ final class GridLookup implements AutoCloseable {
     private final GridNetwork network;
     private final GridSearch search;
     private final WaitLimit limit;
-    private final PrintWriter err;
 
-    private GridLookup(GridNetwork network, GridSearch search, WaitLimit limit, PrintWriter err) {
-        this.err = err;
+    private GridLookup(GridNetwork network, GridSearch search, WaitLimit limit) {
         this.network = network;
         this.search = search;
         this.limit = limit;
@@ -34,16 +32,10 @@ final class GridLookup implements AutoCloseable {
     static GridLookup open(GridNetwork network, WaitLimit limit, PrintWriter err) throws InterruptedException {
         var found = SlowWaitNotice.schedule(err, "a tracker to answer " + GridSearch.where(network));
         try {
-            return new GridLookup(network, GridSearch.open(network, limit), limit, err);
+            return new GridLookup(network, GridSearch.open(network, limit), limit);
         } finally {
             found.complete(null);
         }
-    }
-
-    /** Tells the user that the command's answer may be incomplete. */
-    void warn(String text) {
-        err.println("gridspace: warning: " + text);
-        err.flush();
     }
 
     /** Returns the lookup timeouts. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gridspace.console.outcome.CommandFailedException;
@@ -47,24 +48,19 @@ final class JobListing {
     }
 
     /** Reads the jobs of one space, or of all spaces if {@code space} is null. Warns of those that do not answer. */
-    static JobListing in(GridLookup grid, @Nullable String space) throws Exception {
-        return in(grid, space, JobAdvisor.NONE);
+    static JobListing in(GridLookup grid, @Nullable String space, Consumer<String> warnings) throws Exception {
+        return in(grid, space, warnings, JobAdvisor.NONE);
     }
 
-    /** Like {@link #in(GridLookup, String)}, but adds advice to the first open jobs of each space. */
-    static JobListing in(GridLookup grid, @Nullable String space, JobAdvisor advisor) throws Exception {
+    /** Like {@link #in(GridLookup, String, Consumer)}, but adds advice to the first open jobs of each space. */
+    static JobListing in(GridLookup grid, @Nullable String space, Consumer<String> warnings, JobAdvisor advisor)
+            throws Exception {
         List<GridWorker> workers = grid.workers().stream()
                 .map(worker -> GridWorker.of(worker.info()))
                 .toList();
-        GridSpaceDirectory directory = grid.consoleSpaces();
-        List<FoundSpace> registered = space == null ? spacesToRead(grid, directory) : List.of(grid.awaitSpace(space));
-        List<FoundSpace> spaces = registered.stream()
-                .filter(found -> space != null || found.isAlive(PROBE_TIMEOUT))
-                .toList();
-        Set<String> silent = names(registered);
-        silent.removeAll(names(spaces)); // a restarted space is registered twice for a while
-        silent.removeIf(name -> directory.idle().contains(name));
-        silent.forEach(name -> grid.warn("the space " + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE)
+        Set<String> silent = new TreeSet<>();
+        List<FoundSpace> spaces = space == null ? answeringSpaces(grid, silent) : List.of(grid.awaitSpace(space));
+        silent.forEach(name -> warnings.accept("the space " + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE)
                 + " is registered, but does not answer, so its jobs are missing"));
         List<SpaceJobs> read = new ArrayList<>();
         for (FoundSpace found : spaces) {
@@ -81,17 +77,18 @@ final class JobListing {
         return new JobListing(lines, silent.isEmpty());
     }
 
-    private static Set<String> names(List<FoundSpace> spaces) {
-        return spaces.stream().map(found -> found.address().name()).collect(Collectors.toCollection(TreeSet::new));
-    }
-
-    private static List<FoundSpace> spacesToRead(GridLookup grid, GridSpaceDirectory directory)
-            throws InterruptedException {
-        List<FoundSpace> all = grid.spaces();
-        Set<String> withoutJobs = directory.unwatched();
-        return all.stream()
-                .filter(found -> !withoutJobs.contains(found.address().name()))
-                .toList();
+    /** Returns the spaces to read, and adds the names of those that may have jobs but do not answer to {@code silent}. */
+    private static List<FoundSpace> answeringSpaces(GridLookup grid, Set<String> silent) throws InterruptedException {
+        List<FoundSpace> spaces = new ArrayList<>(grid.spaces());
+        GridSpaceDirectory directory = grid.consoleSpaces();
+        Set<String> unwatched = directory.unwatched();
+        spaces.removeIf(found -> unwatched.contains(found.address().name()));
+        spaces.forEach(found -> silent.add(found.address().name()));
+        spaces.removeIf(found -> !found.isAlive(PROBE_TIMEOUT));
+        spaces.forEach(
+                found -> silent.remove(found.address().name())); // a restarted space is registered twice for a while
+        silent.removeAll(directory.idle());
+        return spaces;
     }
 
     private static JobSummary withAdvice(JobSummary job, JobAdvisor advisor, FoundSpace space) {

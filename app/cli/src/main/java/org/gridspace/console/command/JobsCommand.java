@@ -82,7 +82,7 @@ public final class JobsCommand extends BaseCommand {
     /** Reads the grid's jobs. An unreachable grid is not an error if there are background programs to list. */
     private JobListing jobs(List<BackgroundRunRegistry.Run> runs) throws Exception {
         try (GridLookup grid = network.lookup(err())) {
-            return JobListing.in(grid, space, new TimelineAdvisor(new JobTimelines()));
+            return JobListing.in(grid, space, this::warn, new TimelineAdvisor(new JobTimelines()));
         } catch (GridUnavailable e) {
             if (runs.isEmpty()) {
                 throw e;

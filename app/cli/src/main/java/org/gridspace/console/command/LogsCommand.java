@@ -78,7 +78,7 @@ public final class LogsCommand extends BaseCommand {
             return ExitCode.DONE.number();
         }
         try (GridLookup grid = network.lookup(err())) {
-            JobSummary chosen = JobListing.in(grid, space).named(job);
+            JobSummary chosen = JobListing.in(grid, space, this::warn).named(job);
             if (task != null
                     && (task < 0 || !chosen.isOpen() && chosen.submitted() >= 0 && task >= chosen.submitted())) {
                 throw new CommandFailedException(

@@ -69,7 +69,7 @@ public final class ReportCommand extends BaseCommand {
             check(file);
         }
         try (GridLookup grid = network.lookup(err())) {
-            JobSummary chosen = JobListing.in(grid, space).named(job);
+            JobSummary chosen = JobListing.in(grid, space, this::warn).named(job);
             if (chosen.overMillis() >= 0 && chosen.overMillis() < LAST_TIMINGS_MILLIS) {
                 Thread.sleep(LAST_TIMINGS_MILLIS - chosen.overMillis());
             }

@@ -182,11 +182,6 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         return ExitCode.DONE.number();
     }
 
-    private void warn(String text) {
-        err().println("gridspace run: " + text);
-        err().flush();
-    }
-
     private int run(@Nullable Workers workers) throws Exception {
         ClientNameProperty.setFromProgram(program);
         ConsoleStay.PROCESS.takeOver();

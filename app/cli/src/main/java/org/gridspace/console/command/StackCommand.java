@@ -63,7 +63,7 @@ public final class StackCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         try (GridLookup grid = network.lookup(err())) {
-            JobSummary chosen = JobListing.in(grid, space).named(job);
+            JobSummary chosen = JobListing.in(grid, space, this::warn).named(job);
             if (!chosen.isOpen()) {
                 throw new CommandFailedException(
                         ExitCode.FAILED,

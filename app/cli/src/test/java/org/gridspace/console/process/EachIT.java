@@ -145,6 +145,21 @@ class EachIT {
     }
 
     @Test
+    void each_onAWorkerThatStartsNoPrograms_endsWithTheRemedy() throws Exception {
+        try (var grid = new HandmadeGrid(folder, 1)) {
+            Effects effects = run(GRIDSPACE + " --tracker " + grid.trackerAddress(), "ours", "each echo ::: a 2>&1");
+
+            assertThat(effects.exitCode()).isNotZero();
+            assertThat(effects.output().lines())
+                    .last()
+                    .asString()
+                    .startsWith("gridspace each: a worker does not let your tasks start programs")
+                    .containsOnlyOnce("programs.policy")
+                    .endsWith("--programs");
+        }
+    }
+
+    @Test
     void each_onAWorkerThatCannotSeeTheFiles_transfersThem() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/bwrap")), "bubblewrap is not installed");
         try (TrackerServer tracker =

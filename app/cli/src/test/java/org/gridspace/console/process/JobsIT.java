@@ -11,12 +11,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceAddress;
+import org.gridspace.discovery.GridMember;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.MemberInfo;
+import org.gridspace.discovery.NodeCard;
+import org.gridspace.discovery.SpaceDemand;
+import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
+import org.gridspace.testkit.PortReservations;
 import org.gridspace.testkit.SmallClassPath;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +114,72 @@ class JobsIT {
             assertThat(command.process().exitValue()).as("%s", command.err()).isEqualTo(4);
             assertThat(command.out()).noneMatch(text -> text.contains("No jobs") || text.contains("\"jobs\""));
             assertThat(command.err()).anyMatch(text -> text.contains("render is registered, but does not answer"));
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try") // The space only has to be registered.
+    void cancel_finishedJobWhileAnotherSpaceIsSilent_doesNotClaimThatItHasFinished() throws Exception {
+        try (Grid master = Grid.connect(grid.uri());
+                GridExecutor pool = master.executor("talks")) {
+            pool.submit(new Talk(0));
+            await().atMost(PATIENCE).until(() -> job("jobs").has("job"));
+            assertThat(gridspace("cancel", "talks").process().exitValue()).isZero();
+        }
+
+        try (GridMember silent = silentSpace(Map.of())) {
+            Launched cancel = gridspace("cancel", "talks");
+
+            assertThat(cancel.process().exitValue()).as("%s", cancel.err()).isEqualTo(4);
+            assertThat(cancel.out()).isEmpty();
+            assertThat(cancel.err()).first().asString().startsWith("gridspace cancel: the space silent is registered");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try") // The space only has to be registered.
+    void jobs_spaceOfAnIdleNodeIsSilent_reportsNoJobs() throws Exception {
+        try (GridMember silent =
+                silentSpace(Map.of(NodeCard.ATTRIBUTE, "attic", SpaceDemand.ATTRIBUTE, SpaceDemand.NONE.text()))) {
+            assertThat(gridspace("peers").out()).anyMatch(line -> line.contains("silent"));
+
+            Launched jobs = gridspace("jobs");
+
+            assertThat(jobs.process().exitValue()).as("%s", jobs.err()).isZero();
+            assertThat(jobs.out()).anyMatch(line -> line.contains("No jobs"));
+            assertThat(jobs.err()).isEmpty();
+        }
+    }
+
+    /** Registers a space at an address where nothing listens. */
+    private GridMember silentSpace(Map<String, String> attributes) throws Exception {
+        var address = new SpaceAddress(GridNetwork.LOOPBACK, PortReservations.reserve(), UUID.randomUUID(), "silent");
+        var info = new MemberInfo(
+                MemberInfo.SPACE, address.name(), address.spaceId(), address.host() + ":" + address.port(), attributes);
+        GridMember member = GridMember.join(
+                GridNetwork.loopback(TrackerAddress.parse(grid.trackerAddress())), info, new RemoteSpace(address));
+        assertThat(member.awaitRegistered(PATIENCE)).isTrue();
+        return member;
+    }
+
+    @Test
+    void run_jobThatNoWorkerSuits_warnsThatItsTasksWait() throws Exception {
+        Path program = Files.writeString(folder.resolve("Wide.java"), """
+                import org.gridspace.grid.*;
+                public class Wide {
+                    public static void main(String[] args) throws Exception {
+                        try (Grid grid = Grid.connect(System.getProperty("gridspace.uri"));
+                                GridExecutor pool = grid.executor("wide", JobOptions.builder().slots(2).build())) {
+                            pool.submit(() -> 0).get();
+                        }
+                    }
+                }
+                """);
+
+        try (Launched run = Launched.gridspace("run", "--tracker", grid.trackerAddress(), program.toString())) {
+            await().atMost(PATIENCE)
+                    .untilAsserted(() ->
+                            assertThat(run.err()).anyMatch(line -> line.contains("tasks of job wide are waiting")));
         }
     }
 

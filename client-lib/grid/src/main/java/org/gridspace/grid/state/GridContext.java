@@ -7,7 +7,6 @@ import java.util.function.BiConsumer;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.code.TaskPacker;
 import org.gridspace.grid.space.CurrentSpace;
-import org.gridspace.grid.space.WorkerAvailabilityMonitor;
 import org.gridspace.grid.upload.UploadedClassPathCache;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.OwnerSecret;

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.grid.space.WorkerAvailabilityMonitor;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.Owner;
@@ -30,7 +29,7 @@ public record WorkerRequirement(
         @Nullable JobNeeds needs,
         SandboxDemand sandbox,
         String owner,
-        @Nullable TrustedWorkers trusted) implements WorkerAvailabilityMonitor.Requirement {
+        @Nullable TrustedWorkers trusted) {
 
     public static WorkerRequirement of(JobSettings options, int java, String owner, TrustedWorkers trusted) {
         Scheduling scheduling = options.scheduling();
@@ -55,8 +54,8 @@ public record WorkerRequirement(
         return worker.containsKey(TaskQueues.ATTRIBUTE);
     }
 
-    @Override
-    public Optional<String> warningIfUnmet(String job, List<MemberInfo> workers) {
+    /** Returns the warning to log if none of the given workers can take the job's tasks, otherwise empty. */
+    Optional<String> warningIfUnmet(String job, List<MemberInfo> workers) {
         List<Map<String, String>> fit = workers.stream()
                 .map(MemberInfo::attributes)
                 .filter(this::acceptsTasks)

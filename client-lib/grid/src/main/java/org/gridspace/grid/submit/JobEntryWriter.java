@@ -2,9 +2,11 @@ package org.gridspace.grid.submit;
 
 import java.net.ProtocolException;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -21,7 +23,6 @@ import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.KryoSerializers;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.grid.connection.JobConnection;
-import org.gridspace.grid.space.WorkerAvailabilityMonitor;
 import org.gridspace.grid.state.GridContext;
 import org.gridspace.grid.state.JobContext;
 import org.gridspace.grid.state.JobLifecycle;
@@ -30,6 +31,7 @@ import org.gridspace.grid.state.JobWarnings;
 import org.gridspace.grid.state.SubmittedTask;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.grid.state.TrustedWorkers;
+import org.gridspace.grid.state.WorkerAvailabilityMonitor;
 import org.gridspace.grid.state.WorkerPlacement;
 import org.gridspace.grid.state.WorkerRequirement;
 import org.gridspace.grid.upload.CapturedValueStore;
@@ -76,6 +78,7 @@ public final class JobEntryWriter {
     private final ClassPathPublisher program;
     private final JobWarnings warnings;
     private final ObjectGraph.@Nullable Replacer serializers;
+    private final Set<Integer> watchedJava = ConcurrentHashMap.newKeySet();
     private final Object sendLock = new Object();
 
     private volatile @Nullable String inputListHash;
@@ -123,7 +126,6 @@ public final class JobEntryWriter {
             uploadedJars.register(task.code());
             if (spec == null) {
                 List<InputEntry> stored = storeInputs();
-                watchWorkers(task);
                 createInputList(stored);
                 spec = jobEntry(task, stored);
                 writeJobEntries(spec);
@@ -330,18 +332,9 @@ public final class JobEntryWriter {
         }
     }
 
-    /** Starts watching for a suitable worker, unless any worker will do. */
-    private void watchWorkers(PackedTask first) {
-        WorkerAvailabilityMonitor monitor = session.workerMonitor();
-        boolean needsLevel = options.sandbox() != SandboxDemand.PROCESS;
-        if (monitor != null && (options.scheduling().isGranted() || needsLevel || trusted.isRequired())) {
-            monitor.needed(name, WorkerRequirement.of(options, javaFor(first), session.ownerId(), trusted));
-        }
-    }
-
     /**
      * Creates the entry of a {@linkplain #prepare prepared} task, without the fields that differ between attempts. A
-     * warning is logged if no worker has the Java version that it requires.
+     * warning is logged if no worker can run the job's first task for a Java version.
      */
     public QueuedTaskEntry entry(PackedTask packed) {
         QueuedTaskEntry entry = QueuedTaskEntry.template(job);
@@ -352,16 +345,21 @@ public final class JobEntryWriter {
         entry.task = packed.bytes();
         entry.java = QueuedTaskEntry.OLDEST_JAVA;
         WorkerAvailabilityMonitor monitor = session.workerMonitor();
-        int java = javaFor(packed);
-        if (monitor != null && java > QueuedTaskEntry.OLDEST_JAVA) { // this process can run all of its own classes
+        if (monitor != null) { // otherwise this process runs the task, and it can run all of its own classes
+            int java = Math.max(entry.java, Math.max(packed.java(), uploadedJars.requiredJavaVersion(packed.code())));
             entry.java = java;
-            monitor.needed(name, WorkerRequirement.of(options, java, session.ownerId(), trusted));
+            if (!suitsAnyWorker(java) && watchedJava.add(java)) {
+                monitor.needed(name, WorkerRequirement.of(options, java, session.ownerId(), trusted));
+            }
         }
         return entry;
     }
 
-    private int javaFor(PackedTask packed) {
-        return Math.max(packed.java(), uploadedJars.requiredJavaVersion(packed.code()));
+    private boolean suitsAnyWorker(int java) {
+        return java == QueuedTaskEntry.OLDEST_JAVA
+                && options.sandbox() == SandboxDemand.PROCESS
+                && !options.scheduling().isGranted()
+                && !trusted.isRequired();
     }
 
     /** Runs an operation that serializes the program's values, with the job's serializers and its rule for warnings. */

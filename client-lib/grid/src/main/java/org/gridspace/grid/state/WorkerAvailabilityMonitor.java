@@ -1,4 +1,4 @@
-package org.gridspace.grid.space;
+package org.gridspace.grid.state;
 
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +11,7 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.grid.space.WorkerDirectory;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.vocabulary.Timeout;
 
@@ -33,17 +34,11 @@ public final class WorkerAvailabilityMonitor {
     private final long workerWaitNanos = Timeout.WORKER_WAIT.nanos();
     private final WorkerDirectory directory;
     private final boolean areWorkersLocal;
-    private final Set<Requirement> watched = ConcurrentHashMap.newKeySet();
+    private final Set<WorkerRequirement> watched = ConcurrentHashMap.newKeySet();
 
     private List<MemberInfo> recent = List.of(); // guarded by this, as are the next two fields
     private boolean isRecentComplete;
     private long recentAtNanos = System.nanoTime() - RECENT_NANOS;
-
-    /** A requirement that tasks place on workers. */
-    public interface Requirement {
-        /** Returns the warning to log if none of the given workers can take the job's tasks, otherwise empty. */
-        Optional<String> warningIfUnmet(String job, List<MemberInfo> workers);
-    }
 
     /**
      * Creates an idle monitor.
@@ -92,13 +87,13 @@ public final class WorkerAvailabilityMonitor {
     }
 
     /** Starts checking for a worker that meets the requirement. */
-    public void needed(String job, Requirement needed) {
+    public void needed(String job, WorkerRequirement needed) {
         if (watched.add(needed)) {
             DaemonThreads.start("gridspace-lookout", () -> monitor(job, needed));
         }
     }
 
-    private void monitor(String job, Requirement needed) {
+    private void monitor(String job, WorkerRequirement needed) {
         try {
             directory.poll(polled -> watch(job, needed, polled));
         } catch (InterruptedException e) {
@@ -108,7 +103,7 @@ public final class WorkerAvailabilityMonitor {
         }
     }
 
-    private void watch(String job, Requirement needed, WorkerDirectory polled) {
+    private void watch(String job, WorkerRequirement needed, WorkerDirectory polled) {
         long start = System.nanoTime();
         Optional<String> lastWarning = Optional.empty();
         boolean met = false;

@@ -1,4 +1,4 @@
-package org.gridspace.grid.space;
+package org.gridspace.grid.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.grid.space.WorkerDirectory;
 import org.junit.jupiter.api.Test;
 
 class WorkerAvailabilityMonitorTest {
