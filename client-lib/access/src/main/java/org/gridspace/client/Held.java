@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import net.jini.core.entry.Entry;
 import org.gridspace.annotation.Internal;
-import org.gridspace.annotation.PublicApi;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.wire.LeaseKind;
@@ -20,7 +19,7 @@ import org.gridspace.wire.Request;
  *
  * @param <E> the type of the entry
  */
-@PublicApi
+@Internal
 public final class Held<E extends Entry> {
     private final SpaceClient client;
     private final Session session;
@@ -75,7 +74,6 @@ public final class Held<E extends Entry> {
      * Returns a key that is equal for entries that {@link #renewAll} can renew together: those of one session, if its
      * space supports the request.
      */
-    @Internal
     public Object renewalGroup() {
         return session.version() >= RenewTransactions.SINCE ? session : this;
     }
@@ -86,7 +84,6 @@ public final class Held<E extends Entry> {
      *
      * @param leaseMillis the new lease durations in milliseconds, for two or more entries of one {@link #renewalGroup}
      */
-    @Internal
     public static CompletableFuture<Void> renewAll(Map<Held<?>, Long> leaseMillis) {
         Session session = leaseMillis.keySet().iterator().next().session;
         if (session.isClosed()) {
@@ -106,7 +103,6 @@ public final class Held<E extends Entry> {
      *
      * @param leaseMillis the new lease duration from now, in milliseconds; at least 1
      */
-    @Internal
     public CompletableFuture<Void> renewEntry(long leaseMillis) {
         if (session.isClosed()) {
             return lost();
@@ -158,7 +154,6 @@ public final class Held<E extends Entry> {
      *     at least 1
      * @throws IllegalArgumentException if {@code longestLeaseMillis} is not positive
      */
-    @Internal
     public CompletableFuture<ScopedSession> openScope(String field, long longestLeaseMillis) {
         if (longestLeaseMillis <= 0) {
             throw new IllegalArgumentException(
