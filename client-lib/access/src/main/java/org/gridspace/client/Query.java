@@ -132,7 +132,7 @@ public final class Query<T> {
 
         private Field(int index, String name, Class<?> fieldType) {
             this.index = index;
-            this.value = new QueryValueEncoder(Query.this.type.getName() + "." + name, fieldType);
+            this.value = new QueryValueEncoder(Query.this.type, Query.this.type.getName() + "." + name, fieldType);
         }
 
         /**

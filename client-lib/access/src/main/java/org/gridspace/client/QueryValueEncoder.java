@@ -9,10 +9,11 @@ import org.gridspace.codec.ValueBounds;
 /**
  * Validates and encodes the values that a query compares with one field.
  *
+ * @param entryClass the class that has the field
  * @param name the field's name, qualified with its class name, for error messages
  * @param type the field's declared type
  */
-record QueryValueEncoder(String name, Class<?> type) {
+record QueryValueEncoder(Class<?> entryClass, String name, Class<?> type) {
     /** Encodes the value as it would be encoded in the field. */
     byte[] encode(Object value) {
         if (value == null) {
@@ -25,7 +26,7 @@ record QueryValueEncoder(String name, Class<?> type) {
             throw new IllegalArgumentException(name + " is a " + boxed.getName() + " and cannot be compared with a "
                     + value.getClass().getName() + "; pass a value of the field's type");
         }
-        return SpaceClients.codec().encode(fitting);
+        return SpaceClients.codec().encodeFor(entryClass, fitting);
     }
 
     /** Encodes the value like {@link #encode}, and checks that the encoding of its type preserves order. */

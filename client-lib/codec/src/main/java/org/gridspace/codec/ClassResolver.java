@@ -61,6 +61,12 @@ final class ClassResolver {
         return type;
     }
 
+    /** Returns whether the entry class {@linkplain DeclaredRecords declares} a record. */
+    boolean isDeclared(Class<?> record) {
+        return entryClass != null
+                && EntryClassMetadata.of(entryClass).declaredRecords().contains(record);
+    }
+
     /** Returns whether the class may be instantiated for any use. */
     boolean permits(Class<?> type) {
         return allowed.permits(type);

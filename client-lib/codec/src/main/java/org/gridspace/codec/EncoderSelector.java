@@ -50,8 +50,7 @@ final class EncoderSelector {
             return CollectionCodecs::writeEnumSet;
         }
         if (!Serializable.class.isAssignableFrom(type)) {
-            return refusing(
-                    type.getName() + " is not Serializable; let it implement Serializable, or store its data instead");
+            return forUnserializable(type);
         }
         if (Proxy.isProxyClass(type)
                 || type.isHidden()
@@ -64,6 +63,15 @@ final class EncoderSelector {
             return plain == null ? JavaSerializationCodec::write : plain;
         } catch (InaccessibleObjectException e) {
             return JavaSerializationCodec::write; // the module of the class is not open to Gridspace
+        }
+    }
+
+    private static ValueEncoder forUnserializable(Class<?> type) {
+        String reason = type.getName() + " is not Serializable; let it implement Serializable, or ";
+        try {
+            return type.isRecord() ? FieldByFieldCodec.ofRecord(type) : refusing(reason + "store its data instead");
+        } catch (InaccessibleObjectException e) {
+            return refusing(reason + "open its package to Gridspace");
         }
     }
 

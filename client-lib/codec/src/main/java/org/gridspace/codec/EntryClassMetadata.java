@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import net.jini.core.entry.Entry;
 import org.gridspace.entry.EntryType;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ final class EntryClassMetadata {
     private final EntryType type;
     private final Field[] fields;
     private final Constructor<?> constructor;
+    private final Set<Class<?>> declaredRecords;
     /** For a record, the index of each field among the constructor parameters; otherwise null. */
     private final int @Nullable [] parameters;
 
@@ -67,6 +69,7 @@ final class EntryClassMetadata {
         all.forEach(PrivilegedReflection::makeAccessible);
         type = new EntryType(levels);
         fields = all.toArray(Field[]::new);
+        declaredRecords = DeclaredRecords.of(fields);
         parameters = record ? FieldByFieldCodec.componentsOf(entryClass, fields) : null;
     }
 
@@ -122,8 +125,8 @@ final class EntryClassMetadata {
     }
 
     /**
-     * Adds to the allow list the code sources of the entry class and its superclasses, and the declared types of its
-     * fields.
+     * Adds to the allow list the code sources of the entry class and its superclasses, the declared types of its
+     * fields, and its declared records.
      */
     void trustedBy(AllowList allowed) {
         for (Class<?> c = entryClass(); c != null; c = c.getSuperclass()) {
@@ -132,6 +135,12 @@ final class EntryClassMetadata {
         for (Field field : fields) {
             allowed.add(field.getType());
         }
+        declaredRecords.forEach(allowed::add);
+    }
+
+    /** Returns the records that values in this class's fields may contain without being serializable. */
+    Set<Class<?>> declaredRecords() {
+        return declaredRecords;
     }
 
     int fieldCount() {

@@ -4,6 +4,7 @@ import com.esotericsoftware.kryo.io.KryoBufferOverflowException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import net.jini.core.entry.Entry;
 import net.jini.core.entry.UnusableEntryException;
 import org.gridspace.entry.EntryType;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>JDK value and collection classes.
  *   <li>Classes from the code source (jar or directory) of an entry class that this codec has packed or described.
- *   <li>The declared types of the fields of these entry classes.
+ *   <li>The declared types of the fields of these entry classes, and the records that these types name.
  *   <li>Classes listed in the system property {@code gridspace.allow} when the codec is created. The property is a
  *       comma-separated list of class names and {@code package.**} patterns.
  * </ul>
@@ -125,6 +126,7 @@ public final class EntryCodec {
             out = new ValueWriter(EncoderSelector::of);
         }
         try {
+            out.declare(plan.declaredRecords());
             int[] ends = new int[plan.fieldCount()];
             for (int i = 0; i < ends.length; i++) {
                 write(out, plan, i, plan.get(entry, i));
@@ -142,16 +144,35 @@ public final class EntryCodec {
      * @throws UnstorableValue if the value cannot be stored
      */
     public byte[] encode(Object value) {
+        return encode(value, Set.of());
+    }
+
+    /**
+     * Encodes a single value for a field of the given class. The value may contain the records that the class declares.
+     *
+     * @throws UnstorableValue if the value cannot be stored
+     */
+    public byte[] encodeFor(Class<?> entryClass, Object value) {
+        return encode(value, classes.planOf(entryClass).declaredRecords());
+    }
+
+    private static byte[] encode(Object value, Set<Class<?>> declaredRecords) {
         try (var out = new ValueWriter(EncoderSelector::of)) {
-            try {
-                out.putScoped(value);
-            } catch (ValueWriter.CyclicOrTooDeepException e) {
-                out.rewind(0);
-                JavaSerializationCodec.write(out, value);
-            } catch (UnwritableValueException | KryoBufferOverflowException | StackOverflowError e) {
-                throw new UnstorableValue("cannot store the value: " + e.getMessage(), e);
-            }
+            out.declare(declaredRecords);
+            writeValue(out, value);
             return out.toBytes();
+        } catch (UnwritableValueException | KryoBufferOverflowException | StackOverflowError e) {
+            throw new UnstorableValue("cannot store the value: " + e.getMessage(), e);
+        }
+    }
+
+    private static void writeValue(ValueWriter out, Object value) {
+        int start = out.position();
+        try {
+            out.putScoped(value);
+        } catch (ValueWriter.CyclicOrTooDeepException e) {
+            out.rewind(start);
+            JavaSerializationCodec.write(out, value);
         }
     }
 
@@ -165,14 +186,8 @@ public final class EntryCodec {
         if (value == null) {
             return;
         }
-        int start = out.position();
         try {
-            try {
-                out.putScoped(value);
-            } catch (ValueWriter.CyclicOrTooDeepException e) {
-                out.rewind(start);
-                JavaSerializationCodec.write(out, value);
-            }
+            writeValue(out, value);
         } catch (UnwritableValueException e) {
             throw new UnstorableValue(
                     "entry class " + plan.entryClass().getName() + ", " + e.describe(plan.fieldName(index)), e);

@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes and decodes an ordinary object or a record field by field. It writes the same fields as Java serialization:
  * superclass fields first, sorted by name within each class. Objects are created with the no-arg constructor,
- * regardless of its visibility, and records with the canonical constructor.
+ * regardless of its visibility, and records with the canonical constructor. A record that is not serializable is
+ * written and read only if the entry class {@linkplain DeclaredRecords declares} it.
  */
 final class FieldByFieldCodec implements ValueEncoder {
     private final Class<?> type;
     private final Constructor<?> constructor;
     private final Field[] fields;
     private final byte[] shape;
+    private final boolean isSerializable;
     /** Creates the objects if reflection must not set their final fields; otherwise null. */
     private final @Nullable FinalFieldInstantiator finals;
     /** For a record, the index of each field among the constructor parameters; otherwise null. */
@@ -38,14 +40,15 @@ final class FieldByFieldCodec implements ValueEncoder {
         this.parameters = parameters;
         this.finals = parameters == null ? FinalFieldInstantiator.ifNeeded(type, fields) : null;
         this.shape = shapeOf(fields);
+        this.isSerializable = Serializable.class.isAssignableFrom(type);
     }
 
     /** Returns the codec for a class, or {@code null} if the class has no suitable constructor. */
     static @Nullable FieldByFieldCodec of(Class<?> type) {
-        Field[] fields = fieldsOf(type);
         if (type.isRecord()) {
-            return record(type, fields);
+            return ofRecord(type);
         }
+        Field[] fields = fieldsOf(type);
         Constructor<?> constructor = PrivilegedReflection.privileged(() -> Arrays.stream(type.getDeclaredConstructors())
                 .filter(c -> c.getParameterCount() == 0)
                 .findFirst()
@@ -57,7 +60,8 @@ final class FieldByFieldCodec implements ValueEncoder {
         return new FieldByFieldCodec(type, constructor, fields, null);
     }
 
-    private static FieldByFieldCodec record(Class<?> type, Field[] fields) {
+    static FieldByFieldCodec ofRecord(Class<?> type) {
+        Field[] fields = fieldsOf(type);
         return new FieldByFieldCodec(type, canonicalConstructor(type), fields, componentsOf(type, fields));
     }
 
@@ -117,6 +121,9 @@ final class FieldByFieldCodec implements ValueEncoder {
 
     @Override
     public void write(ValueWriter out, Object value) {
+        if (!isSerializable && !out.isDeclared(type)) {
+            throw new UnwritableValueException(undeclared());
+        }
         out.enter(value);
         out.writeByte(parameters == null ? TypeTag.OBJECT : TypeTag.RECORD);
         out.putShape(type, shape);
@@ -139,11 +146,19 @@ final class FieldByFieldCodec implements ValueEncoder {
             throw new UnreadableValue("the local version of class " + named.type.getName()
                     + " is encoded differently than the version that wrote the value");
         }
+        if (!form.isSerializable && !in.classes().isDeclared(named.type)) {
+            throw new UnreadableValue(form.undeclared());
+        }
         in.expectShape(named, form.shape);
         in.enter();
         Object value = record ? form.readRecord(in) : form.readObject(in);
         in.leave();
         return value;
+    }
+
+    private String undeclared() {
+        return type.getName() + " is not Serializable, and the entry class does not declare it;"
+                + " name the record in the type of a field, or let it implement Serializable";
     }
 
     private Object readObject(ValueReader in) throws UnreadableValue {

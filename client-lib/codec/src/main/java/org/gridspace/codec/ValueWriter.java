@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.Function;
 import org.gridspace.entry.PackedFields;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ final class ValueWriter extends Output {
     private int nameBase;
     private int nameCount;
     private boolean busy;
+    private Set<Class<?>> declaredRecords = Set.of();
 
     ValueWriter(Function<Class<?>, ValueEncoder> forms) {
         super(INITIAL_BYTES, PackedFields.MAX_BYTES);
@@ -55,11 +57,21 @@ final class ValueWriter extends Output {
     /** Resets and releases the writer. A buffer that has grown large is discarded. */
     void end() {
         busy = false;
+        declaredRecords = Set.of();
         position = 0;
         forget();
         if (buffer.length > MAX_RETAINED_BYTES) {
             setBuffer(new byte[INITIAL_BYTES], PackedFields.MAX_BYTES);
         }
+    }
+
+    /** Allows the given records until {@link #end}, even if they are not serializable. */
+    void declare(Set<Class<?>> records) {
+        declaredRecords = records;
+    }
+
+    boolean isDeclared(Class<?> record) {
+        return declaredRecords.contains(record);
     }
 
     /** Grows the buffer in one step for a large array. Kryo would double it repeatedly. */

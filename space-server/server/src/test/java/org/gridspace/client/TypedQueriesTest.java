@@ -74,6 +74,24 @@ class TypedQueriesTest {
     }
 
     @Test
+    void take_conditionsOnNestedRecords_selectTheEntry() throws Exception {
+        record Halt(Stop first, List<Stop> others) {}
+        var wanted = new Halt(new Stop("late"), List.of(new Stop("rain")));
+        space.write(new Halt(new Stop("early"), wanted.others()), MINUTE);
+        space.write(new Halt(wanted.first(), List.of()), MINUTE);
+        space.write(wanted, MINUTE);
+        assertThat(space.read(Query.like(wanted), NOW)).contains(wanted);
+        assertThat(space.take(
+                        Query.of(Halt.class)
+                                .where("first")
+                                .is(new Stop("late"))
+                                .where("others")
+                                .isNot(List.of()),
+                        NOW))
+                .contains(wanted);
+    }
+
+    @Test
     void ifExists_nothingThere_isEmptyAtOnce() throws Exception {
         assertThat(space.readIfExists(OPEN, TypedSpace.FOREVER)).isEmpty();
         assertThat(space.takeIfExists(OPEN, TypedSpace.FOREVER)).isEmpty();
