@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,40 @@ public final class FieldValueTextConverter {
     }
 
     /**
+     * Returns whether a field with the given declared type can be filtered by the name of an enum constant. A space does
+     * not know which of an application's classes are enums, so all of them qualify.
+     */
+    public static boolean mayBeEnum(String declaredType) {
+        if (declaredType.startsWith("[") || className(declaredType).isPresent()) {
+            return false;
+        }
+        Class<?> ofJdk = PrivilegedReflection.load(declaredType, ClassLoader.getPlatformClassLoader());
+        return ofJdk == null || ofJdk.isEnum();
+    }
+
+    /**
+     * Encodes an enum constant for a test of equality. The result lacks the true ordinal, so it must be neither stored
+     * nor used in a range.
+     *
+     * @param spaceVersion the protocol version of the space that makes the test
+     * @throws IllegalArgumentException if that space does not match constants by name
+     */
+    public static byte[] constant(String enumClass, String name, int spaceVersion) {
+        if (spaceVersion < EnumValues.MATCHED_BY_NAME_SINCE) {
+            throw new IllegalArgumentException(
+                    "the space cannot find an enum constant by its name until all its hosts are upgraded");
+        }
+        try (var out = new ValueWriter(EncoderSelector::of)) {
+            out.writeByte(TypeTag.ENUM);
+            out.writeByte(0); // a class name follows
+            out.putText(enumClass);
+            out.putRawShort(0);
+            out.putText(name);
+            return out.toBytes();
+        }
+    }
+
+    /**
      * Describes an encoded value in a form that can be printed as JSON. The result consists of {@link String},
      * {@link Number}, {@link Boolean}, {@link List}, {@link Map} with string keys, and {@code null}.
      *
@@ -148,7 +183,11 @@ public final class FieldValueTextConverter {
      * {@link #typeNames}.
      */
     public static Optional<String> typeName(byte[] value) {
-        return Optional.ofNullable(value.length == 0 ? null : TAGGED.get((int) value[0]));
+        return value.length == 0 ? Optional.empty() : typeName(value[0]);
+    }
+
+    static Optional<String> typeName(int tag) {
+        return Optional.ofNullable(TAGGED.get(tag));
     }
 
     /**

@@ -1,5 +1,7 @@
 package org.gridspace.codec;
 
+import org.gridspace.entry.EnumValues;
+
 /**
  * Defines the tags that identify the type of an encoded value in its first byte. The numbers are part of the format and
  * must never change; golden files verify them. Values from 0x80 up are reserved for later versions of the encoding.
@@ -25,7 +27,7 @@ final class TypeTag {
 
     static final int STRING = 0x10;
     static final int UUID = 0x11;
-    static final int ENUM = 0x12;
+    static final int ENUM = EnumValues.TAG;
     /** A {@code Class} object, encoded by name. */
     static final int CLASS = 0x13;
 

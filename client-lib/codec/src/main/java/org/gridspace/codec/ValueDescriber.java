@@ -22,7 +22,17 @@ final class ValueDescriber {
     static final int SHOWN_BYTES = 256;
 
     private final ValueReader in;
+    private final Observer observer;
     private List<Named> names = new ArrayList<>(0);
+
+    /** Receives the parts of an encoding that a description omits. */
+    interface Observer {
+        Observer NONE = new Observer() {};
+
+        default void onTag(int tag) {}
+
+        default void onConstant(ValueDescription.Constant constant, int ordinal) {}
+    }
 
     /** A class name in the current scope and, once an instance has been read, the names of its fields. */
     private static final class Named {
@@ -36,14 +46,19 @@ final class ValueDescriber {
         }
     }
 
-    private ValueDescriber(byte[] value) {
+    private ValueDescriber(byte[] value, Observer observer) {
+        this.observer = observer;
         in = new ValueReader(value, new ClassResolver(new AllowList(null), null));
     }
 
     static ValueDescription describe(byte[] encoded) throws UnreadableValue {
+        return describe(encoded, Observer.NONE);
+    }
+
+    static ValueDescription describe(byte[] encoded, Observer observer) throws UnreadableValue {
         try {
             byte[] value = ValueBounds.value(encoded);
-            var describer = new ValueDescriber(value);
+            var describer = new ValueDescriber(value, observer);
             ValueDescription described = describer.value();
             if (isNull(described) || describer.in.position() != value.length) {
                 throw UnreadableValue.malformed("a field must contain exactly one value");
@@ -59,7 +74,7 @@ final class ValueDescriber {
     /** Returns the contents of an encoded byte array. */
     static byte[] array(byte[] encoded) throws UnreadableValue {
         try {
-            ValueReader in = new ValueDescriber(encoded).in;
+            ValueReader in = new ValueDescriber(encoded, Observer.NONE).in;
             in.readByte();
             return in.readBytes(in.byteLength(1));
         } catch (KryoException e) {
@@ -73,6 +88,7 @@ final class ValueDescriber {
 
     private ValueDescription value() throws UnreadableValue {
         int tag = in.readByteUnsigned();
+        observer.onTag(tag);
         in.enter();
         ValueDescription value = afterTag(tag);
         in.leave();
@@ -148,8 +164,10 @@ final class ValueDescriber {
 
     private ValueDescription constant() throws UnreadableValue {
         String className = name().name;
-        in.rawShort();
-        return new ValueDescription.Constant(className, in.text());
+        int ordinal = in.rawShort();
+        var constant = new ValueDescription.Constant(className, in.text());
+        observer.onConstant(constant, ordinal);
+        return constant;
     }
 
     private ValueDescription object() throws UnreadableValue {

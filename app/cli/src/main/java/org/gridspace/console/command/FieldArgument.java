@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
@@ -12,16 +14,25 @@ import org.gridspace.entry.PackedFields;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command-line argument of the form {@code field=type:value} that sets one field of an entry or template. Immutable.
+ * A command-line argument of the form {@code field=type:value} that sets one field of an entry or template.
+ * In a template, {@code field=NAME} stands for an enum constant. Immutable.
  *
  * @param name the field name
- * @param typeName the value's type, as accepted by {@link FieldValueTextConverter}
+ * @param typeName the value's type, as accepted by {@link FieldValueTextConverter}, or {@value #CONSTANT}
  * @param text the value
  */
 record FieldArgument(String name, String typeName, String text) {
     /** The list of supported types, for help texts. */
     static final String TYPES =
             "Types include int, long, double, boolean, string, uuid, instant and bytes (in hexadecimal).";
+
+    /** The description of a template's arguments, for help texts. */
+    static final String TEMPLATE =
+            "Value that a field must have, or field=NAME for an enum constant. Omitted fields match any value.";
+
+    private static final String CONSTANT = "enum";
+    private static final Pattern NAMES_CONSTANT =
+            Pattern.compile("([^=]+)=(\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*)");
 
     /** Parses and validates one argument. */
     static FieldArgument parse(String argument) {
@@ -39,10 +50,22 @@ record FieldArgument(String name, String typeName, String text) {
         return field;
     }
 
-    /** Parses several arguments and rejects duplicate field names. */
+    /** Parses the arguments for an entry and rejects duplicate field names. */
     static List<FieldArgument> parseAll(List<String> arguments) {
-        List<FieldArgument> fields =
-                arguments.stream().map(FieldArgument::parse).toList();
+        return distinct(arguments.stream().map(FieldArgument::parse).toList());
+    }
+
+    /** Parses the arguments for a template and rejects duplicate field names. */
+    static List<FieldArgument> parseTemplate(List<String> arguments) {
+        return distinct(arguments.stream().map(FieldArgument::parseCondition).toList());
+    }
+
+    private static FieldArgument parseCondition(String argument) {
+        Matcher constant = NAMES_CONSTANT.matcher(argument);
+        return constant.matches() ? new FieldArgument(constant.group(1), CONSTANT, constant.group(2)) : parse(argument);
+    }
+
+    private static List<FieldArgument> distinct(List<FieldArgument> fields) {
         Set<String> names = new HashSet<>();
         for (FieldArgument field : fields) {
             if (!names.add(field.name())) {
@@ -63,10 +86,14 @@ record FieldArgument(String name, String typeName, String text) {
     }
 
     /** Returns an entry or template of {@code type} in which the fields that are not given are null. */
-    static PackedEntry pack(EntryType type, List<FieldArgument> fields) {
+    static PackedEntry pack(EntryType type, List<FieldArgument> fields, int spaceVersion) {
         byte[] @Nullable [] values = new byte[type.fieldCount()][];
         for (FieldArgument field : fields) {
-            values[field.positionIn(type)] = field.encoded();
+            int position = field.positionIn(type);
+            String declared = type.fields().get(position).typeName();
+            values[position] = field.isConstant()
+                    ? UsageErrors.validate(() -> FieldValueTextConverter.constant(declared, field.text(), spaceVersion))
+                    : field.encoded();
         }
         return new PackedEntry(type, PackedFields.pack(values));
     }
@@ -79,6 +106,10 @@ record FieldArgument(String name, String typeName, String text) {
         var names = new ArrayList<String>();
         type.fields().forEach(field -> names.add(field.name()));
         return names.lastIndexOf(name);
+    }
+
+    boolean isConstant() {
+        return typeName.equals(CONSTANT);
     }
 
     /** Returns the name of the Java class that represents values of this type. */

@@ -130,9 +130,14 @@ final class KnownEntryTypes {
             String typeName = declared.get(position).typeName();
             Optional<String> held =
                     FieldValueTextConverter.className(typeName); // for example, Integer for a record's int
-            if (held.isPresent() && !held.get().equals(field.className())) {
+            if (field.isConstant()
+                    ? !FieldValueTextConverter.mayBeEnum(typeName)
+                    : held.isPresent() && !held.get().equals(field.className())) {
                 return "field '" + field.name() + "' of " + type.className() + " is of type "
-                        + EntryType.sourceName(typeName) + " and cannot hold a value of type " + field.typeName()
+                        + EntryType.sourceName(typeName)
+                        + (field.isConstant()
+                                ? ", so the value needs a type"
+                                : " and cannot hold a value of type " + field.typeName())
                         + FieldValueTextConverter.resolveTypeName(typeName)
                                 .map(own -> "; use " + field.name() + "=" + own + ":" + field.text())
                                 .orElse("");

@@ -33,7 +33,7 @@ abstract class MatchCommand extends BaseCommand {
     @Parameters(
             index = "2..*",
             paramLabel = "field=type:value",
-            description = {"Value that a field must have. Omitted fields match any value.", FieldArgument.TYPES})
+            description = {FieldArgument.TEMPLATE, FieldArgument.TYPES})
     private List<String> fields = new ArrayList<>();
 
     @Option(
@@ -53,7 +53,7 @@ abstract class MatchCommand extends BaseCommand {
         if (timeoutMillis < 0) {
             throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
         }
-        List<FieldArgument> wanted = FieldArgument.parseAll(fields);
+        List<FieldArgument> wanted = FieldArgument.parseTemplate(fields);
         try (GridLookup grid = network.lookup(err());
                 SpaceClient client = grid.connect(space)) {
             long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
@@ -85,7 +85,7 @@ abstract class MatchCommand extends BaseCommand {
 
     private Optional<PackedEntry> match(
             SpaceClient client, KnownEntryTypes types, List<FieldArgument> wanted, long deadline) throws Exception {
-        PackedEntry template = FieldArgument.pack(types.withFields(className, wanted), wanted);
+        PackedEntry template = FieldArgument.pack(types.withFields(className, wanted), wanted, client.version());
         return FutureAwaiter.await(
                 requestMatch(client, template, left(deadline)).future());
     }

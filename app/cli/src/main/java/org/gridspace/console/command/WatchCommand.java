@@ -41,12 +41,12 @@ public final class WatchCommand extends BaseCommand {
     @Parameters(
             index = "2..*",
             paramLabel = "field=type:value",
-            description = {"Value that a field must have. Omitted fields match any value.", FieldArgument.TYPES})
+            description = {FieldArgument.TEMPLATE, FieldArgument.TYPES})
     private List<String> fields = new ArrayList<>();
 
     @Override
     public Integer call() throws Exception {
-        List<FieldArgument> wanted = FieldArgument.parseAll(fields);
+        List<FieldArgument> wanted = FieldArgument.parseTemplate(fields);
         try (GridLookup grid = network.lookup(err());
                 SpaceClient client = grid.connect(space)) {
             var known = new KnownEntryTypes(FutureAwaiter.await(client.census()));
@@ -54,7 +54,7 @@ public final class WatchCommand extends BaseCommand {
                 err().println("The space has no class " + className + " yet" + known.hint(className));
                 known = KnownEntryTypes.awaitNamed(client, className, Long.MAX_VALUE);
             }
-            PackedEntry template = FieldArgument.pack(known.withFields(className, wanted), wanted);
+            PackedEntry template = FieldArgument.pack(known.withFields(className, wanted), wanted, client.version());
             SpaceLease lease = FutureAwaiter.await(client.onlooker()
                     .watchPacked(template, LEASE_MILLIS, (id, number, visible, entry) -> {
                         if (entry != null) {

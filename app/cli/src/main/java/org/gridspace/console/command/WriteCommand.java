@@ -68,7 +68,7 @@ public final class WriteCommand extends BaseCommand {
                 throw UsageErrors.of(className + " is not an entry class; name one such as com.acme.Order");
             }
             KnownEntryTypes.requireComplete(type, values);
-            PackedEntry entry = FieldArgument.pack(type, values);
+            PackedEntry entry = FieldArgument.pack(type, values, client.version());
             long lease = leaseMillis == null ? Lease.FOREVER : leaseMillis;
             report(FutureAwaiter.await(client.writePacked(entry, lease)));
             if (known.named(className).isEmpty()) {

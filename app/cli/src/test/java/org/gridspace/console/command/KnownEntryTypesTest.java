@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.DayOfWeek;
 import java.util.List;
 import org.gridspace.client.TypeCount;
+import org.gridspace.codec.EntryCodec;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.entry.EntryType;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,24 @@ class KnownEntryTypesTest {
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("'amount'")
                 .hasMessageContaining("int");
+    }
+
+    @Test
+    void withFields_bareNameForAString_showsTheTypedForm() {
+        assertThatThrownBy(() -> known.withFields("shop.Order", FieldArgument.parseTemplate(List.of("who=Ada"))))
+                .isInstanceOf(CommandFailedException.class)
+                .hasMessageContaining("who=string:Ada");
+    }
+
+    @Test
+    void pack_nameOfAConstant_needsASpaceThatMatchesByName() {
+        record Shift(DayOfWeek day) {}
+        var codec = new EntryCodec();
+        List<FieldArgument> monday = FieldArgument.parseTemplate(List.of("day=MONDAY"));
+        EntryType type = new KnownEntryTypes(List.of(new TypeCount(codec.typeOf(Shift.class), 1)))
+                .withFields(Shift.class.getName(), monday);
+        assertThat(FieldArgument.pack(type, monday, 6)).isEqualTo(codec.packObject(new Shift(DayOfWeek.MONDAY)));
+        assertThatThrownBy(() -> FieldArgument.pack(type, monday, 5)).hasMessageContaining("upgraded");
     }
 
     @Test

@@ -60,7 +60,17 @@ final class CommandSource {
         bytes("x"), bytes("xa"), bytes("y"), bytes("x" + "long ".repeat(40)), new byte[0],
     };
 
+    /** Enum constants whose ordinal, name or class differs from the first one's, and a constant without a name. */
+    private static final byte[][] CONSTANTS = {
+        bytes("\22\0E\0\0\0A\0"),
+        bytes("\22\0E\0\1\1A\0"),
+        bytes("\22\0E\0\0\0B\0"),
+        bytes("\22\0F\0\0\1A\0"),
+        bytes("\22\0E\0\0\1"),
+    };
+
     private final Random random;
+    private final byte[][] pool;
     private final ReferenceSpace space;
     private final int[] sequences = new int[10_000];
     private final List<Command.OfSession> past = new ArrayList<>();
@@ -92,6 +102,7 @@ final class CommandSource {
         this.patience = pick(5, 50, 80, 95);
         this.shareUnderTransactions = pick(5, 40, 70, 90);
         this.values = pick(1, 2, 3, 5);
+        this.pool = chance(35) ? CONSTANTS : VALUES;
         this.pace = pick(0, 1, 3, 10);
         this.strangers = pick(0, 4, 20);
         this.transactions = new TransactionSource(random, space);
@@ -290,7 +301,7 @@ final class CommandSource {
         while (fields > 0 && chance(25)) {
             int field = chance(1) ? random.nextInt(8) - 2 : random.nextInt(fields);
             var comparison = Comparison.values()[random.nextInt(5)];
-            conditions.add(new Condition(field, comparison, VALUES[random.nextInt(VALUES.length)]));
+            conditions.add(new Condition(field, comparison, pool[random.nextInt(pool.length)]));
         }
         return conditions;
     }
@@ -320,7 +331,7 @@ final class CommandSource {
     private byte[] fields(int count, int nulls) {
         byte[] @Nullable [] fields = new byte[chance(1) ? count + 1 : count][];
         for (int i = 0; i < fields.length; i++) {
-            fields[i] = chance(nulls) ? null : VALUES[random.nextInt(values)];
+            fields[i] = chance(nulls) ? null : pool[random.nextInt(values)];
         }
         return PackedFields.pack(fields);
     }

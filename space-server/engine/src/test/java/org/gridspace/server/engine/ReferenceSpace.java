@@ -56,7 +56,7 @@ final class ReferenceSpace {
 
     ReferenceSpace(EngineLimits limits) {
         this.limits = limits;
-        this.templates = new ReferenceTemplates(types, limits);
+        this.templates = new ReferenceTemplates(types, limits, takes::level);
     }
 
     Outcome apply(Command command, long nowMillis, Completions receiver) {

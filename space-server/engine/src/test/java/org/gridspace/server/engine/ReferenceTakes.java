@@ -1,8 +1,10 @@
 package org.gridspace.server.engine;
 
+import java.util.Comparator;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.ReferenceParts.Kept;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.vocabulary.FoundEntry;
 
 /**
@@ -22,8 +24,16 @@ final class ReferenceTakes {
     }
 
     void rise(int newLevel) {
+        boolean changesMatching = level < FeatureLevel.CONSUMERS && newLevel >= FeatureLevel.CONSUMERS;
         level = Math.max(level, newLevel);
         space.clients.values().stream().filter(client -> !client.attached).forEach(this::hold);
+        if (changesMatching) {
+            space.waiting.stream()
+                    .filter(wait -> wait.isWanted())
+                    .sorted(Comparator.comparing(wait -> wait.kind.takes()))
+                    .toList()
+                    .forEach(space::retry);
+        }
     }
 
     void detach(Client client) {

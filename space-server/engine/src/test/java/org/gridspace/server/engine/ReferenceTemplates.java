@@ -1,14 +1,18 @@
 package org.gridspace.server.engine;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
@@ -20,10 +24,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements template matching and size accounting for {@link ReferenceSpace}. */
 final class ReferenceTemplates {
+    /** An enum constant: its tag and class, its ordinal, and its name. */
+    private static final Pattern CONSTANT = Pattern.compile("(?s)\\A(\\x12\\x00[^\\x00]*\\x00)..(.+)");
+
     private final List<EntryType> types;
     private final EngineLimits limits;
+    private final IntSupplier level;
 
-    ReferenceTemplates(List<EntryType> types, EngineLimits limits) {
+    ReferenceTemplates(List<EntryType> types, EngineLimits limits, IntSupplier level) {
+        this.level = level;
         this.types = types;
         this.limits = limits;
     }
@@ -40,7 +49,7 @@ final class ReferenceTemplates {
         byte[] @Nullable [] wanted =
                 PackedFields.unpack(template.fields(), typeOf(template).fieldCount());
         for (int i = 0; i < wanted.length; i++) {
-            if (wanted[i] != null && !Arrays.equals(wanted[i], values[i])) {
+            if (wanted[i] != null && !areEqual(wanted[i], values[i])) {
                 return false;
             }
         }
@@ -88,13 +97,25 @@ final class ReferenceTemplates {
         return level.fields().stream().anyMatch(field -> field.name().equals("job"));
     }
 
-    private static boolean isMet(Condition condition, byte @Nullable [] value) {
+    private boolean areEqual(byte[] one, byte @Nullable [] other) {
+        return Arrays.equals(one, other)
+                || other != null
+                        && one.length == other.length
+                        && level.getAsInt() >= FeatureLevel.CONSUMERS
+                        && withoutOrdinal(one).equals(withoutOrdinal(other));
+    }
+
+    private static String withoutOrdinal(byte[] value) {
+        return CONSTANT.matcher(new String(value, StandardCharsets.ISO_8859_1)).replaceFirst("$1--$2");
+    }
+
+    private boolean isMet(Condition condition, byte @Nullable [] value) {
         byte[] other = condition.value();
         if (value == null) {
             return false;
         }
         if (condition.comparison() == Comparison.NOT_EQUAL) {
-            return !Arrays.equals(value, other);
+            return !areEqual(value, other);
         }
         if (value.length == 0 || other.length == 0 || value[0] != other[0]) {
             return false;

@@ -3,9 +3,11 @@ package org.gridspace.viewer.diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.gridspace.codec.ValueMismatch;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
@@ -13,7 +15,7 @@ import org.gridspace.insight.Row;
 
 /**
  * Determines why a request waits when the space has entries of the requested class but none of them matches. It checks
- * for a value of the wrong type, then for a likely typo, and otherwise reports a normal wait. A request is reported as
+ * for a value of the wrong type, then for one that only appears to match, then for a likely typo, and otherwise reports a normal wait. A request is reported as
  * impossible to serve only if that is certain for all entries. Immutable.
  */
 final class NoMatchAnalyzer {
@@ -31,12 +33,46 @@ final class NoMatchAnalyzer {
     }
 
     WaitCause cause() {
-        return Stream.concat(
-                        IntStream.range(0, demands.size()).mapToObj(this::otherKind),
-                        IntStream.range(0, demands.size()).mapToObj(this::resembling))
-                .flatMap(Optional::stream)
-                .findFirst()
+        return first(this::otherKind)
+                .or(() -> first(this::hiddenDifference))
+                .or(() -> first(this::resembling))
                 .orElseGet(this::noSimilarValue);
+    }
+
+    private Optional<WaitCause> first(IntFunction<Optional<WaitCause>> causeOfDemand) {
+        return IntStream.range(0, demands.size())
+                .mapToObj(causeOfDemand)
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    /** Returns a cause if an entry fails only this condition, and only because of how its value is encoded. */
+    private Optional<WaitCause> hiddenDifference(int i) {
+        Answer.Demand demand = demands.get(i);
+        return found.found().findings().get(i).values().stream()
+                .filter(each -> found.missedAlone(i) > 0)
+                .flatMap(each -> reason(demand, each.value())
+                        .map(reason -> new TemplateMatchClaim.HiddenDifference(demand, each.value(), reason))
+                        .stream())
+                .findFirst()
+                .map(claim -> new WaitCause(
+                        found.matching().all() ? WaitDiagnosis.BAD : WaitDiagnosis.OK,
+                        List.of(new TemplateMatchClaim.None(found.matching(), naming.name()), claim),
+                        List.of()));
+    }
+
+    private static Optional<String> reason(Answer.Demand demand, Cell value) {
+        byte[] wanted = demand.value().shown();
+        byte[] stored = value.shown();
+        if (wanted == null || stored == null || !demand.value().isWhole() || !value.isWhole()) {
+            return Optional.empty();
+        }
+        return switch (demand.comparison()) {
+            case IS -> ValueMismatch.ofEquality(wanted, stored);
+            case LESS, AT_MOST, GREATER, AT_LEAST ->
+                EnumValues.isConstant(stored) ? ValueMismatch.ofRange(wanted, stored) : Optional.empty();
+            case IS_NOT, STARTS_WITH -> Optional.empty();
+        };
     }
 
     /** Returns a cause if no entry has a value of the requested type. */

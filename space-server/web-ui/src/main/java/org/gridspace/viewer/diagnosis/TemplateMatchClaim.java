@@ -37,6 +37,15 @@ sealed interface TemplateMatchClaim extends DiagnosisClaim {
         }
     }
 
+    /** States that an entry's value fails a condition for a reason that the value does not show. */
+    record HiddenDifference(Answer.Demand demand, Cell value, String reason) implements TemplateMatchClaim {
+        @Override
+        public String text() {
+            return "An entry with the " + demand.field() + " " + FieldValueFormat.quoted(value)
+                    + " does not count, because " + reason + ".";
+        }
+    }
+
     /** States how many entries satisfy all conditions except one. */
     record AllBut(Extent extent, Answer.Demand demand, long count) implements TemplateMatchClaim {
         @Override

@@ -172,7 +172,8 @@ public final class EntryBrowser {
     }
 
     /**
-     * Builds a filter from user input. By default, each value is parsed as the declared type of its field.
+     * Builds a filter from user input. By default, each value is parsed as the declared type of its field, or as
+     * the name of an enum constant.
      *
      * @throws IllegalArgumentException if a value is invalid for its type or does not support the comparison
      */
@@ -193,10 +194,11 @@ public final class EntryBrowser {
                                 .toList())
                 : space.onlooker().typesOf(List.of(version)).thenApply(known -> List.copyOf(known.values()));
         return types.thenApply(known -> new Filter(
-                className, typed.stream().map(each -> test(each, known)).toList()));
+                className,
+                typed.stream().map(each -> test(each, known, space.version())).toList()));
     }
 
-    private static Filter.Test test(FieldCondition typed, List<EntryType> types) {
+    private static Filter.Test test(FieldCondition typed, List<EntryType> types, int spaceVersion) {
         String wanted = typed.comparison().strip().replace(' ', '_');
         Filter.Comparison comparison = Arrays.stream(Filter.Comparison.values())
                 .filter(each -> each.name().equalsIgnoreCase(wanted))
@@ -204,6 +206,14 @@ public final class EntryBrowser {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "the comparison must be is, is not, less, at most, greater, at least or starts with"));
         String type = typed.type().isEmpty() ? declared(typed.field(), types) : typed.type();
+        if (typed.type().isEmpty() && FieldValueTextConverter.mayBeEnum(type)) {
+            if (comparison != Filter.Comparison.IS && comparison != Filter.Comparison.IS_NOT) {
+                throw new IllegalArgumentException(
+                        typed.field() + " is of type " + type + "; compare it with 'is' or 'is not'");
+            }
+            return new Filter.Test(
+                    typed.field(), comparison, FieldValueTextConverter.constant(type, typed.value(), spaceVersion));
+        }
         byte[] value = FieldValueTextConverter.parse(type, typed.value());
         if (comparison == Filter.Comparison.STARTS_WITH) {
             if (!FieldValueTextConverter.typeName(value).equals(Optional.of("string"))) {
@@ -227,7 +237,10 @@ public final class EntryBrowser {
         for (EntryType type : types) {
             for (EntryType.Field each : type.fields()) {
                 if (each.name().equals(field)) {
-                    return FieldValueTextConverter.className(each.typeName()).isPresent() ? each.typeName() : "string";
+                    return FieldValueTextConverter.className(each.typeName()).isPresent()
+                                    || FieldValueTextConverter.mayBeEnum(each.typeName())
+                            ? each.typeName()
+                            : "string";
                 }
             }
         }

@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.codec.EntryCodec;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -203,6 +205,25 @@ class ConsoleServerTest {
         client.take(new Picture(), 0).future().get(30, TimeUnit.SECONDS);
         assertThat(get(entry + "/0/content")).startsWith("HTTP/1.1 404").contains("no longer exists");
         assertThat(get("/api/nothing")).startsWith("HTTP/1.1 404").contains("/api/openapi.json");
+    }
+
+    @Test
+    void filter_nameOfAnEnumConstant_findsItsEntries() throws Exception {
+        record Shift(DayOfWeek day) {}
+        var codec = new EntryCodec();
+        client.writePacked(codec.packObject(new Shift(DayOfWeek.FRIDAY)), 60_000)
+                .get(30, TimeUnit.SECONDS);
+        String path = "/api/spaces/a%2Fb/entries";
+        String filter = "{\"class\":\"" + Shift.class.getName()
+                + "\",\"where\":[{\"field\":\"day\",\"comparison\":\"%s\",\"value\":\"FRIDAY\"}]}";
+        try {
+            assertThat(json(post(path, filter.formatted("is"))).get("lines")).hasSize(1);
+            assertThat(json(post(path, filter.formatted("is not"))).get("lines"))
+                    .isEmpty();
+            assertThat(post(path, filter.formatted("less"))).startsWith("HTTP/1.1 400");
+        } finally {
+            client.takePacked(codec.packObject(new Shift(null)), 0).future().get(30, TimeUnit.SECONDS);
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.gridspace.server.engine.entries;
 import java.util.ArrayList;
 import java.util.Arrays;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.Template;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param mask bit i is set if field i is not null
  * @param hash the hash of the fields selected by the mask
  * @param conditions the conditions other than equality
+ * @param hasConstants whether a field or a condition has an enum constant as its value
  * @param scopeMask the fields that the session's scope always sets, or 0 if the session is not scoped
  * @param scopeHash the hash of the fields that the scope sets
  */
@@ -30,6 +32,7 @@ public record CompiledTemplate(
         long mask,
         long hash,
         FieldConditions conditions,
+        boolean hasConstants,
         long scopeMask,
         long scopeHash) {
     /** Accounted size of a stored template, in addition to its own bytes. */
@@ -52,7 +55,16 @@ public record CompiledTemplate(
         boolean skipsJobEntries = (template.typeId() & EntryType.NO_JOB_ENTRIES) != 0;
         FieldConditions conditions = FieldConditions.of(template.conditions());
         return new CompiledTemplate(
-                type, anyVersion, skipsJobEntries, fields, mask, hash.of(fields, mask), conditions, 0, 0);
+                type,
+                anyVersion,
+                skipsJobEntries,
+                fields,
+                mask,
+                hash.of(fields, mask),
+                conditions,
+                hasConstants(template),
+                0,
+                0);
     }
 
     /** Returns a copy for a scoped session, which sets the given fields in all its templates of this type. */
@@ -65,6 +77,7 @@ public record CompiledTemplate(
                 mask,
                 hash,
                 conditions,
+                hasConstants,
                 scopeFields,
                 keyed.of(fields, scopeFields));
     }
@@ -76,7 +89,8 @@ public record CompiledTemplate(
 
     /** Returns a copy that matches only this version of the class. */
     CompiledTemplate forOwnVersion() {
-        return new CompiledTemplate(type, false, skipsJobEntries, fields, mask, hash, conditions, scopeMask, scopeHash);
+        return new CompiledTemplate(
+                type, false, skipsJobEntries, fields, mask, hash, conditions, hasConstants, scopeMask, scopeHash);
     }
 
     /**
@@ -187,12 +201,44 @@ public record CompiledTemplate(
         while (mine < end) {
             int myNext = PackedFields.next(fields, mine);
             int itsNext = PackedFields.next(entry, its);
-            if (fields[mine] != 0 && !Arrays.equals(fields, mine, myNext, entry, its, itsNext)) {
+            if (fields[mine] != 0
+                    && !Arrays.equals(fields, mine, myNext, entry, its, itsNext)
+                    && !matchesByName(mine, myNext, entry, its, itsNext)) {
                 return false;
             }
             mine = myNext;
             its = itsNext;
         }
-        return conditions == FieldConditions.NONE || conditions.areMetBy(entry);
+        return conditions == FieldConditions.NONE || conditions.areMetBy(type, entry);
+    }
+
+    private boolean matchesByName(int mine, int myNext, byte[] entry, int its, int itsNext) {
+        return hasConstants
+                && entry[its] != 0
+                && type.matchesByName(
+                        entry,
+                        PackedFields.valueStart(entry, its),
+                        itsNext,
+                        fields,
+                        PackedFields.valueStart(fields, mine),
+                        myNext);
+    }
+
+    private static boolean hasConstants(Template template) {
+        byte[] fields = template.fields();
+        for (int at = 0; at < fields.length; at = PackedFields.next(fields, at)) {
+            if (fields[at] != 0
+                    && EnumValues.ordinalOffset(
+                                    fields, PackedFields.valueStart(fields, at), PackedFields.next(fields, at))
+                            >= 0) {
+                return true;
+            }
+        }
+        for (Condition condition : template.conditions()) {
+            if (EnumValues.isConstant(condition.value())) {
+                return true;
+            }
+        }
+        return false;
     }
 }

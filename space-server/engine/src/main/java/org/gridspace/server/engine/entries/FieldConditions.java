@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,7 @@ final class FieldConditions {
     }
 
     /** Returns whether an entry meets all conditions. The entry must be of a matching type. */
-    boolean areMetBy(byte[] entry) {
+    boolean areMetBy(TypeNode type, byte[] entry) {
         int field = 0;
         int at = 0;
         for (Condition condition : byField) {
@@ -58,8 +59,12 @@ final class FieldConditions {
                 at = PackedFields.next(entry, at);
             }
             int start = PackedFields.valueStart(entry, at);
+            int end = PackedFields.next(entry, at);
+            byte[] value = condition.value();
             if (start < 0
-                    || !condition.comparison().isMet(entry, start, PackedFields.next(entry, at), condition.value())) {
+                    || !condition.comparison().isMet(entry, start, end, value)
+                    || condition.comparison() == Comparison.NOT_EQUAL
+                            && type.matchesByName(entry, start, end, value, 0, value.length)) {
                 return false;
             }
         }

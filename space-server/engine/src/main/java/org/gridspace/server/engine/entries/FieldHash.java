@@ -2,12 +2,15 @@ package org.gridspace.server.engine.entries;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedFields;
 
 /**
  * Hashes the entry fields that a bit mask selects. The hash is keyed, so that a client that does not know the key
  * cannot craft colliding entries. Collisions only cost time, because every match is compared byte by byte. The mixing
  * function is that of wyhash (Wang Yi, public domain): multiply two 64-bit values and fold the halves of the product.
+ *
+ * <p>The ordinal of an enum constant is left out at every feature level, so indexes stay valid when the level rises.
  */
 public class FieldHash {
     /** The result when a selected field is null. Such an entry matches no template that sets those fields. */
@@ -57,6 +60,11 @@ public class FieldHash {
                 int start = PackedFields.valueStart(fields, at);
                 if (start < 0) {
                     return NONE;
+                }
+                int ordinal = EnumValues.ordinalOffset(fields, start, end);
+                if (ordinal >= 0) {
+                    hash = bytes(fields, start, ordinal, hash);
+                    start = ordinal + EnumValues.ORDINAL_BYTES;
                 }
                 hash = bytes(fields, start, end, hash);
             }

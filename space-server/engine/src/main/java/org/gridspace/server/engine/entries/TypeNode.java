@@ -2,7 +2,9 @@ package org.gridspace.server.engine.entries;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.EnumValues;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +21,10 @@ public final class TypeNode {
     private final List<ClassVersions.OtherVersion> otherVersions = new ArrayList<>(0);
     private final TypePartition[] partitions;
     private final TypeStatistics statistics = new TypeStatistics();
+    private final IntSupplier level;
 
-    TypeNode(int id, EntryType type, @Nullable TypeNode parent) {
+    TypeNode(int id, EntryType type, @Nullable TypeNode parent, IntSupplier level) {
+        this.level = level;
         this.id = id;
         this.type = type;
         this.parent = parent;
@@ -43,6 +47,15 @@ public final class TypeNode {
 
     public int id() {
         return id;
+    }
+
+    /**
+     * Returns whether a field's value, which is not null, is the wanted enum constant by the rules of the space's
+     * current feature level, although the bytes may differ.
+     */
+    public boolean matchesByName(byte[] entry, int start, int end, byte[] wanted, int wantedStart, int wantedEnd) {
+        return EnumValues.areSameConstant(wanted, wantedStart, wantedEnd, entry, start, end)
+                && level.getAsInt() >= EnumValues.MATCHED_BY_NAME_SINCE;
     }
 
     public EntryType type() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.gridspace.entry.EntryType;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TypeTree {
     private final int limit;
+    private final IntSupplier level;
     private final List<TypeNode> nodes = new ArrayList<>();
     private final Map<EntryType, TypeNode> byType = new HashMap<>();
 
-    public TypeTree(int limit) {
+    /** Creates a tree with only its root. {@code level} supplies the space's current feature level. */
+    public TypeTree(int limit, IntSupplier level) {
         this.limit = limit;
+        this.level = level;
         add(EntryType.ANY, null);
     }
 
@@ -67,7 +71,7 @@ public final class TypeTree {
     }
 
     private TypeNode add(EntryType type, @Nullable TypeNode parent) {
-        var node = new TypeNode(nodes.size(), type, parent);
+        var node = new TypeNode(nodes.size(), type, parent, level);
         nodes.add(node);
         byType.put(type, node);
         return node;

@@ -72,7 +72,7 @@ final class PredicateEvaluator {
         int[] at = fieldIndexesIn(type);
         long failed = 0;
         for (int i = 0; i < at.length; i++) {
-            if (at[i] == NO_FIELD || !isMet(tests.get(i), fields, start(fields, at[i]))) {
+            if (at[i] == NO_FIELD || !isMet(tests.get(i), type, fields, start(fields, at[i]))) {
                 failed |= 1L << i;
             }
         }
@@ -88,8 +88,17 @@ final class PredicateEvaluator {
         return at;
     }
 
-    private static boolean isMet(Filter.Test test, byte[] fields, int at) {
+    private static boolean isMet(Filter.Test test, TypeNode type, byte[] fields, int at) {
         int start = PackedFields.valueStart(fields, at);
-        return start >= 0 && test.comparison().isMet(fields, start, PackedFields.next(fields, at), test.value());
+        if (start < 0) {
+            return false;
+        }
+        int end = PackedFields.next(fields, at);
+        Filter.Comparison comparison = test.comparison();
+        if ((comparison == Filter.Comparison.IS || comparison == Filter.Comparison.IS_NOT)
+                && type.matchesByName(fields, start, end, test.value(), 0, test.value().length)) {
+            return comparison == Filter.Comparison.IS;
+        }
+        return comparison.isMet(fields, start, end, test.value());
     }
 }

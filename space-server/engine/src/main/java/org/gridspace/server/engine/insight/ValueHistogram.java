@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 
@@ -49,6 +50,10 @@ final class ValueHistogram {
             otherKind++;
         }
         byte[] bytes = Arrays.copyOfRange(fields, start, Math.min(end, start + MAX_VALUE_BYTES));
+        int ordinal = resemblanceCounts ? EnumValues.ordinalOffset(bytes, 0, bytes.length) : -1;
+        if (ordinal >= 0) { // so that a constant counts as one value, whatever its ordinals
+            Arrays.fill(bytes, ordinal, ordinal + EnumValues.ORDINAL_BYTES, (byte) 0);
+        }
         var value = new Value(bytes, Arrays.hashCode(bytes));
         int[] count = resembling.get(value);
         boolean resembles = count != null;

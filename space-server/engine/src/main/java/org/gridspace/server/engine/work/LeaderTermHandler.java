@@ -1,9 +1,14 @@
 package org.gridspace.server.engine.work;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import org.gridspace.entry.EnumValues;
 import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.TypeStatistics;
 import org.gridspace.server.engine.entries.TypeTree;
 import org.gridspace.server.engine.session.ApplyContext;
+import org.gridspace.server.engine.session.BlockedRequest;
 import org.gridspace.server.engine.session.BlockedRequestTable;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionTable;
@@ -23,6 +28,7 @@ import org.gridspace.server.engine.session.TransactionTable;
 public final class LeaderTermHandler {
     private final SessionTable sessions;
     private final BlockedRequestTable waits;
+    private final EntryMatcher matcher;
     private final TransactionTable transactions;
     private final ExternalTransactionParticipant externalParticipant;
     private final ScopeManager scopes;
@@ -36,6 +42,7 @@ public final class LeaderTermHandler {
     public LeaderTermHandler(SpaceState state) {
         sessions = state.sessions();
         waits = state.waits();
+        matcher = state.matcher();
         transactions = state.transactions();
         scopes = state.scopes();
         locks = state.locks();
@@ -89,10 +96,33 @@ public final class LeaderTermHandler {
                             .resume(0, 0)); // until now, each replica counted from a different start time
             context.talliedSinceMillis(context.nowMillis());
         }
+        boolean changesMatching =
+                context.level() < EnumValues.MATCHED_BY_NAME_SINCE && level >= EnumValues.MATCHED_BY_NAME_SINCE;
         context.level(Math.max(context.level(), level));
         for (Session session : sessions.all()) {
             if (!session.isAttached()) {
                 takes.hold(session);
+            }
+        }
+        if (changesMatching) {
+            retryRequestsForConstants();
+        }
+    }
+
+    /** Retries the blocked requests that test an enum constant: first the reads, then the takes, each oldest first. */
+    private void retryRequestsForConstants() {
+        var affected = new ArrayList<BlockedRequest>();
+        for (BlockedRequest wait : waits.all()) {
+            if (wait.patterns().stream().anyMatch(CompiledTemplate::hasConstants)) {
+                affected.add(wait);
+            }
+        }
+        affected.sort(
+                Comparator.comparing((BlockedRequest wait) -> wait.parameters().takes())
+                        .thenComparingLong(BlockedRequest::order));
+        for (BlockedRequest wait : affected) {
+            if (wait.isListed()) {
+                matcher.retry(wait);
             }
         }
     }

@@ -39,7 +39,7 @@ public final class SpaceState {
     public SpaceState(FieldHash hash, EngineLimits limits, Polling polling) {
         this.limits = limits;
         context = new ApplyContext();
-        types = new TypeTree(limits.types());
+        types = new TypeTree(limits.types(), context::level);
         store = new EntryStore(types, hash);
         waits = new BlockedRequestTable(store.newWatches(), limits);
         transactions = new TransactionTable(limits.transactions());
