@@ -27,8 +27,8 @@ public interface JobOperations {
      * Writes an entry to the space.
      *
      * @param entry the entry to write
-     * @param lease how long the entry stays in the space unless it is taken; must be positive. The space shortens it to
-     *     the limit granted by the job's master
+     * @param lease how long the entry stays in the space unless it is taken; must be positive. An untrusted worker
+     *     or a lender gets at most five times the job's lease, and the program is then warned
      * @return the lease duration that the space granted
      */
     Duration write(Entry entry, Duration lease);

@@ -48,7 +48,7 @@ public final class ProgramEnvironment {
     /** The start of the warning about a setting of the program that a task runs without. */
     public static final String NOT_APPLIED = "Gridspace cannot give tasks the program's ";
 
-    /** The start of the warning that the sandbox has kept a task from a file or an address. */
+    /** The start of the warning that the sandbox has kept a task from a file or an address, or has shortened a lease. */
     public static final String SANDBOX_NOTICE = "Gridspace's sandbox ";
 
     /** Marks a time zone or locale that its name does not identify. The object follows, serialized and in Base64. */

@@ -71,6 +71,11 @@ final class PipeRequestChannel implements TaskRequestChannel {
     }
 
     @Override
+    public void warn(String warning) {
+        loader.warnings().accept(warning);
+    }
+
+    @Override
     public long jobHigh() {
         return jobHigh;
     }

@@ -264,6 +264,15 @@ class InProcessGridTest {
     }
 
     @Test
+    void write_onATrustedWorker_getsTheRequestedLease() throws Exception {
+        try (GridExecutor pool = grid.executor("lease")) {
+            assertThat(pool.submit(() -> JobSpace.current().write(Word.of("kept"), Duration.ofDays(1)))
+                            .get())
+                    .hasDays(1);
+        }
+    }
+
+    @Test
     void submit_throughAPlainExecutorService_isRun() throws Exception {
         try (GridExecutor pool = grid.executor("plain")) {
             ExecutorService plain = pool;

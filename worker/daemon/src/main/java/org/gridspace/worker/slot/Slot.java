@@ -380,10 +380,13 @@ public final class Slot implements Runnable {
             BlockedTaskDetector blockDetector,
             ResultAssembler parts) {
         Integer number = task.rootTaskNumber();
+        boolean isTrusted =
+                task.trust().key() != null || task.java().admission().isProgramsOwn();
         return new TaskGateway(
                 job.id(),
                 number == null ? 0 : number,
-                () -> task.openScope(job.resultLeaseMillis()),
+                job.resultLeaseMillis(),
+                () -> task.openScope(isTrusted ? Long.MAX_VALUE : job.resultLeaseMillis()),
                 reading -> task.timer()
                         .timeFetch(System.nanoTime(), shared.runners().read(client, reading)),
                 new SubtaskManager(task, client, shared.taskQueue()),

@@ -69,6 +69,7 @@ final class TaskGateway implements TaskRequestHandler {
 
     private final UUID job;
     private final int number;
+    private final long stateLeaseMillis;
     private final Supplier<CompletableFuture<ScopedSession>> opening;
     private final Function<HeapReading, CompletableFuture<Reply>> segmentReader;
     private final SubtaskManager subtasks;
@@ -89,6 +90,8 @@ final class TaskGateway implements TaskRequestHandler {
     /**
      * Creates a gateway for one task.
      *
+     * @param stateLeaseMillis the longest lease of checkpoints, progress reports, shared values and subtasks, which
+     *     must expire after their job even if the session allows longer leases
      * @param opening opens a scoped session for the task
      * @param segmentReader reads segments of shared objects
      * @param subtasks manages the task's subtasks
@@ -101,6 +104,7 @@ final class TaskGateway implements TaskRequestHandler {
     TaskGateway(
             UUID job,
             int number,
+            long stateLeaseMillis,
             Supplier<CompletableFuture<ScopedSession>> opening,
             Function<HeapReading, CompletableFuture<Reply>> segmentReader,
             SubtaskManager subtasks,
@@ -111,6 +115,7 @@ final class TaskGateway implements TaskRequestHandler {
             Executor writers) {
         this.job = job;
         this.number = number;
+        this.stateLeaseMillis = stateLeaseMillis;
         this.opening = opening;
         this.segmentReader = segmentReader;
         this.subtasks = subtasks;
@@ -170,8 +175,22 @@ final class TaskGateway implements TaskRequestHandler {
             answered(new Reply.Refused(
                     request.sequence(), Refusal.SESSION_ENDED, "the space did not open a session for this task"));
         } else {
-            current.ask(request, blockDetector.asks(request, this::answered));
+            current.ask(withStateLeases(request), blockDetector.asks(request, this::answered));
         }
+    }
+
+    /** A sandbox process writes checkpoints, progress reports and shared values, and nothing else, with a commit. */
+    private Request withStateLeases(Request request) {
+        return request instanceof Request.Commit commit
+                ? new Request.Commit(
+                        commit.sequence(),
+                        commit.transaction(),
+                        commit.lastWrites().stream().map(this::withStateLease).toList())
+                : request;
+    }
+
+    private NewEntry withStateLease(NewEntry entry) {
+        return new NewEntry(entry.typeId(), entry.fields(), Math.min(entry.leaseMillis(), stateLeaseMillis));
     }
 
     @Override
@@ -199,7 +218,7 @@ final class TaskGateway implements TaskRequestHandler {
                     new Reply.Refused(asked, Refusal.SESSION_ENDED, "the space does not accept subtasks of this task"));
             return;
         }
-        current.ask(new Request.Write(asked, 0, written), reply -> {
+        current.ask(new Request.Write(asked, 0, withStateLease(written)), reply -> {
             boolean done = reply instanceof Reply.Written;
             answered(done ? new Reply.Written(asked, subtask.number(), ((Reply.Written) reply).leaseMillis()) : reply);
         });

@@ -4,7 +4,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.PendingTaskRequests;
@@ -19,10 +21,20 @@ final class GatewayPort implements TaskRequestChannel, TaskRequestHandler.ReplyC
     private final TaskGateway gateway;
     private final AtomicLong numbers = new AtomicLong();
     private final PendingTaskRequests open = new PendingTaskRequests();
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     GatewayPort(TaskGateway gateway) {
         this.gateway = gateway;
         gateway.begin(this);
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
+    @Override
+    public void warn(String warning) {
+        warnings.add(warning);
     }
 
     @Override

@@ -124,6 +124,7 @@ class HeapGatewayTest {
         var gateway = new TaskGateway(
                 job,
                 number,
+                60_000,
                 () -> held.openScope("job", 60_000),
                 reading,
                 subtasks,

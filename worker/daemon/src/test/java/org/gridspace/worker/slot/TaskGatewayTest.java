@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.child.grid.PipeSpaceFactory;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.child.protocol.TaskRequestChannel;
 import org.gridspace.client.Held;
@@ -24,6 +27,9 @@ import org.gridspace.client.StandingLock;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
+import org.gridspace.insight.Question;
 import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.JobSpecEntry;
@@ -33,6 +39,8 @@ import org.gridspace.job.SandboxDemand;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.task.JobBound;
+import org.gridspace.task.JobSpace;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
@@ -129,6 +137,7 @@ class TaskGatewayTest {
     private OwnerSecret secret;
     private SpaceServer server;
     private SpaceClient client;
+    private long longestLeaseMillis = 60_000;
 
     @BeforeEach
     void start() throws Exception {
@@ -176,7 +185,8 @@ class TaskGatewayTest {
         TaskGateway gateway = new TaskGateway(
                 entry.job,
                 1,
-                () -> held.openScope("job", 60_000),
+                60_000,
+                () -> held.openScope("job", longestLeaseMillis),
                 reading -> stretches.read(client.address().spaceId(), reading, client::readHeap),
                 subtasks,
                 inputs,
@@ -236,6 +246,39 @@ class TaskGatewayTest {
             assertThatThrownBy(() -> gateway.onRequest(frame)).isInstanceOf(BadFrameException.class);
         }
         gateway.end();
+    }
+
+    @Test
+    void write_beyondTheLimitOfAnUntrustedWorker_isShortenedWithAWarning() throws Exception {
+        var port = new GatewayPort(gateway(UUID.randomUUID(), new Pipe(true)));
+        JobSpace space = new PipeSpaceFactory().of(port);
+
+        space.write(Note.of(null, "a", "short"), Duration.ofMinutes(1));
+        space.progress(0.5, "has no lease of the task's choice");
+        assertThat(port.warnings()).isEmpty();
+
+        assertThat(space.write(Note.of(null, "a", "long"), Duration.ofDays(1))).hasMinutes(1);
+        assertThat(port.warnings()).singleElement().asString().contains("60 s", "lease()", "trust()");
+    }
+
+    @Test
+    void write_onATrustedWorker_limitsOnlyTheLeasesOfTheJobsState() throws Exception {
+        longestLeaseMillis = Long.MAX_VALUE;
+        var port = new GatewayPort(gateway(UUID.randomUUID(), new Pipe(true)));
+        JobSpace space = new PipeSpaceFactory().of(port);
+
+        space.write(Note.of(null, "a", "forever"), ChronoUnit.FOREVER.getDuration());
+        space.progress(0.5, "half");
+        space.shared("hits", 0).update(hits -> hits + 1);
+
+        var all = new Question.Browse(new Filter(JobBound.class.getName(), List.of()), 0, false, 10);
+        assertThat(client.onlooker()
+                        .look(all, Answer.Page.class)
+                        .get(SECONDS, TimeUnit.SECONDS)
+                        .rows())
+                .extracting(row -> row.expiresMillis() == Long.MAX_VALUE)
+                .containsExactly(true, false, false);
+        assertThat(port.warnings()).isEmpty();
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.gridspace.task.JobOperations;
 import org.gridspace.task.JobSpaceException;
 import org.gridspace.task.JobSpaceException.Happened;
 import org.gridspace.task.JobSpaceException.Reason;
+import org.gridspace.travel.ProgramEnvironment;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
@@ -48,6 +49,13 @@ class PipeOperations implements JobOperations {
         Reply reply = link.requester().call(n -> new Request.Write(n, transaction, written));
         if (!(reply instanceof Reply.Written done)) {
             throw SpaceRequester.unexpected(reply);
+        }
+        if (done.leaseMillis() < written.leaseMillis()) {
+            link.requester()
+                    .port()
+                    .warn(ProgramEnvironment.SANDBOX_NOTICE + "has shortened the lease of a task's entry to "
+                            + done.leaseMillis() / 1_000 + " s, the limit for untrusted workers and lenders."
+                            + " Raise the job option lease(), or trust the worker's owner with trust()");
         }
         return DurationMillis.duration(done.leaseMillis());
     }

@@ -3,6 +3,7 @@ package org.gridspace.child.protocol;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,11 @@ public interface TaskRequestChannel {
     /** Returns the size of the largest result that the task may return. */
     default long maxResultBytes() {
         return Integer.MAX_VALUE;
+    }
+
+    /** Warns the program that the task behaves differently than on a thread. May be called on any thread. */
+    default void warn(String warning) {
+        DifferenceWarnings.report(warning);
     }
 
     /** Sets the action that runs after the task, and after each of its elements. */
