@@ -2,6 +2,7 @@ package org.gridspace.vocabulary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.LeaseKind;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,16 @@ class NumbersTest {
     @Test
     void kindsOfEvent_always_keepTheirNumbers() {
         assertThat(EventKind.values()).startsWith(EventKind.WRITTEN, EventKind.AVAILABLE, EventKind.VISIBLE);
+    }
+
+    @Test
+    void kindsOfRelease_always_keepTheirNumbers() {
+        assertThat(ClaimRequest.Release.Kind.values())
+                .startsWith(
+                        ClaimRequest.Release.Kind.FAILED,
+                        ClaimRequest.Release.Kind.FAILED_WITH_DELAY,
+                        ClaimRequest.Release.Kind.REJECTED,
+                        ClaimRequest.Release.Kind.POSTPONED);
     }
 
     @Test

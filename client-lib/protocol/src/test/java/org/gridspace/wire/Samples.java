@@ -8,6 +8,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
@@ -16,6 +17,7 @@ import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.TransactionState;
 import org.gridspace.vocabulary.heap.HeapChange;
@@ -153,6 +155,24 @@ final class Samples {
     static Map<String, Request> requestsSince5() {
         var renewals = List.of(new RenewTransactions.Renewal(8, 750), new RenewTransactions.Renewal(300, 10_000));
         return Map.of("RenewTransactions", new RenewTransactions(45, renewals));
+    }
+
+    /** Returns the requests that protocol version 6 added. */
+    static Map<String, Request> requestsSince6() {
+        Map<String, Request> all = new LinkedHashMap<>();
+        add(all, new ClaimRequest.Claim(47, TEMPLATES.get(1), 1_000, new RetryPolicy(3, 500, 60_000), 2, 300));
+        add(all, new ClaimRequest.Release(48, 5, ClaimRequest.Release.Kind.FAILED_WITH_DELAY, 750, "busy"));
+        add(all, new ClaimRequest.WriteAfter(49, new NewEntry(2, FIELDS, 60_000), 750));
+        add(all, new ClaimRequest.ListDead(50, TEMPLATES.get(0), 77));
+        add(all, new ClaimRequest.Revive(51, TEMPLATES.get(0), 77, Long.MAX_VALUE, true));
+        return all;
+    }
+
+    /** Returns the replies that protocol version 6 added. */
+    static Map<String, Reply> repliesSince6() {
+        var claimed = new AttemptedEntry(new FoundEntry(77, 2, FIELDS), 5, 1, "");
+        var dead = new AttemptedEntry(new FoundEntry(78, 2, FIELDS), 0, 3, "busy");
+        return Map.of("Attempted", new Reply.Attempted(47, List.of(claimed, dead)));
     }
 
     /** Returns the replies that protocol version 2 added. */

@@ -33,12 +33,13 @@ class WireFormatTest {
                                 Samples.requestsSince2(),
                                 Samples.requestsSince3(),
                                 Samples.requestsSince4(),
-                                Samples.requestsSince5())
+                                Samples.requestsSince5(),
+                                Samples.requestsSince6())
                         .flatMap(samples -> samples.values().stream())
                         .map(Object::getClass)
                         .distinct())
                 .containsExactlyInAnyOrder(messages(Request.class));
-        assertThat(Stream.of(Samples.replies(), Samples.repliesSince2(), Samples.repliesSince3())
+        assertThat(Stream.of(Samples.replies(), Samples.repliesSince2(), Samples.repliesSince3(), Samples.repliesSince6())
                         .flatMap(samples -> samples.values().stream())
                         .map(Object::getClass)
                         .distinct())
@@ -125,6 +126,17 @@ class WireFormatTest {
     }
 
     @Test
+    void everyMessageSinceVersion6_hasItsGoldenBytes() throws Exception {
+        Map<String, String> actual = new LinkedHashMap<>();
+        Samples.requestsSince6().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
+        Samples.repliesSince6().forEach((name, reply) -> actual.put(name, HEX.formatHex(frame(reply))));
+        var preface = new WireWriter(64);
+        new ClientPreface(1, 6, WireLimits.FRAME_BYTES).write(preface);
+        actual.put("client preface", HEX.formatHex(preface.toByteArray()));
+        assertThat(lines(actual)).isEqualTo(golden("golden-v6.txt"));
+    }
+
+    @Test
     void renewTransactions_withTooManyRenewals_isMalformed() {
         var renewals = Collections.nCopies(RenewTransactions.MAX_RENEWALS + 1, new RenewTransactions.Renewal(1, 1));
         byte[] bytes = frame(new RenewTransactions(1, renewals));
@@ -166,6 +178,7 @@ class WireFormatTest {
         requests.addAll(Samples.requestsSince3().values());
         requests.addAll(Samples.requestsSince4().values());
         requests.addAll(Samples.requestsSince5().values());
+        requests.addAll(Samples.requestsSince6().values());
         for (Request request : requests) {
             byte[] bytes = frame(request);
             List<Request> read = RequestCodec.read(body(bytes));
@@ -176,6 +189,7 @@ class WireFormatTest {
         List<Reply> replies = new ArrayList<>(Samples.replies().values());
         replies.addAll(Samples.repliesSince2().values());
         replies.addAll(Samples.repliesSince3().values());
+        replies.addAll(Samples.repliesSince6().values());
         for (Reply reply : replies) {
             byte[] bytes = frame(reply);
             List<Reply> read = ReplyCodec.read(body(bytes));

@@ -14,6 +14,8 @@ import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
@@ -130,6 +132,12 @@ class EngineScopeTest extends ScopeScenario {
         refused.add(inside().asks(n -> new Request.CancelLease(n, LeaseKind.CONTENTS, 1)));
         refused.add(inside().asks(n -> new Request.RenewLease(n, LeaseKind.REGISTRATION, 1, 1_000)));
         refused.add(inside().asks(n -> new RenewTransactions(n, List.of(new RenewTransactions.Renewal(hold, 1)))));
+        var retry = new RetryPolicy(1, 0, 0);
+        refused.add(inside().asks(n -> new ClaimRequest.Claim(n, templates.get(0), 0, retry, 1, 0)));
+        refused.add(inside().asks(n -> new ClaimRequest.Release(n, hold, ClaimRequest.Release.Kind.FAILED, 0, "x")));
+        refused.add(inside().asks(n -> new ClaimRequest.WriteAfter(n, entry(1_000, scopedNote, "A", "x"), 1)));
+        refused.add(inside().asks(n -> new ClaimRequest.ListDead(n, templates.get(0), 0)));
+        refused.add(inside().asks(n -> new ClaimRequest.Revive(n, templates.get(0), 0, FOREVER, true)));
         refused.forEach(command -> assertOutOfScope(apply(command)));
         assertThat(apply(new ServiceCommand.AttachSession(new SessionId(9, 9), 0)))
                 .isInstanceOf(Outcome.Refused.class);

@@ -19,6 +19,7 @@ import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapGcAction;
@@ -28,6 +29,7 @@ import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapReference;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.RenewTransactions;
@@ -62,13 +64,14 @@ final class CommandSamples {
         all.addAll(ofHeaps());
         var renewals = List.of(new RenewTransactions.Renewal(8, 750), new RenewTransactions.Renewal(9, EVER));
         all.add(ORIGIN.asks(n -> new RenewTransactions(n, renewals)));
+        all.addAll(ofClaims());
         return all;
     }
 
-    /** Returns the lines of a golden file, followed by those of the requests that feature level 5 added. */
+    /** Returns the lines of a golden file, followed by those of the requests that feature levels 5 and 6 added. */
     static String golden(String file) throws IOException {
         var lines = new StringBuilder();
-        for (String name : List.of(file, "commands-5.txt")) {
+        for (String name : List.of(file, "commands-5.txt", "commands-6.txt")) {
             try (InputStream in = CommandSamples.class.getResourceAsStream(name)) {
                 lines.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }
@@ -113,6 +116,20 @@ final class CommandSamples {
             var template = new Template(1, packed("z"), List.of(new Condition(0, comparison, bytes("value"))));
             all.add(ORIGIN.asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, -1, 5_000)));
         }
+        return all;
+    }
+
+    private static List<Command> ofClaims() {
+        var all = new ArrayList<Command>();
+        all.add(ORIGIN.asks(n -> new ClaimRequest.Claim(n, TEMPLATE, EVER, new RetryPolicy(3, 500, 60_000), 2, 30)));
+        for (ClaimRequest.Release.Kind kind : ClaimRequest.Release.Kind.values()) {
+            all.add(ORIGIN.asks(n -> new ClaimRequest.Release(n, 8, kind, 750, "Größe")));
+        }
+        Command.OfSession write = ORIGIN.asks(n -> new ClaimRequest.WriteAfter(n, ENTRY, 750));
+        all.add(write);
+        all.add(Asked.guarded(List.of(new Request.Guard("scene", 1L << 50)), write));
+        all.add(ORIGIN.asks(n -> new ClaimRequest.ListDead(n, TEMPLATE, 9)));
+        all.add(ORIGIN.asks(n -> new ClaimRequest.Revive(n, TEMPLATE, 9, EVER, true)));
         return all;
     }
 

@@ -13,7 +13,12 @@ import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
@@ -51,20 +56,50 @@ final class RandomCommands {
 
     Command next() {
         Class<?> kind = kinds.get(random.nextInt(kinds.size()));
-        if (kind == RenewTransactions.class) {
-            return renewTransactions();
+        if (isOnlyAWireMessage(kind)) {
+            long sequence = Math.max(1, number());
+            return new Command.OfSession(
+                    natural(),
+                    kind == RenewTransactions.class ? renewTransactions(sequence) : claimRequest(kind, sequence));
         }
         Object made = record(kind);
         return made instanceof Operation request ? new Command.OfSession(number(), request) : (Command) made;
     }
 
-    /** The log stores this request only as a wire message, which has no negative numbers and no sequence number 0. */
-    private Command renewTransactions() {
+    /** The log stores these requests only as wire messages, which have no negative numbers and no sequence number 0. */
+    private static boolean isOnlyAWireMessage(Class<?> kind) {
+        return kind == RenewTransactions.class || ClaimRequest.class.isAssignableFrom(kind);
+    }
+
+    private Operation renewTransactions(long sequence) {
         var renewals = new ArrayList<RenewTransactions.Renewal>();
         for (int i = random.nextInt(5); i > 0; i--) {
-            renewals.add(new RenewTransactions.Renewal(number() & Long.MAX_VALUE, number() & Long.MAX_VALUE));
+            renewals.add(new RenewTransactions.Renewal(natural(), natural()));
         }
-        return new Command.OfSession(number() & Long.MAX_VALUE, new RenewTransactions(Math.max(1, number()), renewals));
+        return new RenewTransactions(sequence, renewals);
+    }
+
+    private Operation claimRequest(Class<?> kind, long sequence) {
+        var template = new Template(random.nextInt(10_000), (byte[]) value(byte[].class, byte[].class));
+        if (kind == ClaimRequest.Claim.class) {
+            var retry = new RetryPolicy(random.nextInt(Integer.MAX_VALUE), natural(), natural());
+            int most = RequestLimits.CLAIMED_ENTRIES + 1;
+            return new ClaimRequest.Claim(
+                    sequence, template, natural(), retry, random.nextInt(most), random.nextInt(most));
+        } else if (kind == ClaimRequest.Release.class) {
+            var how = (ClaimRequest.Release.Kind) value(ClaimRequest.Release.Kind.class, kind);
+            return new ClaimRequest.Release(sequence, natural(), how, natural(), text().replaceAll("\\p{Cs}", "?"));
+        } else if (kind == ClaimRequest.WriteAfter.class) {
+            var entry = new NewEntry(template.typeId(), template.fields(), natural());
+            return new ClaimRequest.WriteAfter(sequence, entry, natural());
+        } else if (kind == ClaimRequest.ListDead.class) {
+            return new ClaimRequest.ListDead(sequence, template, natural());
+        }
+        return new ClaimRequest.Revive(sequence, template, natural(), natural(), random.nextBoolean());
+    }
+
+    private long natural() {
+        return number() & Long.MAX_VALUE;
     }
 
     private Object record(Class<?> type) {
@@ -109,7 +144,7 @@ final class RandomCommands {
             var asked = new ArrayList<Class<?>>();
             collect(Operation.class, asked);
             asked.remove(Request.Guarded.class);
-            asked.remove(RenewTransactions.class);
+            asked.removeIf(RandomCommands::isOnlyAWireMessage);
             return record(asked.get(random.nextInt(asked.size())));
         } else if (type.isEnum()) {
             return type.getEnumConstants()[random.nextInt(type.getEnumConstants().length)];

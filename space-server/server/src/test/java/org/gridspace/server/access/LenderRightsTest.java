@@ -47,11 +47,13 @@ import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.LeaseKind;
@@ -392,6 +394,7 @@ class LenderRightsTest extends JobScenario {
     void everyRequestType_isAllowedOnlyAsFarAsAWorkerNeedsIt() throws Exception {
         requestsAboutTheSession();
         requestsForApplications();
+        requestsForClaims();
         requestsForTheListOfJobs();
         requestsUnderALease();
         requestsForChunks();
@@ -460,6 +463,17 @@ class LenderRightsTest extends JobScenario {
                 send(lender, n -> new HeapRequest.ReadHeap(n, new HeapReading(HEAP, 4, 0, 0, 1))),
                 Refusal.UNKNOWN_HEAP);
         assertAccepted(ada.read(tile(job)));
+    }
+
+    private void requestsForClaims() throws Exception {
+        Template tile = lender.template(tile(job));
+        NewEntry entry = lender.newEntry(tile(job), LONG);
+        denied(n -> new ClaimRequest.Claim(n, tile, 0, new RetryPolicy(1, 0, 0), 1, 0));
+        denied(n -> new ClaimRequest.Release(n, 1, ClaimRequest.Release.Kind.REJECTED, 0, "bad"));
+        denied(n -> new ClaimRequest.WriteAfter(n, entry, 1));
+        denied(n -> new ClaimRequest.ListDead(n, tile, 0));
+        denied(n -> new ClaimRequest.Revive(n, tile, 0, Long.MAX_VALUE, true));
+        denied(n -> new ClaimRequest.Revive(n, tile, 0, Long.MAX_VALUE, false));
     }
 
     private void requestsForTheListOfJobs() throws Exception {

@@ -12,6 +12,7 @@ import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.TransactionState;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,8 @@ class OutcomeCodecTest {
         return List.of(
                 new Outcome.Found(7, 3, new byte[] {1, 2}, 9),
                 new Outcome.FoundBatch(List.of(ENTRY, ENTRY)),
+                new Outcome.Attempted(
+                        List.of(new AttemptedEntry(ENTRY, 9, 0, ""), new AttemptedEntry(ENTRY, 10, 2, ""))),
                 new Outcome.Written(7, 1_000),
                 new Outcome.WrittenBatch(new long[] {7, 8}, new long[] {1_000, SpaceTime.NEVER}),
                 new Outcome.Committed(new long[] {7, 8}),
