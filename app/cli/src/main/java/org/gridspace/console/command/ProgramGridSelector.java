@@ -14,6 +14,7 @@ import org.gridspace.discovery.NodeCard;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.Workers;
 import org.gridspace.grid.launch.LaunchSettings;
+import org.gridspace.grid.state.WorkerAvailabilityMonitor;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.local.EmbeddedGrid;
@@ -150,10 +151,12 @@ final class ProgramGridSelector implements AutoCloseable {
             String command, GridLookup lookup, String name, @Nullable CloseOnShutdown<?> own, PrintWriter err)
             throws IOException, InterruptedException {
         lookup.awaitSpace(name);
-        if (!name.equals("local")
-                && lookup.members(MemberQuery.WORKERS.sample(1)).isEmpty()) { // an embedded grid starts its own
-            err.println("gridspace " + command
-                    + ": the grid has no workers yet; waiting for one (start one with `gridspace worker`)");
+        if (!name.equals("local")) { // an embedded grid starts its own workers
+            WorkerAvailabilityMonitor.ifNextJobHasNoWorker(() -> {
+                err.println("gridspace " + command
+                        + ": the grid has no workers yet; waiting for one (start one with `gridspace worker`)");
+                err.flush();
+            });
         }
         return new ProgramGridSelector(
                 name, lookup.uri(name), own, ProgramConsole.ifRequested(lookup, name, own != null, err));
@@ -183,6 +186,7 @@ final class ProgramGridSelector implements AutoCloseable {
 
     @Override
     public void close() {
+        WorkerAvailabilityMonitor.ifNextJobHasNoWorker(null);
         console.close();
         if (own != null) {
             own.close();

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -71,6 +72,27 @@ class RunIT {
             assertThat(run.awaitExit(PATIENCE)).isZero();
             assertThat(run.out()).containsExactly("primes<=1000: 168");
             assertThat(run.err()).filteredOn(line -> line.contains("no worker")).hasSize(1);
+        }
+    }
+
+    @Test
+    void run_withoutWorkersAndWithoutAJob_printsNothing() throws Exception {
+        Launched worker = grid.workers().get(0);
+        worker.signal("TERM");
+        worker.awaitExit(Duration.ofSeconds(5));
+        Files.writeString(folder.resolve("Note.java"), """
+                record Note(String text) {
+                    public static void main(String[] args) {
+                        try (var grid = org.gridspace.grid.Grid.connect()) {
+                            grid.typedSpace().write(new Note("hello"), java.time.Duration.ofMinutes(1));
+                        }
+                    }
+                }
+                """);
+        try (Launched run = Launched.gridspaceIn(
+                folder, List.of(), "run", "Note.java", "--tracker", grid.trackerAddress(), "--space", "render")) {
+            assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
+            assertThat(run.err()).isEmpty();
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.gridspace.common.DaemonThreads;
@@ -14,6 +15,7 @@ import org.gridspace.failure.DeathCertificate;
 import org.gridspace.grid.space.WorkerDirectory;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.vocabulary.Timeout;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Logs a warning when no worker of the grid meets the requirements of a job's tasks. A separate thread polls the
@@ -30,6 +32,9 @@ public final class WorkerAvailabilityMonitor {
     private static final long PAUSE_NANOS_PER_WORKER = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Belongs to the process, because a command cannot reach the grids that its program connects to. */
+    private static final AtomicReference<@Nullable Runnable> IF_NO_WORKER = new AtomicReference<>();
 
     private final long workerWaitNanos = Timeout.WORKER_WAIT.nanos();
     private final WorkerDirectory directory;
@@ -49,6 +54,23 @@ public final class WorkerAvailabilityMonitor {
     public WorkerAvailabilityMonitor(WorkerDirectory directory, boolean areWorkersLocal) {
         this.areWorkersLocal = areWorkersLocal;
         this.directory = directory;
+    }
+
+    /**
+     * Sets an action that runs if the next job of this process that needs a standing grid's workers finds none.
+     *
+     * @param action null for none
+     */
+    public static void ifNextJobHasNoWorker(@Nullable Runnable action) {
+        IF_NO_WORKER.set(action);
+    }
+
+    /** Reports that a job is about to send its first task. May block. */
+    public void jobBegins() {
+        Runnable action = areWorkersLocal ? null : IF_NO_WORKER.getAndSet(null);
+        if (action != null && workers(MemberQuery.WORKERS.sample(1)).isEmpty()) {
+            action.run();
+        }
     }
 
     /** Returns whether the grid has a suitable worker. A negative answer is at most two seconds old. */

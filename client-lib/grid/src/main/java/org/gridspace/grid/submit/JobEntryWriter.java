@@ -125,6 +125,10 @@ public final class JobEntryWriter {
         synchronized (sendLock) {
             uploadedJars.register(task.code());
             if (spec == null) {
+                WorkerAvailabilityMonitor monitor = session.workerMonitor();
+                if (monitor != null) {
+                    monitor.jobBegins();
+                }
                 List<InputEntry> stored = storeInputs();
                 createInputList(stored);
                 spec = jobEntry(task, stored);
