@@ -71,6 +71,12 @@ class OnGridIT {
     }
 
     @Test
+    void orders_onGrid_shipsAllButTheOrderWithoutAnAddress() throws Exception {
+        assertThat(run("orders", ProgressListener.none()))
+                .contains("shipped: A-1, A-2, A-3", "dead: A-4 after 3 attempts", "the address is empty");
+    }
+
+    @Test
     void kmeans_onGrid_printsTheCentersOfTheSequentialVersion() throws Exception {
         String printed = run(
                 "kmeans",

@@ -167,7 +167,7 @@ class GridspaceTest {
                 Arguments.of("new pom.xml", "gridspace new: pom.xml is a file; choose another name"),
                 Arguments.of(
                         "demo dance",
-                        "gridspace demo: unknown example 'dance'; available examples: drift, film, kmeans, life, nbody, primes, raytracer, textstats, thumbnails"),
+                        "gridspace demo: unknown example 'dance'; available examples: drift, film, kmeans, life, nbody, orders, primes, raytracer, textstats, thumbnails"),
                 Arguments.of("demo raytracr", "gridspace demo: unknown example 'raytracr'; did you mean 'raytracer'?"),
                 Arguments.of("demo --workers 0", "gridspace demo: --workers 0: must be at least 1"),
                 Arguments.of("run", "gridspace run: missing PROGRAM; see `gridspace run --help`"),
