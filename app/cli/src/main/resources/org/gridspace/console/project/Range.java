@@ -5,9 +5,6 @@ import java.util.stream.Stream;
 
 /** A unit of work for {@link MasterWorker}: the numbers between {@code from} (inclusive) and {@code to} (exclusive). */
 record Range(int from, int to) {
-    /** The end marker, which tells workers to stop. */
-    static final Range END = new Range(0, 0);
-
     private static final int SIZE = 100_000;
 
     /** Splits the numbers below {@code limit} into ranges. */
@@ -17,6 +14,9 @@ record Range(int from, int to) {
     }
 
     long countPrimes() {
+        if (to < from) {
+            throw new IllegalArgumentException(this + " ends before it starts");
+        }
         return IntStream.range(from, to).filter(MyProgram::isPrime).count();
     }
 }

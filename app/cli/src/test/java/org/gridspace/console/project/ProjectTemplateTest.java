@@ -10,7 +10,7 @@ class ProjectTemplateTest {
     @Test
     void takenTypes_always_areThoseOfTheSources() throws IOException {
         assertThat(ProjectTemplate.takenTypes())
-                .contains("Grid", "Range", "Token", "Optional", "MasterWorker", "Test")
+                .contains("Grid", "Range", "Count", "Optional", "MasterWorker", "Test")
                 .noneMatch(name -> name.startsWith("MyProgram"));
     }
 
