@@ -3,6 +3,7 @@ package org.gridspace.console.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests {@code gridspace run} with source files when no grid is running. */
 class RunSourceIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
-    private static final Pattern CODE =
-            Pattern.compile("```java\n(import .*?public class Squares .*?)```", Pattern.DOTALL);
+    private static final Pattern CODE = Pattern.compile("```java\n([^`]*public class (\\w+) [^`]*)```");
 
     @TempDir
     Path folder;
@@ -38,15 +38,30 @@ class RunSourceIT {
     @ParameterizedTest
     @MethodSource("javas")
     void run_programOfTheReadme_printsSquares(List<String> java) throws Exception {
-        Matcher code = CODE.matcher(Files.readString(SourceCheckout.file("README.md")));
-        assertThat(code.find()).isTrue();
-        Files.writeString(folder.resolve("Squares.java"), code.group(1));
+        saveProgramsOfTheReadme();
         try (Launched run = Launched.gridspaceIn(folder, java, "run", "Squares.java")) {
             assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
             assertThat(run.out())
                     .containsExactlyElementsOf(LongStream.rangeClosed(1, 10)
                             .mapToObj(n -> "" + n * n)
                             .toList());
+        }
+    }
+
+    @Test
+    void run_firstProgramOfTheReadme_printsTheSum() throws Exception {
+        saveProgramsOfTheReadme();
+        try (Launched run = Launched.gridspaceIn(folder, List.of(), "run", "MasterWorker.java")) {
+            assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
+            assertThat(run.out()).containsExactly("Sum of squares: 385");
+            assertThat(run.err()).isEmpty();
+        }
+    }
+
+    private void saveProgramsOfTheReadme() throws IOException {
+        Matcher code = CODE.matcher(Files.readString(SourceCheckout.file("README.md")));
+        while (code.find()) {
+            Files.writeString(folder.resolve(code.group(2) + ".java"), code.group(1));
         }
     }
 
