@@ -15,7 +15,9 @@ import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Generates random commands that are valid often enough to be useful. It uses few distinct values, so that templates
  * match, and mostly uses IDs of entries, transactions and requests that exist. Each instance randomly chooses how full
- * the space gets, how often requests block, and how many of them use transactions.
+ * the space gets, how often requests block, and how many of them use transactions or concern claims.
  */
 final class CommandSource {
     /**
@@ -80,6 +82,7 @@ final class CommandSource {
     private final int values;
     private final int pace;
     private final int strangers;
+    private final int shareOfClaims;
     private final TransactionSource transactions;
     private final List<EntryType> types;
     private final int shareOfAnyVersion;
@@ -105,6 +108,7 @@ final class CommandSource {
         this.pool = chance(35) ? CONSTANTS : VALUES;
         this.pace = pick(0, 1, 3, 10);
         this.strangers = pick(0, 4, 20);
+        this.shareOfClaims = pick(0, 10, 25, 50);
         this.transactions = new TransactionSource(random, space);
     }
 
@@ -130,6 +134,9 @@ final class CommandSource {
         }
         if (chance(strangers)) {
             return transactions.said();
+        }
+        if (concernsClaims() && chance(3)) {
+            return new IdempotentCommand.CutShort(0, false, anyOf(space.claims.of(anyOf(space.sessions(), 0)), 5));
         }
         if (kind < 15 && !past.isEmpty()) {
             return past.get(past.size() - 1 - random.nextInt(Math.min(60, past.size())));
@@ -188,6 +195,9 @@ final class CommandSource {
     private Command.OfSession request(long session) {
         var origin = new Command.Origin(session, chance(2) ? sequence(session) - random.nextInt(6) : next(session));
         int kind = random.nextInt(100);
+        if (concernsClaims()) {
+            return ofClaims(origin, kind);
+        }
         if (chance(shareUnderTransactions) && space.transactions(session).isEmpty()) {
             return origin.asks(n -> new Request.Begin(n, chance(40) ? transactions.number() : 0, lease()));
         }
@@ -222,6 +232,44 @@ final class CommandSource {
             return origin.asks(n -> new Request.CancelLease(n, leased, ofKind(leased, session)));
         }
         return origin.asks(n -> new Request.Withdraw(n, anyOf(space.blocked(session), 10)));
+    }
+
+    private boolean concernsClaims() {
+        return space.takes.level() >= ClaimRequest.SINCE && chance(shareOfClaims);
+    }
+
+    private Command.OfSession ofClaims(Command.Origin origin, int kind) {
+        List<Long> claims = space.claims.of(origin.session());
+        long absent = anyOf(List.copyOf(space.claims.absent.keySet()), 5);
+        long after = chance(70) ? 0 : absent;
+        if (kind < 15) {
+            return origin.asks(n -> new ClaimRequest.WriteAfter(n, entry(), delay()));
+        } else if (kind < 25) {
+            return origin.asks(n -> new ClaimRequest.ListDead(n, wideTemplate(), after));
+        } else if (kind < 32) {
+            long last = chance(70) ? Long.MAX_VALUE : absent + random.nextInt(10);
+            return origin.asks(n -> new ClaimRequest.Revive(n, wideTemplate(), after, last, chance(30)));
+        } else if (kind < 34) {
+            return origin.asks(n -> new Request.RenewLease(n, LeaseKind.ENTRY, absent, lease()));
+        } else if (kind < 36) {
+            return origin.asks(n -> new Request.CancelLease(n, LeaseKind.ENTRY, absent));
+        } else if (kind < (claims.isEmpty() ? 38 : 75)) {
+            long claim = chance(5) ? anyTransaction(anyOf(space.sessions(), 0)) : anyOf(claims, 2);
+            var how = ClaimRequest.Release.Kind.values()[pick(0, 0, 0, 1, 2, 3)];
+            return origin.asks(n -> new ClaimRequest.Release(n, claim, how, delay(), chance(2) ? "" : "reason " + n));
+        }
+        long timeout = chance(patience) ? chance(20) ? Long.MAX_VALUE : 1 + random.nextInt(300) : 0;
+        var retry = new RetryPolicy(chance(2) ? 0 : 1 + random.nextInt(4), pick(0, 0, 2, 30), pick(20, 70, 500));
+        return origin.asks(
+                n -> new ClaimRequest.Claim(n, wideTemplate(), timeout, retry, pick(0, 1, 1, 1, 3), pick(0, 0, 1, 4)));
+    }
+
+    private long delay() {
+        return chance(25) ? 0 : random.nextInt(chance(50) ? 10 : 200);
+    }
+
+    private Template wideTemplate() {
+        return chance(30) ? new Template(0, new byte[0]) : template();
     }
 
     private List<RenewTransactions.Renewal> renewals(long session) {

@@ -53,6 +53,17 @@ class EngineImageTest {
     }
 
     @Test
+    void richState_withClaims_hasItsGoldenBytes() throws Exception {
+        SpaceEngine engine = RichState.engineWithClaims(7);
+        SpaceInvariants.check(engine);
+        assertThat(engine.state().store().attempts().freeze().values())
+                .extracting(row -> row.failedAttempts() + (row.isDead() ? " dead" : row.isReady() ? " ready" : " due"))
+                .containsExactlyInAnyOrder("1 due", "1 dead", "1 ready", "0 due");
+        assertThat(Images.of(restore(Images.of(engine)))).isEqualTo(Images.of(engine));
+        assertGolden(engine, "image-6-claims.txt");
+    }
+
+    @Test
     void access_thatWasSet_isInTheImage() throws Exception {
         SpaceEngine engine = RichState.engine(7);
         engine.apply(new ServiceCommand.RaiseLevel(3), engine.nowMillis(), (request, outcome) -> {});
@@ -268,7 +279,7 @@ class EngineImageTest {
     /** Restoring a corrupted snapshot must either fail cleanly or produce another valid state. */
     @Test
     void changedImage_isRefusedOrAnotherState() throws Exception {
-        byte[] image = Images.of(RichState.engine(7));
+        byte[] image = Images.of(RichState.engineWithClaims(7));
         var random = new Random(SEED);
         int refused = 0;
         for (int i = 0; i < 40_000; i++) {

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.command.SpaceTime;
+import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.EntryTable;
@@ -24,6 +25,7 @@ record EntryInvariants(SpaceState state) {
     void check() {
         entries();
         entrySets();
+        attempts();
     }
 
     private void entries() {
@@ -37,18 +39,45 @@ record EntryInvariants(SpaceState state) {
             mortal += table.expiresAtMillis(id) == SpaceTime.NEVER ? 0 : 1;
             EntryLock lock = store().locks().get(id);
             boolean held = lock != null && (lock.writer() != null || lock.taker() != null);
-            IndexedEntrySet right = held ? store().held() : store().visible();
-            IndexedEntrySet wrong = held ? store().visible() : store().held();
-            require(right.contains(id) && !wrong.contains(id), "entry %d is in the wrong entry set or in none", id);
+            AttemptTable.Row row = store().attempts().get(id);
+            require(row.isReady() || lock == null, "entry %d is delayed or dead, and locked", id);
+            int right = row.isDead() ? 3 : row.isDelayed() ? 2 : held ? 1 : 0;
+            for (int part = 0; part < sets().size(); part++) {
+                require(sets().get(part).contains(id) == (part == right), "entry %d is not in set %d alone", id, right);
+            }
         }
         require(mortal == table.expiringCount(), "%d mortal entries, %d counted", mortal, table.expiringCount());
         require(ids().size() == table.size(), "the table counts %d entries", table.size());
     }
 
+    private List<IndexedEntrySet> sets() {
+        return List.of(store().visible(), store().held(), store().delayed(), store().dead());
+    }
+
+    private void attempts() {
+        AttemptTable attempts = store().attempts();
+        long bytes = 0;
+        int delayed = 0;
+        for (var each : attempts.freeze().long2ObjectEntrySet()) {
+            long id = each.getLongKey();
+            AttemptTable.Row row = each.getValue();
+            require(store().table().contains(id), "entry %d has attempts, but does not exist", id);
+            require(row.failedAttempts() > 0 || row.isDelayed(), "entry %d has a needless row", id);
+            require(row.failedAttempts() == 0 || !row.reason().isEmpty(), "entry %d failed without a reason", id);
+            require(row.isReady() || row.dueMillis() > state.context().nowMillis(), "entry %d is overdue", id);
+            require(!store().typeOf(id).isJobEntry(), "the job entry %d has attempts", id);
+            bytes += 128 + 2L * row.reason().length();
+            delayed += row.isDelayed() ? 1 : 0;
+        }
+        require(bytes == attempts.bytes(), "%d bytes of attempts, %d counted", bytes, attempts.bytes());
+        require(delayed == attempts.expiringCount(), "%d delayed, %d counted", delayed, attempts.expiringCount());
+    }
+
     private void entrySets() {
         for (TypeNode type : state.types().nodes()) {
-            entrySet(type, store().visible(), 0);
-            entrySet(type, store().held(), 1);
+            for (int part = 0; part < sets().size(); part++) {
+                entrySet(type, sets().get(part), part);
+            }
         }
     }
 

@@ -11,7 +11,10 @@ import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,9 @@ final class ReferenceParts {
         final byte[] @Nullable [] values;
         final List<Deal> readers = new ArrayList<>();
         long end;
+        int failures;
+        String reason = "";
+        long due; // while the entry is absent; Long.MAX_VALUE if it is dead
 
         @Nullable
         Deal writer;
@@ -51,6 +57,8 @@ final class ReferenceParts {
         boolean took;
         ReferenceTransactions.@Nullable Part foreign;
         ReferenceTransactions.@Nullable Votes votes;
+        long claimed; // the ID of the claimed entry, or 0
+        RetryPolicy retry;
         long lease;
         long end;
 
@@ -109,6 +117,7 @@ final class ReferenceParts {
         final Deal deal;
 
         final List<Item> gathered = new ArrayList<>();
+        ClaimRequest.@Nullable Claim claim;
         boolean closed;
         long attachment;
         long end;
@@ -133,6 +142,19 @@ final class ReferenceParts {
             this.client = client;
             this.attachment = client.attachment;
             this.deal = deal;
+        }
+
+        Waiting(ClaimRequest.Claim claim, Client client) {
+            this(
+                    new Request.TakeBatch(
+                            claim.sequence(),
+                            0,
+                            List.of(claim.template()),
+                            claim.timeoutMillis(),
+                            Math.min(RequestLimits.CLAIMED_ENTRIES, claim.count() + claim.ahead())),
+                    client,
+                    null);
+            this.claim = claim;
         }
 
         long sequence() {

@@ -45,6 +45,8 @@ final class ReferenceSessions {
             return known ? new Outcome.TypeIs(space.types.get(id)) : refused(Refusal.UNKNOWN_TYPE);
         } else if (command instanceof IdempotentCommand.TakeCensus) {
             return census();
+        } else if (command instanceof IdempotentCommand.CutShort cut) {
+            return space.claims.cutShort(cut.number());
         } else if (command instanceof ServiceCommand.RaiseLevel raise) {
             space.takes.rise(raise.level());
             return new Outcome.Done();

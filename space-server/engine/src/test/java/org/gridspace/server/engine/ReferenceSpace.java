@@ -24,7 +24,7 @@ import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
-import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +49,8 @@ final class ReferenceSpace {
     private final ReferenceBatches batches = new ReferenceBatches(this);
     final ReferenceTransactions transactions = new ReferenceTransactions(this);
     final ReferenceTakes takes = new ReferenceTakes(this);
+    final ReferenceLeases leases = new ReferenceLeases(this);
+    final ReferenceClaims claims = new ReferenceClaims(this);
     private Completions completions = (request, outcome) -> {};
     private long now;
     private long lastItem;
@@ -75,7 +77,7 @@ final class ReferenceSpace {
     }
 
     long nextDeadlineMillis() {
-        long next = NEVER;
+        long next = claims.nextDeadlineMillis();
         for (Item item : items.values()) {
             next = Math.min(next, item.end);
         }
@@ -151,6 +153,7 @@ final class ReferenceSpace {
     private void expireLeases() {
         items.values().stream().filter(item -> item.end <= now).forEach(takes::ended);
         items.values().removeIf(item -> item.end <= now);
+        claims.absent.values().removeIf(item -> item.end <= now);
         events.all().values().removeIf(one -> one.endsAt() <= now);
         contents.all().values().removeIf(set -> set.end <= now);
     }
@@ -174,8 +177,10 @@ final class ReferenceSpace {
                         .min(Comparator.comparingLong((Client due) -> due.end).thenComparingLong(due -> due.number))
                         .orElse(null))
                 != null) {
+            claims.failAll(client);
             end(client, true);
         }
+        claims.releaseDue();
         for (Waiting wait : List.copyOf(waiting)) {
             if (wait.end <= now) {
                 end(wait, new Outcome.NothingFound());
@@ -217,7 +222,7 @@ final class ReferenceSpace {
         if (client.kept.containsKey(sequence)) {
             return client.kept.get(sequence).outcome();
         }
-        if (isFull(client) && !(request instanceof Request.Withdraw)) {
+        if (isFull(client) && !(request instanceof Request.Withdraw || request instanceof ClaimRequest.Release)) {
             return refused(Refusal.LIMIT);
         }
         return perform(request, client);
@@ -229,7 +234,7 @@ final class ReferenceSpace {
                 + waiting.stream().filter(wait -> wait.client == client).count();
         long bytes = 0;
         for (Kept kept : client.kept.values()) {
-            bytes += ReferenceTemplates.bytesOf(kept.outcome());
+            bytes += ReferenceTemplates.bytesOf(ReferenceClaims.withoutAttempts(kept.outcome()));
         }
         return open >= limits.receiptsASession() || bytes >= limits.receiptBytesASession();
     }
@@ -240,9 +245,11 @@ final class ReferenceSpace {
         } else if (request instanceof Request.Write write) {
             return write(write, client);
         } else if (request instanceof Request.RenewLease renew) {
-            return renew(renew, client);
+            return leases.renew(renew, client);
         } else if (request instanceof Request.CancelLease cancel) {
-            return cancel(cancel, client);
+            return leases.cancel(cancel, client);
+        } else if (request instanceof ClaimRequest claim) {
+            return claims.perform(claim, client);
         } else if (request instanceof Request.Withdraw withdraw) {
             Waiting wait = waitOf(client, withdraw.matchSequence());
             if (wait != null) {
@@ -317,49 +324,6 @@ final class ReferenceSpace {
         return written;
     }
 
-    Outcome renew(Request.RenewLease renew, Client client) {
-        if (renew.leaseMillis() <= 0) {
-            return refused(Refusal.BAD_REQUEST);
-        }
-        long end = later(renew.leaseMillis());
-        if (renew.kind() == LeaseKind.TRANSACTION) {
-            Deal deal = deal(client, renew.id());
-            if (deal == null) {
-                return refused(Refusal.UNKNOWN_TRANSACTION);
-            }
-            if (deal.foreign != null) {
-                return refused(Refusal.UNKNOWN_LEASE);
-            }
-            deal.end = end;
-            deal.lease = renew.leaseMillis();
-        } else if (renew.kind() == LeaseKind.ENTRY && items.containsKey(renew.id())) {
-            items.get(renew.id()).end = end;
-        } else if (renew.kind() == LeaseKind.REGISTRATION && events.all().containsKey(renew.id())) {
-            end = events.renew(events.all().get(renew.id()), end);
-        } else if (renew.kind() == LeaseKind.CONTENTS && contents.all().containsKey(renew.id())) {
-            contents.all().get(renew.id()).end = end;
-        } else {
-            return refused(Refusal.UNKNOWN_LEASE);
-        }
-        return new Outcome.Granted(end);
-    }
-
-    private Outcome cancel(Request.CancelLease cancel, Client client) {
-        if (cancel.kind() == LeaseKind.TRANSACTION) {
-            return transactions.abort(cancel, cancel.id(), client);
-        }
-        TreeMap<Long, ?> leased = switch (cancel.kind()) {
-            case ENTRY, TRANSACTION -> items;
-            case REGISTRATION -> events.all();
-            case CONTENTS -> contents.all();
-        };
-        if (leased == items && items.containsKey(cancel.id())) {
-            takes.ended(items.get(cancel.id()));
-        }
-        boolean gone = leased.remove(cancel.id()) == null;
-        return gone ? refused(Refusal.UNKNOWN_LEASE) : kept(client, cancel, new Outcome.Done());
-    }
-
     void end(Client client, boolean givingBack) {
         clients.remove(client.number);
         client.attached = false;
@@ -389,11 +353,15 @@ final class ReferenceSpace {
         completions.completed(wait.origin, outcome);
     }
 
-    /** Offers each entry, oldest first, to all eligible reads and then to the oldest eligible take. */
+    /**
+     * Offers each entry, oldest first, to all eligible reads and then to the oldest eligible take. If that is a claim,
+     * the takes search for themselves once all entries have been offered.
+     */
     void offerWhatIsFree() {
         if (waiting.isEmpty()) {
             return;
         }
+        var deferred = new ArrayList<Item>();
         for (Item item : List.copyOf(items.values())) {
             for (Waiting wait : List.copyOf(waiting)) {
                 if (!wait.kind.takes() && mayHave(wait, item)) {
@@ -401,7 +369,9 @@ final class ReferenceSpace {
                 }
             }
             for (Waiting wait : List.copyOf(waiting)) {
-                if (wait.kind.takes() && mayHave(wait, item) && give(wait, item)) {
+                if (wait.kind.takes()
+                        && mayHave(wait, item)
+                        && (wait.claim != null ? deferred.add(item) : give(wait, item))) {
                     break;
                 }
             }
@@ -409,6 +379,13 @@ final class ReferenceSpace {
         for (Waiting wait : List.copyOf(waiting)) {
             if (!wait.gathered.isEmpty()) {
                 end(wait, batches.deliver(wait));
+            }
+        }
+        for (Item item : deferred) {
+            for (Waiting wait : List.copyOf(waiting)) {
+                if (wait.kind.takes() && items.containsKey(item.id) && mayHave(wait, item)) {
+                    retry(wait);
+                }
             }
         }
     }
@@ -436,7 +413,7 @@ final class ReferenceSpace {
     /** Retries a blocked request after its client has reconnected. */
     void retry(Waiting wait) {
         if (wait.most > 0) {
-            Outcome outcome = batches.takeNow(wait);
+            Outcome outcome = wait.claim == null ? batches.takeNow(wait) : claims.claimNow(wait, wait.claim);
             if (outcome != null) {
                 end(wait, outcome);
             }
@@ -477,7 +454,7 @@ final class ReferenceSpace {
         take(item, wait.deal);
     }
 
-    private void take(Item item, @Nullable Deal deal) {
+    void take(Item item, @Nullable Deal deal) {
         if (deal == null || item.writer == deal) {
             items.remove(item.id);
         } else {

@@ -89,7 +89,7 @@ final class ReferenceTransactions {
         List<Outcome> outcomes = new ArrayList<>();
         for (RenewTransactions.Renewal each : renew.renewals()) {
             var single = new Request.RenewLease(1, LeaseKind.TRANSACTION, each.transaction(), each.leaseMillis());
-            outcomes.add(space.renew(single, client));
+            outcomes.add(space.leases.renew(single, client));
         }
         return outcomes.stream()
                 .filter(Outcome.Refused.class::isInstance)
@@ -206,6 +206,7 @@ final class ReferenceTransactions {
         if (deal.votes != null) {
             voting.due(deal);
         } else if (deal.foreign == null) {
+            space.claims.fail(deal, "its claim has expired");
             undo(deal);
         } else if (deal.state == State.JOINING) {
             giveUp(deal, deal.foreign, Refusal.UNREACHABLE);

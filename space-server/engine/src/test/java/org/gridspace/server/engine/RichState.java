@@ -6,6 +6,7 @@ import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
@@ -14,7 +15,9 @@ import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 
 /** Builds a sequence of commands that leaves an engine with every kind of state. */
@@ -50,6 +53,31 @@ final class RichState {
             engine.apply(command, now++, (request, outcome) -> {});
         }
         return engine;
+    }
+
+    /** Returns an engine that also has a claimed, a delayed, a failed and a dead entry, and a blocked claim. */
+    static SpaceEngine engineWithClaims(long hashSeed) {
+        var rich = new RichState();
+        rich.sequence = 500;
+        rich.claims();
+        SpaceEngine engine = engine(hashSeed);
+        rich.commands.forEach(command -> engine.apply(command, engine.nowMillis() + 1, (request, outcome) -> {}));
+        return engine;
+    }
+
+    private void claims() {
+        var retry = new RetryPolicy(3, 4_000, 60_000);
+        Template all = EngineScenario.template(1, "K", null);
+        add(new ServiceCommand.RaiseLevel(FeatureLevel.CONSUMERS));
+        for (int i = 0; i < 4; i++) {
+            write(1, 0, FOREVER, 1, "K", "claim " + i);
+        }
+        add(of(1).asks(n -> new ClaimRequest.Claim(n, all, 0, retry, 1, 3)));
+        add(of(1).asks(n -> new ClaimRequest.Release(n, 3, ClaimRequest.Release.Kind.FAILED, 0, "später")));
+        add(of(1).asks(n -> new ClaimRequest.Release(n, 4, ClaimRequest.Release.Kind.REJECTED, 0, "bad")));
+        add(of(1).asks(n -> new ClaimRequest.Release(n, 5, ClaimRequest.Release.Kind.FAILED_WITH_DELAY, 0, "now")));
+        add(of(1).asks(n -> new ClaimRequest.WriteAfter(n, EngineScenario.entry(9_000, 1, "L", "12"), 3_000)));
+        add(of(1).asks(n -> new ClaimRequest.Claim(n, EngineScenario.template(1, "L", null), FOREVER, retry, 2, 5)));
     }
 
     private Command.Origin of(long session) {

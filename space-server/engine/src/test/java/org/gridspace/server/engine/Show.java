@@ -13,6 +13,7 @@ import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 
 /** Formats commands and outcomes for failure messages, and compares outcomes by content. */
@@ -51,6 +52,11 @@ final class Show {
             return "WrittenBatch " + Arrays.toString(written.entryIds()) + Arrays.toString(written.expiresAtMillis());
         } else if (outcome instanceof Outcome.FoundBatch found) {
             return "FoundBatch " + ofEntries(found.entries());
+        } else if (outcome instanceof Outcome.Attempted attempted) {
+            return attempted.entries().stream()
+                    .map(each -> each.entry().entryId() + " held by " + each.transaction() + " after "
+                            + each.failedAttempts() + " " + each.reason())
+                    .collect(Collectors.joining(", ", "Attempted ", ""));
         } else if (outcome instanceof Outcome.ContentsPage page) {
             String last = page.last() ? " last" : "";
             return "ContentsPage " + page.contents() + " until " + page.expiresAtMillis() + last
@@ -104,6 +110,9 @@ final class Show {
         } else if (Asked.in(command) instanceof Request.WriteBatch write) {
             return of(((Command.OfSession) command).origin()) + " WRITE BATCH" + under(write.transaction())
                     + write.entries().stream().map(Show::of).toList();
+        } else if (Asked.in(command) instanceof ClaimRequest.Claim claim) {
+            return of(((Command.OfSession) command).origin()) + " CLAIM" + of(claim.template()) + " wait "
+                    + claim.timeoutMillis() + " count " + claim.count() + "+" + claim.ahead() + " " + claim.retry();
         } else if (Asked.in(command) instanceof Request.OpenContents open) {
             return of(((Command.OfSession) command).origin()) + " OPEN" + under(open.transaction())
                     + ofTemplates(open.templates()) + " for " + open.leaseMillis() + " most " + open.maxEntries()
@@ -143,6 +152,7 @@ final class Show {
         }
         boolean many = one instanceof Outcome.WrittenBatch
                 || one instanceof Outcome.FoundBatch
+                || one instanceof Outcome.Attempted
                 || one instanceof Outcome.ContentsPage;
         return many ? sameOfMany(one, other) : one.equals(other);
     }
@@ -158,7 +168,7 @@ final class Show {
     }
 
     private static List<FoundEntry> entries(Outcome outcome) {
-        if (outcome instanceof Outcome.FoundBatch found) {
+        if (ReferenceClaims.withoutAttempts(outcome) instanceof Outcome.FoundBatch found) {
             return found.entries();
         }
         return outcome instanceof Outcome.ContentsPage page ? page.entries() : List.of();

@@ -210,6 +210,11 @@ final class SpaceInvariants implements AfterEachCallback {
             } else {
                 require(number >= TransactionTable.FIRST_SHARED, "%d belongs to nobody", number);
             }
+            Transaction.Claim claim = transaction.claim();
+            require(
+                    claim == null || session != null && transaction.taken().contains(claim.entryId()),
+                    "claim %d lacks its session or its entry",
+                    number);
             boolean ended = !transaction.isActive();
             require(!ended || transaction.waits().isEmpty(), "somebody waits under %d, which has ended", number);
             boolean holds = transaction.hasChanges() || !transaction.read().isEmpty();
@@ -331,7 +336,7 @@ final class SpaceInvariants implements AfterEachCallback {
                 EntryLock lock = store().locks().get(id);
                 boolean matches =
                         wait.matches(store().typeOf(id), store().table().fields(id));
-                if (matches) {
+                if (matches && store().attempts().get(id).isReady()) {
                     require(!isFree(lock, takes, transaction), "wait %d could have %d", wait.order(), id);
                     blocked |= lock == null || lock.taker() == null || lock.taker() != transaction;
                 }
@@ -440,6 +445,7 @@ final class SpaceInvariants implements AfterEachCallback {
 
         void deadlines() {
             deadlines(store().deadlines(), ids(), store().table());
+            deadlines(store().attempts().deadlines(), ids(), store().attempts());
             var open = new ArrayList<Long>();
             state.transactions().all().forEach(transaction -> open.add(transaction.id()));
             deadlines(state.transactions().deadlines(), open, state.transactions());

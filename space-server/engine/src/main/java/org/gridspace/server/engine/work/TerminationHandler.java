@@ -79,7 +79,6 @@ public final class TerminationHandler {
         heaps.expire();
         long now = context.nowMillis();
         long id;
-        releaseDue();
         while ((id = transactions.deadlines().pollDue(now)) >= 0) {
             Transaction due = transactions.get(id);
             if (due != null) {
@@ -92,6 +91,7 @@ public final class TerminationHandler {
                 expireSession(due);
             }
         }
+        releaseDue(); // after the sessions, because a claim by an expired one would cost the entry an attempt
         while ((id = waits.deadlines().pollDue(now)) >= 0) {
             BlockedRequest due = waits.get(id);
             if (due != null) {

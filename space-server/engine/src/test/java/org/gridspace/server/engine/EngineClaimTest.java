@@ -1,0 +1,227 @@
+package org.gridspace.server.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.gridspace.entry.EntryType;
+import org.gridspace.server.engine.command.FeatureLevel;
+import org.gridspace.server.engine.command.IdempotentCommand;
+import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.engine.entries.TypePartition;
+import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.EventKind;
+import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.ClaimRequest.Release.Kind;
+import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+
+/** Tests the rules for claims, delayed entries and dead entries by example. */
+class EngineClaimTest extends EngineScenario {
+    private static final Template ANY = new Template(0, new byte[0]);
+    private static final RetryPolicy TWICE = new RetryPolicy(2, 100, 100);
+
+    @BeforeEach
+    void raiseLevel(TestInfo test) {
+        boolean isBelow = test.getDisplayName().contains("belowTheirLevel");
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONSUMERS - (isBelow ? 1 : 0)));
+    }
+
+    private Outcome ask(LongFunction<Operation> request) {
+        return apply(origin().asks(request));
+    }
+
+    private List<AttemptedEntry> claim(int count, int ahead) {
+        Outcome outcome = ask(n -> new ClaimRequest.Claim(n, ANY, 0, TWICE, count, ahead));
+        return outcome instanceof Outcome.NothingFound ? List.of() : ((Outcome.Attempted) outcome).entries();
+    }
+
+    private AttemptedEntry claimOne() {
+        return claim(1, 0).get(0);
+    }
+
+    private void release(AttemptedEntry claim, Kind kind, long delay) {
+        assertThat(ask(n -> new ClaimRequest.Release(n, claim.transaction(), kind, delay, "because")))
+                .isEqualTo(new Outcome.Done());
+    }
+
+    private long writeAfter(long delay, long lease, String value) {
+        return ((Outcome.Written) ask(n -> new ClaimRequest.WriteAfter(n, entry(lease, base, value, "b"), delay)))
+                .entryId();
+    }
+
+    private List<AttemptedEntry> dead() {
+        return ((Outcome.Attempted) ask(n -> new ClaimRequest.ListDead(n, ANY, 0))).entries();
+    }
+
+    private void assertRefused(int type, String text) {
+        Template template = template(type, null, null);
+        assertThat(Stream.of(
+                        ask(n -> new ClaimRequest.Claim(n, template, 0, TWICE, 1, 0)),
+                        ask(n -> new ClaimRequest.WriteAfter(n, entry(FOREVER, type, "a", "b"), 1)),
+                        ask(n -> new ClaimRequest.ListDead(n, template, 0)),
+                        ask(n -> new ClaimRequest.Revive(n, template, 0, FOREVER, false))))
+                .allSatisfy(outcome -> assertThat(outcome).asString().contains("BAD_REQUEST", text));
+    }
+
+    @Test
+    void requests_belowTheirLevel_areRefused() {
+        assertRefused(base, "feature level 6");
+        long transaction = begin(FOREVER);
+        assertThat(ask(n -> new ClaimRequest.Release(n, transaction, Kind.FAILED, 0, "because")))
+                .hasFieldOrPropertyWithValue("reason", Refusal.UNKNOWN_TRANSACTION);
+    }
+
+    @Test
+    void requests_forJobEntries_areRefusedOrSkipThem() {
+        int jobEntry = define(new EntryType(List.of(level("org.gridspace.job.JobEntry", "job", "name"))));
+        write(jobEntry, "j", "1");
+        assertRefused(jobEntry, "runs jobs");
+        assertThat(ask(n -> new ClaimRequest.Claim(n, ANY, FOREVER, TWICE, 1, 0)))
+                .isEqualTo(new Outcome.Blocked());
+        write(jobEntry, "j", "2");
+        assertThat(completed).isEmpty();
+    }
+
+    @Test
+    void entry_thatKeepsFailing_isDelayedThenDeadUntilRevived() {
+        write(base, "a", "b");
+        release(claimOne(), Kind.FAILED, 0);
+        now += 99;
+        assertThat(claim(1, 0)).isEmpty();
+        now++;
+        AttemptedEntry second = claimOne();
+        assertThat(second.failedAttempts()).isOne();
+        release(second, Kind.FAILED, 0);
+        now += 1_000;
+        assertThat(take(base, null, null)).isEqualTo("nothing");
+        assertThat(dead()).extracting(each -> each.failedAttempts() + each.reason()).containsExactly("2because");
+
+        ask(n -> new ClaimRequest.Revive(n, ANY, 0, FOREVER, false));
+        assertThat(claimOne().failedAttempts()).isZero();
+    }
+
+    @Test
+    void claim_endedOnPurposeOrByANewLeader_countsNoAttempt() {
+        write(base, "a", "b");
+        release(claimOne(), Kind.POSTPONED, 0);
+        long aborted = claimOne().transaction();
+        ask(n -> new Request.Abort(n, aborted));
+        claimOne();
+        apply(new IdempotentCommand.CloseSession(session));
+        session = open(2, 10_000);
+        claimOne();
+        now += 60_000;
+        apply(new ServiceCommand.BeginTerm(1));
+        assertThat(claim(1, 0)).as("the claim outlasts the change of leader").isEmpty();
+        apply(new IdempotentCommand.AbandonSession(session));
+        session = open(3, 10_000);
+        assertThat(claimOne().failedAttempts()).isZero();
+    }
+
+    @Test
+    void claim_endedByExpiryOrAnAdministrator_countsAnAttempt() {
+        write(base, "a", "b");
+        apply(new IdempotentCommand.CutShort(0, false, claimOne().transaction()));
+        now += 100;
+        assertThat(claimOne().failedAttempts()).isOne();
+        now += 10_000;
+        session = open(2, 10_000);
+        assertThat(dead()).singleElement().asString().contains("failedAttempts=2", "crashed");
+    }
+
+    @Test
+    void entry_dueWhenTheSessionOfABlockedClaimHasExpired_losesNoAttempt() {
+        writeAfter(10_001, FOREVER, "a");
+        ask(n -> new ClaimRequest.Claim(n, ANY, FOREVER, TWICE, 1, 0));
+        now += 10_001;
+        session = open(2, 10_000);
+        assertThat(claim(1, 0)).extracting(AttemptedEntry::failedAttempts).containsExactly(0);
+    }
+
+    @Test
+    void claimAhead_atAnEntryThatHasFailed_ends() {
+        Stream.of("1", "2", "3").forEach(value -> write(base, value, "b"));
+        List<AttemptedEntry> all = claim(1, 2);
+        release(all.get(0), Kind.POSTPONED, 0);
+        release(all.get(1), Kind.FAILED_WITH_DELAY, 0);
+        release(all.get(2), Kind.POSTPONED, 0);
+        assertThat(claim(1, 2)).hasSize(1);
+        assertThat(claim(0, 2)).isEmpty();
+        assertThat(claim(1, 2)).hasSize(2);
+    }
+
+    @Test
+    void delayedEntry_whenDue_countsAsWrittenOnlyOnceAndStartsItsLease() {
+        ask(n -> new Request.Register(n, 0, EventKind.WRITTEN, List.of(ANY), FOREVER));
+        writeAfter(500, 200, "a");
+        assertThat(events).isEmpty();
+        now += 500;
+        release(claimOne(), Kind.FAILED, 0);
+        now += 199;
+        assertThat(take(MatchKind.READ, 0, base, null, null)).isEqualTo("a,b");
+        assertThat(events).containsExactly("1:1");
+        now++;
+        assertThat(take(base, null, null)).isEqualTo("nothing");
+    }
+
+    @Test
+    void entry_delayedForever_isNotDeadAndCanBeCancelled() {
+        long id = writeAfter(FOREVER, 1, "a");
+        assertThat(dead()).isEmpty();
+        assertThat(ask(n -> new Request.CancelLease(n, LeaseKind.ENTRY, id))).isEqualTo(new Outcome.Done());
+    }
+
+    @Test
+    void dropClientState_countsNoAttemptAndKeepsAttemptsDueTimesAndDeadEntries() {
+        Stream.of("dead", "delayed", "claimed").forEach(value -> write(base, value, "b"));
+        release(claimOne(), Kind.REJECTED, 0);
+        release(claimOne(), Kind.FAILED_WITH_DELAY, 700);
+        release(claimOne(), Kind.FAILED_WITH_DELAY, 0);
+        claimOne();
+
+        RestoredEngineCleaner.dropClientState(engine);
+
+        session = open(2, 10_000);
+        assertThat(dead()).hasSize(1);
+        now += 699;
+        assertThat(claim(3, 0)).extracting(AttemptedEntry::failedAttempts).containsExactly(1);
+        now++;
+        assertThat(claim(3, 0)).extracting(AttemptedEntry::failedAttempts).containsExactly(1);
+    }
+
+    /** A search visits only the partitions of the sets that it searches, and builds its indexes there. */
+    @Test
+    void searches_amongManyDelayedAndDeadEntries_visitNoneOfThem() {
+        for (int i = 0; i < 50_000; i++) {
+            writeAfter(5_000, FOREVER, "a");
+            write(base, "a", "b");
+            release(claimOne(), Kind.REJECTED, 0);
+            apply(new IdempotentCommand.Acknowledge(session, sequence, new long[0]));
+        }
+        Template wanted = template(base, "a", null);
+        assertThat(take(base, "a", null)).isEqualTo("nothing");
+        assertThat(text(apply(match(MatchKind.TAKE_IF_EXISTS, 0, FOREVER, 0, base, "a", null))))
+                .isEqualTo("nothing");
+        assertThat(text(ask(n -> new ClaimRequest.Claim(n, wanted, 0, TWICE, 1, 0))))
+                .isEqualTo("nothing");
+
+        assertThat(Stream.of(0, 1, 2, 3).map(engine.state().types().node(base)::partition))
+                .allSatisfy(partition -> assertThat(partition.indexes()).isEmpty())
+                .extracting(TypePartition::subtreeSize)
+                .map(Number::intValue)
+                .containsExactly(0, 0, 50_000, 50_000);
+        now += 5_000;
+        assertThat(claim(1, 0)).hasSize(1);
+    }
+}

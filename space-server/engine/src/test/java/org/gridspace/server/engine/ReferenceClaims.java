@@ -1,0 +1,253 @@
+package org.gridspace.server.engine;
+
+import static org.gridspace.server.engine.ReferenceSpace.kept;
+import static org.gridspace.server.engine.ReferenceSpace.refused;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gridspace.server.engine.ReferenceParts.Client;
+import org.gridspace.server.engine.ReferenceParts.Deal;
+import org.gridspace.server.engine.ReferenceParts.Item;
+import org.gridspace.server.engine.ReferenceParts.Waiting;
+import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.ClaimRequest.Release.Kind;
+import org.jspecify.annotations.Nullable;
+
+/** Implements the claims, delayed entries and dead entries of {@link ReferenceSpace}. */
+final class ReferenceClaims {
+    private static final long DEAD = Long.MAX_VALUE;
+
+    /** The delayed and the dead entries, which are not among the items of the space. */
+    final TreeMap<Long, Item> absent = new TreeMap<>();
+
+    private final ReferenceSpace space;
+
+    ReferenceClaims(ReferenceSpace space) {
+        this.space = space;
+    }
+
+    Outcome perform(ClaimRequest request, Client client) {
+        if (request instanceof ClaimRequest.Claim claim) {
+            return claim(claim, client);
+        } else if (request instanceof ClaimRequest.Release release) {
+            return release(release, client);
+        } else if (request instanceof ClaimRequest.WriteAfter write) {
+            return writeAfter(write, client);
+        }
+        return request instanceof ClaimRequest.ListDead list
+                ? listDead(list)
+                : revive((ClaimRequest.Revive) request, client);
+    }
+
+    private Outcome claim(ClaimRequest.Claim claim, Client client) {
+        Outcome refusal = space.templates.refusalOf(List.of(claim.template()));
+        RetryPolicy retry = claim.retry();
+        if (refusal != null) {
+            return refusal;
+        } else if (retry.attempts() == 0
+                || retry.firstDelayMillis() > retry.longestDelayMillis()
+                || claim.count() == 0 && (claim.ahead() == 0 || claim.timeoutMillis() > 0)) {
+            return refused(Refusal.BAD_REQUEST);
+        } else if (space.deals.size() >= space.limits.transactions()) {
+            return refused(Refusal.LIMIT);
+        }
+        var wait = new Waiting(claim, client);
+        Outcome outcome = claimNow(wait, claim);
+        if (outcome != null) {
+            return outcome;
+        }
+        return claim.timeoutMillis() == 0 ? new Outcome.NothingFound() : space.block(wait, claim.timeoutMillis());
+    }
+
+    /** Claims what is available now. Returns null if that is nothing. */
+    @Nullable
+    Outcome claimNow(Waiting wait, ClaimRequest.Claim claim) {
+        var items = new ArrayList<Item>();
+        var claimed = new ArrayList<AttemptedEntry>();
+        Item next;
+        while ((next = space.first(wait, claim.template())) != null
+                && space.templates.hasRoom(items, wait.most, next)
+                && (items.isEmpty() || space.deals.size() < space.limits.transactions())
+                && (items.size() < claim.count() || next.failures == 0)) {
+            Deal deal = space.newDeal(wait.client, Long.MAX_VALUE);
+            deal.claimed = next.id;
+            deal.retry = claim.retry();
+            space.take(next, deal);
+            items.add(next);
+            claimed.add(new AttemptedEntry(ReferenceTemplates.found(next), deal.id, next.failures, ""));
+        }
+        return claimed.isEmpty() ? null : kept(wait.client, claim, new Outcome.Attempted(claimed));
+    }
+
+    private Outcome release(ClaimRequest.Release release, Client client) {
+        Deal deal = space.deal(client, release.transaction());
+        if (deal == null || deal.claimed == 0) {
+            return refused(Refusal.UNKNOWN_TRANSACTION);
+        } else if (release.reason().isEmpty()) {
+            return refused(Refusal.BAD_REQUEST);
+        }
+        decide(deal, release.kind(), release.delayMillis(), release.reason());
+        space.transactions.undo(deal);
+        return kept(client, release, new Outcome.Done());
+    }
+
+    /** Aborts a transaction of a session on behalf of an administrator. */
+    Outcome cutShort(long transaction) {
+        Deal deal = space.deals.get(transaction);
+        if (deal == null) {
+            return refused(Refusal.BAD_REQUEST);
+        }
+        fail(deal, "an administrator has aborted its claim");
+        space.transactions.undo(deal);
+        return new Outcome.Done();
+    }
+
+    void failAll(Client client) {
+        of(client.number).forEach(id -> fail(
+                space.deals.get(id), "the program that had claimed it has crashed, hung or lost its connection"));
+    }
+
+    void fail(Deal deal, String reason) {
+        decide(deal, Kind.FAILED, 0, reason);
+    }
+
+    private void decide(Deal deal, Kind kind, long delay, String reason) {
+        Item item = space.items.get(deal.claimed);
+        if (item == null) {
+            return;
+        }
+        item.reason = reason;
+        item.failures += kind == Kind.POSTPONED ? 0 : 1;
+        boolean dies = kind == Kind.REJECTED || kind != Kind.POSTPONED && item.failures >= deal.retry.attempts();
+        long due = dies ? DEAD : space.later(kind == Kind.FAILED ? backoff(deal.retry, item) : delay);
+        if (due > space.now()) {
+            setAside(item, due);
+        }
+    }
+
+    /** Follows the formula in the description of the storage format. */
+    private static long backoff(RetryPolicy retry, Item item) {
+        BigInteger base = BigInteger.valueOf(retry.firstDelayMillis()).shiftLeft(item.failures - 1);
+        BigInteger jitter = BigInteger.valueOf(item.id)
+                .multiply(new BigInteger("9e3779b97f4a7c15", 16))
+                .mod(BigInteger.ONE.shiftLeft(64))
+                .shiftRight(1)
+                .mod(base.shiftRight(3).add(BigInteger.ONE));
+        return base.add(jitter)
+                .min(BigInteger.valueOf(retry.longestDelayMillis()))
+                .longValueExact();
+    }
+
+    private void setAside(Item item, long due) {
+        item.taker = null;
+        item.due = due;
+        absent.put(item.id, space.items.remove(item.id));
+    }
+
+    private Outcome writeAfter(ClaimRequest.WriteAfter write, Client client) {
+        Outcome refusal = space.templates.refusalOfAll(List.of(write.entry()));
+        if (refusal != null) {
+            return refusal;
+        }
+        Item item;
+        if (write.delayMillis() == 0) {
+            item = space.write(List.of(write.entry()), null).get(0);
+        } else {
+            item = space.add(write.entry());
+            item.end = Math.min(item.end, Long.MAX_VALUE - write.delayMillis()) + write.delayMillis();
+            setAside(item, space.later(write.delayMillis()));
+        }
+        return kept(client, write, new Outcome.Written(item.id, item.end));
+    }
+
+    private Outcome listDead(ClaimRequest.ListDead list) {
+        Outcome refusal = space.templates.refusalOf(List.of(list.template()));
+        if (refusal != null) {
+            return refusal;
+        }
+        var page = new ArrayList<Item>();
+        dead(list.template(), list.afterEntryId())
+                .takeWhile(item -> space.templates.hasRoom(page, RequestLimits.DEAD_ENTRIES, item))
+                .forEach(page::add);
+        return new Outcome.Attempted(page.stream()
+                .map(item -> new AttemptedEntry(ReferenceTemplates.found(item), 0, item.failures, item.reason))
+                .toList());
+    }
+
+    private Outcome revive(ClaimRequest.Revive revive, Client client) {
+        Outcome refusal = space.templates.refusalOf(List.of(revive.template()));
+        if (refusal != null) {
+            return refusal;
+        }
+        List<Item> chosen = dead(revive.template(), revive.afterEntryId())
+                .filter(item -> item.id <= revive.lastEntryId())
+                .limit(RequestLimits.CLAIMED_ENTRIES)
+                .toList();
+        if (revive.removes()) {
+            chosen.forEach(item -> absent.remove(item.id));
+        } else {
+            chosen.forEach(item -> item.failures = 0);
+            bringBack(chosen::contains, false);
+        }
+        long[] ids = chosen.stream().mapToLong(item -> item.id).toArray();
+        return kept(client, revive, new Outcome.Committed(ids));
+    }
+
+    private Stream<Item> dead(Template template, long after) {
+        return absent.tailMap(after, false).values().stream()
+                .filter(item -> item.due == DEAD && space.templates.matches(template, item));
+    }
+
+    /** Makes the entries that are due available: first those that were claimed before, then the new ones. */
+    void releaseDue() {
+        bringBack(item -> item.due <= space.now() && !item.reason.isEmpty(), false);
+        bringBack(item -> item.due <= space.now(), true);
+    }
+
+    private void bringBack(Predicate<Item> which, boolean asWritten) {
+        Set<Long> ids =
+                absent.values().stream().filter(which).map(item -> item.id).collect(Collectors.toSet());
+        if (!ids.isEmpty()) {
+            space.events.mark();
+            ids.forEach(id -> space.items.put(id, absent.remove(id)));
+            space.events.tell(asWritten ? ids : Set.of());
+            space.offerWhatIsFree();
+        }
+    }
+
+    long nextDeadlineMillis() {
+        long next = Long.MAX_VALUE;
+        for (Item item : absent.values()) {
+            next = Math.min(next, Math.min(item.due, item.end));
+        }
+        return next;
+    }
+
+    /** Returns the transactions of a session's claims. */
+    List<Long> of(long session) {
+        return space.deals.values().stream()
+                .filter(deal -> deal.claimed != 0 && deal.client.number == session)
+                .map(deal -> deal.id)
+                .toList();
+    }
+
+    /** Returns claimed or dead entries as a batch of plain entries, and any other outcome unchanged. */
+    static Outcome withoutAttempts(Outcome outcome) {
+        return outcome instanceof Outcome.Attempted attempted
+                ? new Outcome.FoundBatch(
+                        attempted.entries().stream().map(AttemptedEntry::entry).toList())
+                : outcome;
+    }
+}

@@ -1,0 +1,64 @@
+package org.gridspace.server.engine;
+
+import static org.gridspace.server.engine.ReferenceSpace.kept;
+import static org.gridspace.server.engine.ReferenceSpace.refused;
+
+import java.util.TreeMap;
+import org.gridspace.server.engine.ReferenceParts.Client;
+import org.gridspace.server.engine.ReferenceParts.Deal;
+import org.gridspace.server.engine.ReferenceParts.Item;
+import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.LeaseKind;
+import org.gridspace.wire.Request;
+
+/** Implements the requests of {@link ReferenceSpace} that renew and cancel leases. */
+record ReferenceLeases(ReferenceSpace space) {
+    Outcome renew(Request.RenewLease renew, Client client) {
+        if (renew.leaseMillis() <= 0) {
+            return refused(Refusal.BAD_REQUEST);
+        }
+        long end = space.later(renew.leaseMillis());
+        if (renew.kind() == LeaseKind.TRANSACTION) {
+            Deal deal = space.deal(client, renew.id());
+            if (deal == null) {
+                return refused(Refusal.UNKNOWN_TRANSACTION);
+            }
+            if (deal.foreign != null) {
+                return refused(Refusal.UNKNOWN_LEASE);
+            }
+            deal.end = end;
+            deal.lease = renew.leaseMillis();
+        } else if (renew.kind() == LeaseKind.ENTRY && entriesWith(renew.id()).containsKey(renew.id())) {
+            entriesWith(renew.id()).get(renew.id()).end = end;
+        } else if (renew.kind() == LeaseKind.REGISTRATION && space.events.all().containsKey(renew.id())) {
+            end = space.events.renew(space.events.all().get(renew.id()), end);
+        } else if (renew.kind() == LeaseKind.CONTENTS && space.contents.all().containsKey(renew.id())) {
+            space.contents.all().get(renew.id()).end = end;
+        } else {
+            return refused(Refusal.UNKNOWN_LEASE);
+        }
+        return new Outcome.Granted(end);
+    }
+
+    Outcome cancel(Request.CancelLease cancel, Client client) {
+        if (cancel.kind() == LeaseKind.TRANSACTION) {
+            return space.transactions.abort(cancel, cancel.id(), client);
+        }
+        TreeMap<Long, Item> items = entriesWith(cancel.id());
+        TreeMap<Long, ?> leased = switch (cancel.kind()) {
+            case ENTRY, TRANSACTION -> items;
+            case REGISTRATION -> space.events.all();
+            case CONTENTS -> space.contents.all();
+        };
+        if (leased == items && items.containsKey(cancel.id())) {
+            space.takes.ended(items.get(cancel.id()));
+        }
+        boolean gone = leased.remove(cancel.id()) == null;
+        return gone ? refused(Refusal.UNKNOWN_LEASE) : kept(client, cancel, new Outcome.Done());
+    }
+
+    private TreeMap<Long, Item> entriesWith(long id) {
+        return space.claims.absent.containsKey(id) ? space.claims.absent : space.items;
+    }
+}
