@@ -2,21 +2,32 @@ package org.gridspace.server.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import net.jini.lookup.entry.Name;
+import org.gridspace.client.Claim;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceControl;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.JeriReference;
 import org.gridspace.server.backup.BackupReader;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.replication.Durability;
 import org.gridspace.server.replication.disk.DuplicateHostException;
+import org.gridspace.testkit.PortReservations;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.junit.jupiter.api.AfterEach;
@@ -24,8 +35,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests spaces that are restored from a backup or from a former host's directory. */
+/** Tests spaces that are restarted, or restored from a backup or from a former host's directory. */
 class RestoreTest {
+    private static final Query<Name> NAMES = Query.of(Name.class);
+    private static final Duration HOUR = Duration.ofHours(1);
+
     @TempDir
     private Path directory;
 
@@ -63,10 +77,10 @@ class RestoreTest {
 
     /** Creates a backup in the same way as {@code gridspace backup}. */
     private Path backup(SpaceHost host) throws Exception {
-        assertThat(host.awaitRegistered(java.time.Duration.ofSeconds(20))).isTrue();
+        assertThat(host.awaitRegistered(Duration.ofSeconds(20))).isTrue();
         var bytes = new ByteArrayOutputStream();
         try (GridDiscovery discovery = GridDiscovery.open(network)) {
-            discovery.awaitTracker(java.time.Duration.ofSeconds(20));
+            discovery.awaitTracker(Duration.ofSeconds(20));
             String control = BackupDownloader.among(
                             discovery.members(), host.address().spaceId())
                     .orElseThrow();
@@ -99,6 +113,75 @@ class RestoreTest {
                 .hasMessageContaining("the directory already stores the space again;");
         try (SpaceHost again = SpaceHost.start(kept("again", "data"))) {
             assertThat(take(again, 10)).containsExactly("b", "c");
+        }
+    }
+
+    private static Claim<Name> claim(TypedSpace space) throws InterruptedException {
+        return space.claim(NAMES, Retry.DEFAULT, Duration.ZERO).orElseThrow();
+    }
+
+    @Test
+    void attemptsDueTimesAndDeadEntries_surviveARestartAndALaterRestore() throws Exception {
+        Path backup;
+        long dueMillis;
+        try (SpaceHost host = SpaceHost.start(kept("render", "data"))) {
+            TypedSpace space = new RemoteSpace(host.address()).typed();
+            write(host, "dead", "delayed", "failed");
+            claim(space).reject("bad");
+            claim(space).retryIn(HOUR, "later");
+            claim(space).retryIn(Duration.ZERO, "again");
+            space.writeAfter(new Name("due meanwhile"), Duration.ofSeconds(1), HOUR);
+            dueMillis = System.currentTimeMillis() + 1_050;
+            backup = backup(host);
+        }
+        await().until(() -> System.currentTimeMillis() > dueMillis);
+        try (SpaceHost restarted = SpaceHost.start(kept("render", "data"))) {
+            assertClaimState(restarted);
+        }
+        RestoreSource source = RestoreSource.from(backup, "again");
+        assertThat(source.seed().from().level()).isGreaterThanOrEqualTo(FeatureLevel.CONSUMERS);
+        try (SpaceHost restored = SpaceHost.start(kept("again", "restored"), source.seed())) {
+            assertClaimState(restored);
+        }
+    }
+
+    private static void assertClaimState(SpaceHost host) throws Exception {
+        TypedSpace space = new RemoteSpace(host.address()).typed();
+        assertThat(space.dead(NAMES).map(dead -> dead.entry().name + " " + dead.attempts() + " " + dead.reason()))
+                .containsExactly("dead 1 bad");
+        assertThat(List.of(claim(space), claim(space)))
+                .extracting(claim -> claim.entry().name + " " + claim.attempt())
+                .containsExactly("failed 2", "due meanwhile 1");
+        assertThat(take(host, 1)).isEmpty();
+    }
+
+    record Handled(String name) {}
+
+    @Test
+    void consumer_whileItsSpaceRestarts_goesOnAndUsesNoAttempt() throws Exception {
+        var config = new SpaceHostConfig(
+                "render", network, PortReservations.reserve(), 0, false, kept("render", "data").storage());
+        var started = new CountDownLatch(1);
+        var restarted = new CountDownLatch(1);
+        TypedSpace space;
+        EntryConsumer consumer;
+        try (SpaceHost host = SpaceHost.start(config)) {
+            space = new RemoteSpace(host.address()).typed();
+            write(host, "before");
+            consumer = space.consume(NAMES, Retry.attempts(1), 2, entry -> {
+                started.countDown();
+                return restarted.await(1, TimeUnit.MINUTES) ? List.of(new Handled(entry.name)) : List.of();
+            });
+            assertThat(started.await(1, TimeUnit.MINUTES)).isTrue();
+        }
+        try (SpaceHost host = SpaceHost.start(config);
+                consumer) {
+            restarted.countDown();
+            write(host, "after");
+            Query<Handled> handled = Query.of(Handled.class);
+            await().untilAsserted(() -> assertThat(space.contents(handled).map(Handled::name))
+                    .containsExactlyInAnyOrder("before", "after"));
+            assertThat(space.dead(NAMES)).isEmpty();
         }
     }
 

@@ -13,18 +13,29 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.StreamHandler;
 import net.jini.core.lease.Lease;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.Retry;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.EntryType;
+import org.gridspace.failure.RequestDenied;
 import org.gridspace.job.JobEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.contract.Bag;
 import org.gridspace.server.contract.Note;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.log.DirectLog;
 import org.gridspace.server.service.LeadershipListener;
 import org.gridspace.vocabulary.MatchKind;
@@ -124,10 +135,8 @@ class SpaceServerTest {
         }
     }
 
-    @Test
-    void client_whileTheSpaceRises_goesOnAndKnows() throws Exception {
+    private RemoteSpace startAtTheFirstLevel(AtomicReference<DirectLog> log) throws Exception {
         var config = new SpaceServerConfig("rising", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard());
-        var log = new AtomicReference<DirectLog>();
         SpaceServer server = SpaceServer.start(
                 config,
                 (replica, thread, port) -> {
@@ -136,7 +145,13 @@ class SpaceServerTest {
                 },
                 LeadershipListener.NONE);
         servers.add(server);
-        var space = new RemoteSpace(server.address());
+        return new RemoteSpace(server.address());
+    }
+
+    @Test
+    void client_whileTheSpaceRises_goesOnAndKnows() throws Exception {
+        var log = new AtomicReference<DirectLog>();
+        RemoteSpace space = startAtTheFirstLevel(log);
         space.write(new Note("a", 1), null, Lease.FOREVER);
         assertThat(space.client().version()).isEqualTo(1);
         CompletableFuture<Void> end = space.client().sessionEnd();
@@ -146,6 +161,43 @@ class SpaceServerTest {
         assertThat(space.take(new Note("a", null), null, 0)).isNotNull();
         assertThat(end).isNotDone();
         space.client().close();
+    }
+
+    @Test
+    void claims_belowTheirLevel_areDeniedWhileAConsumerWaitsForTheUpgrade() throws Exception {
+        var log = new AtomicReference<DirectLog>();
+        TypedSpace space = startAtTheFirstLevel(log).typed();
+        log.get().rise(FeatureLevel.CONSUMERS - 1);
+        Query<Note> notes = Query.of(Note.class);
+        space.write(new Note("a", 1), TypedSpace.FOREVER);
+        assertThatThrownBy(() -> space.claim(notes, Retry.DEFAULT, Duration.ZERO))
+                .isInstanceOf(RequestDenied.class)
+                .hasMessageContainingAll("without claims", "upgrade");
+
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        var handler = new StreamHandler() {
+            @Override
+            public synchronized void publish(LogRecord record) {
+                warnings.add(getFormatter().formatMessage(record));
+            }
+        };
+        Logger logger = Logger.getLogger(EntryConsumer.class.getName());
+        logger.setLevel(Level.WARNING);
+        logger.addHandler(handler);
+        var handled = new CompletableFuture<Integer>();
+        try (EntryConsumer consumer = space.consume(notes, 1, note -> {
+            handled.complete(note.number);
+            return List.of();
+        })) {
+            await().until(() -> !warnings.isEmpty());
+            log.get().rise(FeatureLevel.CONSUMERS);
+            await().until(handled::isDone);
+            assertThat(warnings).singleElement().asString().contains(consumer + " waits for an upgrade");
+        } finally {
+            logger.removeHandler(handler);
+            logger.setLevel(null);
+        }
+        space.standard().client().close();
     }
 
     @Test

@@ -1,0 +1,158 @@
+package org.gridspace.server.access;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.gridspace.server.access.RawSession.LONG;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import org.gridspace.client.Claim;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.Query;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.Retry;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.job.ControlEntry;
+import org.gridspace.keys.Role;
+import org.gridspace.server.contract.Note;
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.Reply;
+import org.gridspace.wire.Request;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests the rights and limits that apply to claims, delayed entries and dead entries. */
+class ClaimRightsTest extends JobScenario {
+    private static final RetryPolicy ONCE = new RetryPolicy(1, 0, 0);
+
+    private void rules(String text) throws Exception {
+        assertAccepted(admin.ask(n -> new AccessRequest(n, text)));
+    }
+
+    private void allowAllBut(Right missing) throws Exception {
+        rules(Arrays.stream(Right.values())
+                .filter(right -> right != missing)
+                .map(Right::toString)
+                .collect(Collectors.joining(" ", "role admin everything *\nada ", " render")));
+    }
+
+    /** Returns each request under a name that includes the rights that it needs. */
+    private static Map<String, LongFunction<Request>> requests(Template template, NewEntry entry) {
+        return Map.of(
+                "claim: take transactions", n -> new ClaimRequest.Claim(n, template, 0, ONCE, 1, 0),
+                "release: take transactions", n -> reject(n, 1),
+                "delay: write", n -> new ClaimRequest.WriteAfter(n, entry, LONG),
+                "list: read", n -> new ClaimRequest.ListDead(n, template, 0),
+                "remove: take", n -> new ClaimRequest.Revive(n, template, 0, Long.MAX_VALUE, true),
+                "revive: take write", n -> new ClaimRequest.Revive(n, template, 0, Long.MAX_VALUE, false));
+    }
+
+    private static Request reject(long sequence, long transaction) {
+        return new ClaimRequest.Release(sequence, transaction, ClaimRequest.Release.Kind.REJECTED, 0, "bad");
+    }
+
+    private long claim(Template template) throws Exception {
+        var claimed = (Reply.Attempted) ada.ask(n -> new ClaimRequest.Claim(n, template, 0, ONCE, 1, 0));
+        return claimed.entries().get(0).transaction();
+    }
+
+    private TypedSpace typed(String name, Role role) throws Exception {
+        RemoteSpace space = keyed.proxy(member(name, role));
+        keyed.closing(space.client());
+        return space.typed();
+    }
+
+    @Test
+    void request_withoutOneRight_isDeniedExactlyIfItNeedsThatRight() throws Exception {
+        var requests = requests(ada.template(new Note()), ada.newEntry(new Note("a", 1), LONG));
+        for (Right missing : Right.values()) {
+            allowAllBut(missing);
+            RawSession session = open("ada", Role.USER); // losing a right has closed the previous connection
+            for (var request : requests.entrySet()) {
+                Reply reply = session.ask(request.getValue());
+                assertThat(reply instanceof Reply.Refused refused && refused.reason() == Refusal.DENIED)
+                        .as("%s without %s: %s", request.getKey(), missing, reply)
+                        .isEqualTo(request.getKey().contains(" " + missing));
+            }
+        }
+    }
+
+    @Test
+    void requests_ofATask_areRefusedWhateverItsWorkerMayDo() throws Exception {
+        ada.put(tile(job));
+        for (Role role : List.of(Role.WORKER, Role.LENDER, Role.ADMIN)) {
+            RawSession worker = open(role);
+            RawSession task = scope(worker, role, submitAndLease(worker, task(job, role.ordinal())));
+            for (var request : requests(task.template(tile(job)), task.newEntry(tile(job), LONG))
+                    .values()) {
+                assertRefused(task.ask(request), Refusal.OUT_OF_SCOPE);
+            }
+        }
+    }
+
+    @Test
+    void jobEntries_ofAnotherMember_areNeitherClaimedNorWritten() throws Exception {
+        ada.put(task(job, 0));
+        RawSession bob = open("bob", Role.USER);
+        Template any = bob.template(PackedEntry.ANY);
+        Template tasks = bob.template(task(job, 0));
+        NewEntry cancel = bob.newEntry(ControlEntry.cancelJob(job), LONG);
+
+        assertThat(bob.ask(n -> new ClaimRequest.Claim(n, any, 0, ONCE, 1, 0))).isInstanceOf(Reply.NothingFound.class);
+        assertRefused(bob.ask(n -> new ClaimRequest.Claim(n, tasks, 0, ONCE, 1, 0)), Refusal.BAD_REQUEST);
+        assertRefused(bob.ask(n -> new ClaimRequest.WriteAfter(n, cancel, 0)), Refusal.BAD_REQUEST);
+    }
+
+    @Test
+    void limitOfEntries_countsDelayedAndDeadOnes() throws Exception {
+        rules(AccessRules.DEFAULT.text() + "ada entries=2 render");
+        Template notes = ada.template(new Note());
+        NewEntry note = ada.newEntry(new Note("a", 1), LONG);
+        assertAccepted(ada.ask(n -> new ClaimRequest.WriteAfter(n, note, LONG)));
+        ada.put(new Note("b", 2));
+        long claim = claim(notes);
+        assertAccepted(ada.ask(n -> reject(n, claim)));
+
+        assertThat(ada.write(new Note("c", 3))).asString().contains("entries=2");
+        assertThat(ada.ask(n -> new ClaimRequest.WriteAfter(n, note, LONG)))
+                .asString()
+                .contains("entries=2");
+        assertAccepted(ada.ask(n -> new ClaimRequest.Revive(n, notes, 0, Long.MAX_VALUE, true)));
+        assertAccepted(ada.write(new Note("c", 3)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TAKE", "WRITE"})
+    @Timeout(value = 1, unit = MINUTES)
+    void consumer_withoutARight_failsForGoodAndUsesNoAttempt(Right missing) throws Exception {
+        Query<Note> notes = Query.of(Note.class);
+        ada.put(new Note("a", 1));
+        allowAllBut(missing);
+
+        try (EntryConsumer consumer = typed("ada", Role.USER).consume(notes, Retry.attempts(1), 2, List::of)) {
+            assertThatThrownBy(consumer::await)
+                    .isInstanceOf(PolicyDenied.class)
+                    .hasMessageContaining("'" + missing + "'");
+        }
+
+        try (Claim<Note> claim = typed("admin", Role.ADMIN)
+                .claim(notes, Retry.DEFAULT, Duration.ofSeconds(20))
+                .orElseThrow()) {
+            assertThat(claim.attempt()).isOne();
+        }
+    }
+}
