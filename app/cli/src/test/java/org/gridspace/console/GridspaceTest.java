@@ -143,8 +143,8 @@ class GridspaceTest {
                 Arguments.of("bench --max-entries 0", "gridspace bench: --max-entries 0: must be at least 1"),
                 Arguments.of(
                         "bench --without blitz",
-                        "gridspace bench: --without blitz: must be one of outrigger, outrigger-flat, redis, tcp,"
-                                + " gridspace, local, watched, threads, hazelcast, ignite, dask, ray"),
+                        "gridspace bench: --without blitz: must be one of outrigger, outrigger-flat, redis, beanstalkd,"
+                                + " tcp, gridspace, local, watched, threads, hazelcast, ignite, dask, ray"),
                 Arguments.of("bench scale --nodes 1", "gridspace bench: --nodes 1: must be between 2 and 4000"),
                 Arguments.of(
                         "bench --nodes 50",

@@ -43,8 +43,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Each benchmark is called a row. The rows that measure a space run the same workloads against several servers in turn, each in its own process:"
                     + " Gridspace; Outrigger 2.2.3 with Mahalo, once under River's service starter with a"
-                    + " security manager and once with neither (outrigger-flat); Redis,"
-                    + " if redis-server is installed; and a"
+                    + " security manager and once with neither (outrigger-flat); Redis and beanstalkd,"
+                    + " if they are installed; and a"
                     + " bare TCP echo server. The report shows the median and range over all rounds, and the"
                     + " median ratio to each other server. Unless a row states otherwise,"
                     + " it uses 200-byte payloads, loopback and an in-memory space. All processes stop when"
@@ -98,7 +98,7 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
             paramLabel = "SYSTEM",
             split = ",",
             description =
-                    "Systems to skip, separated by commas: outrigger (both variants), outrigger-flat, redis, tcp,"
+                    "Systems to skip, separated by commas: outrigger (both variants), outrigger-flat, redis, beanstalkd, tcp,"
                             + " gridspace (only in the task rows), local, watched, threads, hazelcast, ignite, dask or ray. Default: none.")
     private List<String> without = new ArrayList<>();
 
@@ -332,6 +332,7 @@ public final class BenchCommand extends BaseCommand implements HelpFooterProvide
         systems.put("outrigger", List.of(PeerName.OUTRIGGER, PeerName.OUTRIGGER_FLAT));
         systems.put("outrigger-flat", List.of(PeerName.OUTRIGGER_FLAT));
         systems.put("redis", List.of(PeerName.REDIS));
+        systems.put("beanstalkd", List.of(PeerName.BEANSTALKD));
         systems.put("tcp", List.of(PeerName.TCP));
         TaskBenchmark.SYSTEMS.forEach(system -> systems.put(system.text(), List.of(system)));
         return systems;

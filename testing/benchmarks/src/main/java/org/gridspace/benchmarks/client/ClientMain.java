@@ -44,14 +44,23 @@ public final class ClientMain {
             Map.entry("job-by-key", JobLookupWorkload.BY_KEY),
             Map.entry("job-by-state", JobLookupWorkload.BY_STATE));
 
-    /** Loaded on first use, because these workloads link to internal classes that another release may not have. */
-    private static final class SandboxWorkloads {
+    /** Loaded on first use, because these workloads link to classes that another release may not have. */
+    private static final class LazyWorkloads {
         private static final SandboxFixture SANDBOX = new SandboxFixture();
-        static final Map<String, Workload> BY_NAME = Map.of(
-                "sandboxStart", new SandboxStartWorkload(SANDBOX),
-                "sandboxTasks", new SandboxTaskWorkload(SANDBOX),
-                "sandboxCrunch", new ComputeWorkload(SANDBOX),
-                "crunch", new ComputeWorkload(null));
+        static final Map<String, Workload> BY_NAME = Map.ofEntries(
+                Map.entry("sandboxStart", new SandboxStartWorkload(SANDBOX)),
+                Map.entry("sandboxTasks", new SandboxTaskWorkload(SANDBOX)),
+                Map.entry("sandboxCrunch", new ComputeWorkload(SANDBOX)),
+                Map.entry("crunch", new ComputeWorkload(null)),
+                Map.entry("consume", new SpaceQueueWorkload.OnThreads()),
+                Map.entry("poolConsume", new SpaceQueueWorkload.InSandboxes()),
+                Map.entry("transactionLoop", new SpaceQueueWorkload.Transactions()),
+                Map.entry("beanstalkd", new PeerQueueWorkload.Beanstalkd()),
+                Map.entry("redis", new PeerQueueWorkload.RedisStreams()),
+                Map.entry("fillDelayed", DelayedEntriesWorkload::fill),
+                Map.entry("takeBesideDelayed", DelayedEntriesWorkload.TAKE),
+                Map.entry("takeIfExistsBesideDelayed", DelayedEntriesWorkload.TAKE_IF_EXISTS),
+                Map.entry("claimBesideDelayed", DelayedEntriesWorkload.CLAIM));
     }
 
     private ClientMain() {}
@@ -74,7 +83,7 @@ public final class ClientMain {
     /** Runs one request. Even an {@link Error} must produce a reply, because the benchmark is waiting for one. */
     private static WorkloadReply reply(ServerEndpoint server, WorkloadRequest request) {
         Workload workload =
-                (WORKLOADS.containsKey(request.work()) ? WORKLOADS : SandboxWorkloads.BY_NAME).get(request.work());
+                (WORKLOADS.containsKey(request.work()) ? WORKLOADS : LazyWorkloads.BY_NAME).get(request.work());
         if (workload == null) {
             return WorkloadReply.failed(new IllegalArgumentException("unknown workload " + request.work()));
         }

@@ -52,6 +52,11 @@ record TimedLoops(LatencyHistogram first, LatencyHistogram second, long nanos) {
         }
     }
 
+    /** Runs the body once on each thread, and returns the elapsed time in nanoseconds. */
+    static long once(int threads, BodyFactory factory) throws Exception {
+        return run(threads, 0, factory).nanos();
+    }
+
     private static TimedLoops one(BodyFactory factory, int thread, CountDownLatch ready, CountDownLatch go, long millis)
             throws Exception {
         Body body;

@@ -119,6 +119,11 @@ final class GridspaceContestant implements Contestant {
         return program(session, LOCAL_JARS);
     }
 
+    /** Returns the command for a benchmark client of the grid. */
+    JavaCommand client(Session session) {
+        return JavaCommand.own(options(session, USER).toArray(String[]::new));
+    }
+
     private Command program(Session session, Pattern jars, String... arguments) throws IOException {
         List<Path> libraries = JavaCommand.ownClassPath().stream()
                 .map(Path::of)

@@ -8,12 +8,22 @@ public enum PeerName {
     TLS("with tls"),
     /** Another release of Gridspace. */
     OTHER_RELEASE("other release"),
+    /** Gridspace with a loop of transactions instead of a consumer. */
+    TRANSACTIONS("transactions"),
+    /** Gridspace without the entries whose cost is measured. */
+    EMPTY_SPACE("empty space"),
     /** Outrigger and Mahalo, started by River's service starter under a security manager. */
     OUTRIGGER("outrigger"),
     /** Outrigger and Mahalo, started directly and without a security manager. */
     OUTRIGGER_FLAT("outrigger flat"),
     /** Redis, if it is installed. */
     REDIS("redis"),
+    /** Redis, with the confirmation of an item and the reservation of the next in one write. */
+    REDIS_PIPELINED("redis pipelined"),
+    /** The work queue beanstalkd, if it is installed. */
+    BEANSTALKD("beanstalkd"),
+    /** The same, with the confirmation of an item and the reservation of the next in one write. */
+    BEANSTALKD_PIPELINED("beanstalkd pipelined"),
     /** A bare TCP connection that exchanges the same number of bytes. */
     TCP("raw tcp"),
     /** A JVM without a sandbox. */

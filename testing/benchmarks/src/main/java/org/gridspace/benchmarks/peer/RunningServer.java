@@ -31,7 +31,7 @@ public final class RunningServer implements AutoCloseable {
      * @param clients the command that starts a client process
      * @param cleanup releases any other resources of the server; may be null
      */
-    RunningServer(
+    public RunningServer(
             PeerName name,
             @Nullable ChildProcess server,
             String address,

@@ -96,6 +96,16 @@ public record WorkloadScale(
         return Math.max(1, roundTrips / TURNS);
     }
 
+    /** Returns the number of trivial items that a consumer handles in one turn. */
+    long itemsPerTurn() {
+        return Math.max(1, tasks / 2);
+    }
+
+    /** Returns the number of items of 10 ms that a consumer handles in one turn. */
+    long slowItemsPerTurn() {
+        return Math.max(1, waitingTasks / TURNS);
+    }
+
     private static List<Long> entryCounts(long maxEntryCount, List<Long> all) {
         List<Long> entryCounts =
                 all.stream().filter(level -> level <= maxEntryCount).toList();

@@ -11,11 +11,11 @@ import org.gridspace.benchmarks.grid.TaskRow;
 import org.gridspace.benchmarks.peer.BareRaftPeer;
 import org.gridspace.benchmarks.peer.BenchmarkPeer;
 import org.gridspace.benchmarks.peer.GridspacePeer;
+import org.gridspace.benchmarks.peer.InstalledPeer;
 import org.gridspace.benchmarks.peer.OutriggerFiles;
 import org.gridspace.benchmarks.peer.OutriggerPeer;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.PlainJvmPeer;
-import org.gridspace.benchmarks.peer.RedisPeer;
 import org.gridspace.benchmarks.peer.TcpEchoPeer;
 import org.gridspace.benchmarks.peer.TlsPeer;
 import org.gridspace.benchmarks.report.BenchmarkResults;
@@ -32,8 +32,13 @@ import org.gridspace.benchmarks.scale.ScaleRow;
  * clients. The task benchmarks run last and share one table. Confined to one thread.
  */
 public final class BenchRun {
-    private static final List<PeerName> OWN_SYSTEMS =
-            List.of(PeerName.GRIDSPACE, PeerName.TLS, PeerName.LOCAL, PeerName.WATCHED);
+    private static final List<PeerName> OWN_SYSTEMS = List.of(
+            PeerName.GRIDSPACE,
+            PeerName.TLS,
+            PeerName.TRANSACTIONS,
+            PeerName.EMPTY_SPACE,
+            PeerName.LOCAL,
+            PeerName.WATCHED);
 
     private final BenchOptions options;
     private final PrintWriter out;
@@ -105,9 +110,11 @@ public final class BenchRun {
         } else {
             progress.accept("Skipping Outrigger because this installation does not include its jars");
         }
-        RedisPeer.find()
+        InstalledPeer.redis()
                 .ifPresentOrElse(
                         peers::add, () -> progress.accept("Skipping Redis because redis-server is not installed"));
+        InstalledPeer.beanstalkd()
+                .ifPresentOrElse(peers::add, () -> progress.accept("Skipping beanstalkd because it is not installed"));
         peers.add(new TcpEchoPeer());
         peers.add(new PlainJvmPeer());
         peers.add(new BareRaftPeer());

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.benchmarks.grid.TaskOptions;
+import org.gridspace.benchmarks.peer.InstalledPeer;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.row.WorkloadScale;
 import org.gridspace.benchmarks.scale.ScaleOptions;
@@ -59,6 +60,23 @@ class BenchRunIT {
         assertThat(table)
                 .contains("plain jvm")
                 .containsPattern("a task that computes, processor ms a task .*\\R  speed-up of gridspace +[0-9.]+ ×");
+    }
+
+    @Test
+    void run_consume_comparesWithTransactionsAndTheInstalledQueues() throws Exception {
+        String table = run("consume", Set.of(), 1);
+        assertThat(table).containsPattern("entries/s .*\\R  speed-up of gridspace +[0-9.]+ ×");
+        assertThat(table).contains("transactions").doesNotContain("not available");
+        assertThat(table.contains("redis pipelined")).isEqualTo(InstalledPeer.redis().isPresent());
+        assertThat(table.contains("beanstalkd pipelined")).isEqualTo(InstalledPeer.beanstalkd().isPresent());
+    }
+
+    @Test
+    void run_delayed_comparesEachCallWithAnEmptySpace() throws Exception {
+        String table = run("delayed", Set.of(), 1);
+        for (String call : List.of("take", "takeIfExists", "claim")) {
+            assertThat(table).containsPattern(call + " beside 100 .*, entries/s .*\\R  speed-up of gridspace +[0-9.]+ ×");
+        }
     }
 
     @ParameterizedTest

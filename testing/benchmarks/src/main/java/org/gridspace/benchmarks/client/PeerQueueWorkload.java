@@ -1,0 +1,203 @@
+package org.gridspace.benchmarks.client;
+
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.gridspace.benchmarks.order.WorkloadRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drains the queue of another server through its text protocol. Each thread reserves an item, and then sends the result
+ * and the confirmation in one write. If the setting {@code pipelined} is 1, that write also reserves the next item.
+ * Confined to one thread; the connections stay open until this process exits.
+ */
+abstract class PeerQueueWorkload extends QueueWorkload {
+    private final List<Link> links = new ArrayList<>();
+
+    /** A reserved item. */
+    record Item(String id, String body) {}
+
+    /** Returns the command that reserves an item without waiting. */
+    abstract String reservation();
+
+    /** Reads the reply to {@link #reservation}. Returns null if the queue is empty. */
+    abstract @Nullable Item readItem(Link link) throws IOException;
+
+    /** Sends an item's result and confirmation, followed by {@code next}, and reads the replies to the first two. */
+    abstract void confirm(Link link, Item item, String next) throws IOException;
+
+    /** Returns the connection of a draining thread, or for {@link #THREADS} the one that fills the queue. */
+    final Link link(ServerEndpoint server, int index) throws IOException {
+        while (links.size() <= index) {
+            links.add(new Link(server.address()));
+        }
+        return links.get(index);
+    }
+
+    /** Prepares the connection of a draining thread. */
+    void prepare(Link link) throws IOException {}
+
+    @Override
+    final long drain(ServerEndpoint server, WorkloadRequest request) throws Exception {
+        boolean pipelined = request.get("pipelined") == 1;
+        for (int thread = 0; thread < THREADS; thread++) {
+            prepare(link(server, thread));
+        }
+        return TimedLoops.once(THREADS, thread -> (first, second) -> {
+            Link link = links.get(thread);
+            link.send(reservation());
+            for (Item item = readItem(link); item != null; item = readItem(link)) {
+                confirm(link, item, pipelined ? reservation() : "");
+                if (!pipelined) {
+                    link.send(reservation());
+                }
+            }
+        });
+    }
+
+    /** Uses two tubes of beanstalkd. A result and its confirmation are not atomic. */
+    static final class Beanstalkd extends PeerQueueWorkload {
+        @Override
+        void add(ServerEndpoint server, int first, List<String> items) throws IOException {
+            Link link = link(server, THREADS);
+            link.send(items.stream().map(Beanstalkd::put).collect(Collectors.joining()));
+            link.expect(items.size(), "INSERTED");
+        }
+
+        private static String put(String body) {
+            return "put 0 0 60 " + body.length() + "\r\n" + body + "\r\n";
+        }
+
+        @Override
+        void prepare(Link link) throws IOException {
+            link.send("use done\r\n");
+            link.expect(1, "USING");
+        }
+
+        @Override
+        String reservation() {
+            return "reserve-with-timeout 0\r\n";
+        }
+
+        @Override
+        @Nullable
+        Item readItem(Link link) throws IOException {
+            String head = link.line(1);
+            return head.startsWith("RESERVED")
+                    ? new Item(head.substring(head.indexOf(' ') + 1, head.lastIndexOf(' ')), link.line(1))
+                    : null;
+        }
+
+        @Override
+        void confirm(Link link, Item item, String next) throws IOException {
+            link.send(put(item.body()) + "delete " + item.id() + "\r\n" + next);
+            link.expect(2, "DELETED");
+        }
+
+        @Override
+        List<String> takeResults(ServerEndpoint server) throws IOException {
+            Link link = link(server, THREADS);
+            link.send("watch done\r\n" + reservation());
+            link.expect(1, "WATCHING");
+            List<String> results = new ArrayList<>();
+            for (Item item = readItem(link); item != null; item = readItem(link)) {
+                results.add(item.body());
+                link.send("delete " + item.id() + "\r\n" + reservation());
+                link.expect(1, "DELETED");
+            }
+            return results;
+        }
+    }
+
+    /** Uses a Redis stream with a consumer group. A result and its confirmation form a transaction. */
+    static final class RedisStreams extends PeerQueueWorkload {
+        private static final int LINES_TO_ID = 7;
+        private static final int LINES_FROM_ID_TO_BODY = 5;
+        private static final int TRANSACTION_LINES = 7;
+        private static final int ENTRY_LINES = 8;
+
+        @Override
+        void add(ServerEndpoint server, int first, List<String> items) throws IOException {
+            Link link = link(server, THREADS);
+            if (first == 0) {
+                link.send("DEL work done\r\nXGROUP CREATE work g 0 MKSTREAM\r\n");
+                link.expect(2, "+OK");
+            }
+            link.send(items.stream().map(item -> "XADD work * p " + item + "\r\n").collect(Collectors.joining()));
+            link.expect(2 * items.size(), "");
+        }
+
+        @Override
+        String reservation() {
+            return "XREADGROUP GROUP g c COUNT 1 STREAMS work >\r\n";
+        }
+
+        @Override
+        @Nullable
+        Item readItem(Link link) throws IOException {
+            return link.line(1).equals("*1") ? new Item(link.line(LINES_TO_ID), link.line(LINES_FROM_ID_TO_BODY)) : null;
+        }
+
+        @Override
+        void confirm(Link link, Item item, String next) throws IOException {
+            link.send("MULTI\r\nXADD done * p " + item.body() + "\r\nXACK work g " + item.id() + "\r\nEXEC\r\n" + next);
+            link.expect(TRANSACTION_LINES, ":1");
+        }
+
+        @Override
+        List<String> takeResults(ServerEndpoint server) throws IOException {
+            Link link = link(server, THREADS);
+            link.send("XRANGE done - +\r\n");
+            List<String> results = new ArrayList<>();
+            for (int left = Integer.parseInt(link.line(1).substring(1)); left > 0; left--) {
+                results.add(link.line(ENTRY_LINES));
+            }
+            return results;
+        }
+    }
+
+    /** A connection that exchanges lines of text. Used by one thread at a time. */
+    static final class Link {
+        private final Socket socket;
+        private final BufferedReader in;
+
+        Link(URI address) throws IOException {
+            socket = new Socket(address.getHost(), address.getPort());
+            socket.setTcpNoDelay(true);
+            in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
+        }
+
+        void send(String text) throws IOException {
+            socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
+        }
+
+        /** Reads {@code count} lines, and returns the last one. */
+        String line(int count) throws IOException {
+            String line = "";
+            for (int i = 0; i < count; i++) {
+                line = in.readLine();
+                if (line == null) {
+                    throw new EOFException("the server closed the connection");
+                } else if (line.startsWith("-")) {
+                    throw new IOException("the server returned an error: " + line);
+                }
+            }
+            return line;
+        }
+
+        /** Reads {@code count} lines, and checks how the last one starts. */
+        void expect(int count, String start) throws IOException {
+            String line = line(count);
+            if (!line.startsWith(start)) {
+                throw new IOException("the server replied " + line + " instead of " + start);
+            }
+        }
+    }
+}
