@@ -56,6 +56,7 @@ final class OutputTail implements Runnable {
     private @Nullable String crash;
     private final List<String> frames = new ArrayList<>(); // of the thread that has crashed
     private boolean isInFrames;
+    private boolean hasTaskOutput;
     private boolean hasOutputEnded;
     private volatile @Nullable Consumer<String> onNativeLine;
     private int reportLines; // lines of a crash report seen so far, or 0
@@ -149,8 +150,13 @@ final class OutputTail implements Runnable {
         return total > maxBytes + slack;
     }
 
-    /** Resets the byte count and the crash report at the start of a request. */
+    /** Resets the byte count, the crash report and the previous task's output at the start of a request. */
     synchronized void begin() {
+        if (hasTaskOutput) { // it would pass for the cause of the next task's death
+            hasTaskOutput = false;
+            lines.clear();
+            line.setLength(0);
+        }
         total = 0;
         hasOutputEnded = false;
         reportLines = 0; // The process is alive, so any report was that of a program that it had started.
@@ -161,6 +167,7 @@ final class OutputTail implements Runnable {
     }
 
     private synchronized void take(String text) {
+        hasTaskOutput = true;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == '\n') {
