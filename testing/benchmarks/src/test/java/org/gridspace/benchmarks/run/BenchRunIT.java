@@ -72,6 +72,13 @@ class BenchRunIT {
     }
 
     @Test
+    void run_poolConsume_namesTheSandboxLevelAndMeasuresBusySlots() throws Exception {
+        String table = run("pool-consume", Set.of(), 1);
+        assertThat(table).contains("sandbox level").doesNotContain("not available");
+        assertThat(table).containsPattern("trivial, entries/s +[0-9]").containsPattern("10 ms, % busy +[0-9]");
+    }
+
+    @Test
     void run_delayed_comparesEachCallWithAnEmptySpace() throws Exception {
         String table = run("delayed", Set.of(), 1);
         for (String call : List.of("take", "takeIfExists", "claim")) {
