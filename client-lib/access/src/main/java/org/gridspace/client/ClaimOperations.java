@@ -10,6 +10,7 @@ import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -143,7 +144,7 @@ final class ClaimOperations {
                                     removes)),
                     (revived, sent) -> revived.entryIds());
             count += ids.length;
-        } while (ids.length > 0);
+        } while (ids.length == RequestLimits.CLAIMED_ENTRIES);
         return count;
     }
 
