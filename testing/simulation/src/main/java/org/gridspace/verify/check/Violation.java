@@ -28,6 +28,8 @@ public record Violation(Kind kind, String explanation, List<Integer> operations)
         HEAP("shared objects"),
         /** Unreachable shared objects are collected, and reachable ones are not. */
         GARBAGE("garbage"),
+        /** A claimed entry keeps its attempts and its due time, and ends with exactly one result or as a dead entry. */
+        CLAIMS("claims"),
         /** The product does not throw unexpected exceptions or stop serving clients. */
         FAILURE("failure");
 

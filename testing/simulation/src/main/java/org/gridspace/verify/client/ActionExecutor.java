@@ -4,6 +4,7 @@ import java.rmi.ConnectException;
 import java.rmi.RemoteException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -15,8 +16,10 @@ import net.jini.core.transaction.TransactionFactory;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceTransactions;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.LeaseExpired;
+import org.gridspace.failure.SessionLost;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridLock;
 import org.gridspace.verify.history.OperationResult;
@@ -68,10 +71,20 @@ final class ActionExecutor {
         end.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
     }
 
-    /** Executes an action and returns its result. Exceptions are classified according to their documented meaning. */
+    TypedSpace typed() {
+        return TypedSpace.of(space);
+    }
+
+    /** Executes an action and returns its result. */
     OperationResult perform(RecordedRequest action) {
+        return perform(() -> call(action));
+    }
+
+    /** Makes a call and returns its result. Exceptions are classified according to their documented meaning. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // Callable declares Exception
+    OperationResult perform(Callable<OperationResult> call) {
         try {
-            return call(action);
+            return call.call();
         } catch (RemoteException e) {
             if (e instanceof RequestRefused || e.getCause() instanceof RequestRefused) {
                 return notDone(e);
@@ -80,8 +93,13 @@ final class ActionExecutor {
             return e instanceof ConnectException ? notDone(e) : new OperationResult.Unknown(e.toString());
         } catch (TransactionException | LeaseDeniedException | LeaseExpired e) {
             return notDone(e);
-        } catch (GridException e) { // Thrown by lock operations.
+        } catch (GridException e) { // Thrown by locks and claims.
+            if (e instanceof SessionLost) {
+                awaitSessionEnd();
+            }
             return e.happened() == GridException.Happened.NO ? notDone(e) : new OperationResult.Unknown(e.toString());
+        } catch (Exception e) {
+            throw new IllegalStateException("the client library threw an unexpected exception", e);
         }
     }
 

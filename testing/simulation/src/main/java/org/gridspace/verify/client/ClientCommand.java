@@ -10,8 +10,9 @@ public sealed interface ClientCommand extends Serializable {
      *
      * @param keys the keys to use
      * @param seed the random seed of the workload
+     * @param claims whether the workload includes claims, which the library of an older release lacks
      */
-    record Work(EntryKeyRange keys, long seed) implements ClientCommand {}
+    record Work(EntryKeyRange keys, long seed, boolean claims) implements ClientCommand {}
 
     /** Executes one action concurrently with the workload. */
     record Ask(RecordedRequest action) implements ClientCommand {}
@@ -21,4 +22,7 @@ public sealed interface ClientCommand extends Serializable {
 
     /** Takes all remaining entries with these keys and reports {@link ClientEvent.Idle}. */
     record Sweep(EntryKeyRange keys) implements ClientCommand {}
+
+    /** Finishes the claim workload of the latest {@link Work}, and reports {@link ClientEvent.Idle}. */
+    record FinishClaims() implements ClientCommand {}
 }

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.ObjectInputStream;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -56,6 +57,9 @@ public final class ClientProgram {
             threads.execute(() -> caller.execute(ask.action()));
         } else if (order instanceof ClientCommand.Sweep sweep) {
             sweep.keys().all().forEach(this::sweep);
+            eventWriter.write(new ClientEvent.Idle());
+        } else if (order instanceof ClientCommand.FinishClaims) {
+            Objects.requireNonNull(workload).finishClaims();
             eventWriter.write(new ClientEvent.Idle());
         }
     }

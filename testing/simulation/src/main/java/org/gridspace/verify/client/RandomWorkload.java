@@ -1,15 +1,18 @@
 package org.gridspace.verify.client;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import org.gridspace.verify.claim.ClaimWorkload;
 import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedEntry;
 import org.gridspace.verify.history.RecordedRequest;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Performs random writes, takes, reads and transactions until it is halted. Confined to its thread, except for
- * {@link #halt}.
+ * Performs random writes, takes, reads, transactions and claims until it is halted. Confined to its thread until then,
+ * except for {@link #halt}.
  */
 final class RandomWorkload implements Runnable {
     /** Transaction lease. It is longer than any fault lasts, so no transaction expires. */
@@ -21,23 +24,32 @@ final class RandomWorkload implements Runnable {
     private final RecordingCaller caller;
     private final EntryKeyRange keys;
     private final Random random;
+    private final @Nullable ClaimWorkload claims;
     private volatile boolean halted;
 
     RandomWorkload(RecordingCaller caller, ClientCommand.Work work) {
         this.caller = caller;
         this.keys = work.keys();
         this.random = new Random(work.seed());
+        this.claims = work.claims() ? caller.claims(keys, random) : null;
     }
 
     void halt() {
         halted = true;
     }
 
+    /** Finishes the claim workload, after all clients have halted. */
+    void finishClaims() {
+        Objects.requireNonNull(claims).finish();
+    }
+
     @Override
     public void run() {
         while (!halted) {
             int pair = keys.anyPair(random);
-            if (random.nextInt(100) < 25) {
+            if (claims != null && random.nextInt(100) < 30) {
+                claims.step(MAX_WAIT_MILLIS);
+            } else if (random.nextInt(100) < 25) {
                 transaction(pair);
             } else {
                 caller.execute(next(pair, 0));

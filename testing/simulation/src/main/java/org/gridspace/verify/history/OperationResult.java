@@ -117,6 +117,27 @@ public sealed interface OperationResult extends Serializable {
         }
     }
 
+    /** The entry that was claimed, or the dead entries. */
+    record Attempted(List<EntryState> entries) implements OperationResult {
+        /** Copies the list. */
+        public Attempted {
+            entries = List.copyOf(entries);
+        }
+
+        @Override
+        public String toString() {
+            return entries.toString();
+        }
+    }
+
+    /** An entry with the number of its failed attempts and, only if it is dead, the reason. */
+    record EntryState(long id, int failures, String reason) implements Serializable {
+        @Override
+        public String toString() {
+            return "#" + id + " after " + failures + " failures" + (reason.isEmpty() ? "" : ": " + reason);
+        }
+    }
+
     /** The request was refused or never sent, so it certainly had no effect. */
     record NotDone(String reason) implements OperationResult {
         @Override

@@ -256,6 +256,56 @@ public sealed interface RecordedRequest extends Serializable {
         }
     }
 
+    /**
+     * A request that concerns claimed, delayed or dead entries. No other kind of request uses these entries. Components
+     * that a kind does not use are 0.
+     *
+     * @param entry the entry's number
+     * @param claim the number of the claim that the request makes or decides, unique in the history
+     * @param attempt the attempt that the request decides, starting at 1
+     * @param delayMillis the time for which the entry must be absent after the request
+     */
+    record ClaimStep(Kind kind, long entry, long claim, int attempt, long delayMillis) implements RecordedRequest {
+        /** The number of attempts that every claim allows. */
+        public static final int ATTEMPTS = 3;
+
+        /** What the request does. */
+        public enum Kind {
+            /** Writes an entry. */
+            WRITE,
+            /** Claims any entry. */
+            CLAIM,
+            /** Replaces the claimed entry by a result with the same number. */
+            COMMIT,
+            /** Fails the attempt. */
+            RETRY,
+            /** Fails the attempt and makes the entry dead. */
+            REJECT,
+            /** Returns the claimed entry without using an attempt. */
+            RELEASE,
+            /** Lists all dead entries. */
+            DEAD,
+            /** Revives the entry if it is dead. */
+            REVIVE,
+            /** Lists all results, after the remaining entries were committed and the dead ones were listed. */
+            RESULTS
+        }
+
+        /** Returns the reason that a failure of this claim gives. */
+        public String reason() {
+            return "c" + claim + " failed";
+        }
+
+        @Override
+        public String toString() {
+            return kind.name().toLowerCase(Locale.ROOT)
+                    + (claim == 0 ? "" : " c" + claim)
+                    + (entry == 0 ? "" : " #" + entry)
+                    + (attempt == 0 ? "" : ", attempt " + attempt)
+                    + (delayMillis == 0 ? "" : ", due in " + delayMillis + " ms");
+        }
+    }
+
     private static String formatKeys(List<Integer> keys) {
         return keys.stream().map(key -> "k" + key).collect(Collectors.joining(",", "(", ")"));
     }

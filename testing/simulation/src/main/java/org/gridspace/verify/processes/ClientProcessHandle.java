@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.util.List;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.verify.client.ClientCommand;
 import org.gridspace.verify.client.ClientEvent;
 import org.gridspace.verify.client.ClientProgram;
@@ -16,6 +17,7 @@ final class ClientProcessHandle {
     private static final long NUMBERS_PER_CLIENT = 1_000_000_000L;
 
     private final int number;
+    private final boolean hasClaims;
     private final ManagedProcess program;
     private final ObjectOutputStream commands;
 
@@ -23,6 +25,7 @@ final class ClientProcessHandle {
             throws IOException {
         this.number = number;
         ProductRelease release = number % 2 == 0 ? context.release() : context.initialRelease();
+        hasClaims = release.level() >= FeatureLevel.CONSUMERS;
         List<String> arguments = List.of(
                 ClientProgram.class.getName(),
                 tracker,
@@ -51,6 +54,11 @@ final class ClientProcessHandle {
 
     int number() {
         return number;
+    }
+
+    /** Returns whether the client's release has claims. */
+    boolean hasClaims() {
+        return hasClaims;
     }
 
     ManagedProcess program() {

@@ -20,6 +20,9 @@ import org.gridspace.verify.processes.ClientEventTimeline.TimelineEntry;
 final class HistoryMerger {
     private static final long SESSIONS_PER_CLIENT = 1_000;
 
+    /** Allows for rounding, and for the drift of the space's wall clock from the monotonic clock. */
+    private static final long CLOCK_ERROR_MILLIS = 10;
+
     private final List<TimelineEntry> entries;
     private final Set<Integer> exitedClients;
     private final HistoryRecorder recorder = new HistoryRecorder(this::millis);
@@ -39,6 +42,7 @@ final class HistoryMerger {
     }
 
     History history() {
+        recorder.allowClockAhead(CLOCK_ERROR_MILLIS);
         for (TimelineEntry entry : entries) {
             if (entry.event() instanceof ClientEvent.Told told) {
                 ends.put(told.operation(), told);

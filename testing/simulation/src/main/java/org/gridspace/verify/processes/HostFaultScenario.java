@@ -76,7 +76,8 @@ final class HostFaultScenario implements FaultScenario {
 
     private void work(List<ClientProcessHandle> some) throws IOException, InterruptedException {
         for (ClientProcessHandle client : some) {
-            client.order(new ClientCommand.Work(new EntryKeyRange(number * KEYS_PER_ROUND, PAIRS), random.nextLong()));
+            var keys = new EntryKeyRange(number * KEYS_PER_ROUND, PAIRS);
+            client.order(new ClientCommand.Work(keys, random.nextLong(), client.hasClaims()));
         }
         letWorkloadRun();
     }
@@ -138,8 +139,20 @@ final class HostFaultScenario implements FaultScenario {
         timeline.require(
                 "the remaining entries have not been taken",
                 () -> timeline.idle() == idle + all.size() + clients.size());
+        finishClaims(all);
         for (ClientProcessHandle newClient : newClients) {
             newClient.stop();
+        }
+    }
+
+    private void finishClaims(List<ClientProcessHandle> all) throws IOException, InterruptedException {
+        for (ClientProcessHandle client : all) {
+            if (client.hasClaims()) {
+                int idle = timeline.idle();
+                client.order(new ClientCommand.FinishClaims());
+                timeline.require("the remaining entries have not been claimed", () -> timeline.idle() > idle);
+                return;
+            }
         }
     }
 

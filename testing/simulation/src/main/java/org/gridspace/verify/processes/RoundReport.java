@@ -35,10 +35,15 @@ public record RoundReport(
         return gapsMillis.isEmpty() ? 0 : Collections.max(gapsMillis);
     }
 
-    /** Returns the longest time for which a request had no reply, beyond the time that it asked to wait for an entry. */
+    /**
+     * Returns the longest time for which a request had no reply, beyond the time that it asked to wait for an entry.
+     * Claims are left out, because the history lacks their timeouts.
+     */
     public long longestWaitMillis() {
         return history.operations().stream()
                 .filter(operation -> !operation.responded().equals(HistoryTime.NEVER))
+                .filter(operation -> !(operation.action() instanceof RecordedRequest.ClaimStep step
+                        && step.kind() == RecordedRequest.ClaimStep.Kind.CLAIM))
                 .mapToLong(operation -> operation.responded().millis()
                         - operation.invoked().millis()
                         - (operation.action() instanceof RecordedRequest.Match match ? match.timeoutMillis() : 0))

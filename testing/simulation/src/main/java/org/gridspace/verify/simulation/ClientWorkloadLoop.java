@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The main loop of a simulated client thread, which performs randomly chosen activities one after another. */
 final class ClientWorkloadLoop implements Runnable {
     private static final long THINK_MICROS = 3_000;
+    private static final int MAX_CLAIM_WAIT_MILLIS = 400;
 
     private final SimulatedClient client;
     private final SimulationContext context;
@@ -25,7 +26,9 @@ final class ClientWorkloadLoop implements Runnable {
     public void run() {
         think();
         while (context.counters().takeStep()) {
-            if (profile.wantsToListen()) {
+            if (profile.wantsToClaim()) {
+                SimulatedConsumer.workload(client, context).step(MAX_CLAIM_WAIT_MILLIS);
+            } else if (profile.wantsToListen()) {
                 new EventWorkload(this, client, context).run();
             } else if (client.hasHeaps() && profile.wantsToShare()) {
                 new SharedObjectWorkload(this, client, context).run();

@@ -88,10 +88,10 @@ final class OutageInjector {
      * @throws IllegalStateException if the request blocked for too long during an outage
      */
     void answered(SimulatedClient client, long askedMillis, RecordedRequest action, OperationResult result) {
-        if (isDue
-                && action instanceof RecordedRequest.Match match
+        boolean hasTaken = action instanceof RecordedRequest.Match match
                 && match.takes()
-                && result instanceof OperationResult.Found) {
+                && result instanceof OperationResult.Found;
+        if (isDue && (hasTaken || result instanceof OperationResult.Attempted)) {
             isDue = false;
             kernel.inMillis(kernel.between(0, MAX_AFTER_TAKE_MILLIS), this::begin);
         }

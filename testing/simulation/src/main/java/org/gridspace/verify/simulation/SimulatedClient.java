@@ -150,6 +150,11 @@ final class SimulatedClient {
         return client != null && client.version() >= 3;
     }
 
+    /** Returns whether the space supports claims. Requires feature level 6. */
+    boolean hasClaims() {
+        return client != null && client.version() >= 6;
+    }
+
     /** Returns the number of the client's latest session. */
     long lastSession() {
         return session;

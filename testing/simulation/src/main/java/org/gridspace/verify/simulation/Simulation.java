@@ -52,6 +52,15 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
      */
     private static final int GC_HEAP_FROM = 71;
 
+    /** Percentage of seeds with claims. These seeds have no heap. */
+    private static final int CLAIMS_PERCENT = 14;
+
+    /** Like {@link #GC_HEAP_FROM}, for claims. */
+    private static final int CLAIMS_FROM = 27;
+
+    /** Percentage of the seeds with claims in which the space certainly supports them from the start. */
+    private static final int EARLY_UPGRADE_PERCENT = 70;
+
     private static final long QUIET_LEASES = 4;
 
     private static final long CONNECT_MILLIS = 400;
@@ -85,7 +94,7 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
         recorder = new HistoryRecorder(kernel::nowMillis);
         counters = new SimulationCounters(settings.steps());
         losesTail = kernel.percent(LOSSY_LOG_PERCENT);
-        profile = new WorkloadProfile(kernel, counters, losesTail, sharedHeapShare(seed));
+        profile = new WorkloadProfile(kernel, counters, losesTail, sharedHeapShare(seed), usesClaims(seed));
         usesGcHeap = !losesTail && usesGcHeap(seed);
         gcState = new GcWorkloadState(kernel, usesGcHeap ? 2 * settings.steps() : 0);
         leaseMillis = profile.hasOutages() ? LONG_LEASE_MILLIS : SESSION_LEASE_MILLIS;
@@ -113,6 +122,12 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
     static boolean usesGcHeap(long seed) {
         int dice = new SplittableRandom(seed).nextInt(100);
         return dice >= GC_HEAP_FROM && dice < GC_HEAP_FROM + GC_HEAP_PERCENT;
+    }
+
+    /** Returns whether the clients also claim entries, provided that the log cannot lose its end. */
+    static boolean usesClaims(long seed) {
+        int dice = new SplittableRandom(seed).nextInt(100);
+        return dice >= CLAIMS_FROM && dice < CLAIMS_FROM + CLAIMS_PERCENT;
     }
 
     /**
@@ -146,7 +161,8 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
         ClientLogFilter.install();
         nodes.forEach(SimulatedHost::start);
         faults.elect(nodes.get(0));
-        if (usesGcHeap) { // Otherwise the space might never reach the feature level that garbage collection requires.
+        // Otherwise the space reaches the feature level that these workloads require only in a later term, or never.
+        if (usesGcHeap || profile.claims() && kernel.percent(EARLY_UPGRADE_PERCENT)) {
             nodes.get(0).log().replica().raiseLevel(FeatureLevel.NEWEST);
         }
         for (int i = 0; i < settings.clients(); i++) {
@@ -251,6 +267,9 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
             }
             if (profile.shares()) {
                 new SharedObjectWorkload(new ClientWorkloadLoop(sweeper, this), sweeper, this).readAll();
+            }
+            if (profile.claims() && sweeper.hasClaims()) {
+                SimulatedConsumer.workload(sweeper, this).finish();
             }
             over = true;
         });

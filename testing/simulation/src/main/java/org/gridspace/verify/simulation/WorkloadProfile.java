@@ -33,17 +33,20 @@ final class WorkloadProfile {
     private final int scopes;
     private final int conditions;
     private final int shares;
+    private final boolean claims;
 
     /**
      * Chooses a random mix. If the log can lose its end, there are no transactions, because the checker could not
      * determine which entries they hold after a loss.
      *
      * @param shares the percentage of activities that use the shared heap
+     * @param claims whether the clients also claim entries
      */
-    WorkloadProfile(SimulationKernel kernel, SimulationCounters counters, boolean losesTail, int shares) {
+    WorkloadProfile(SimulationKernel kernel, SimulationCounters counters, boolean losesTail, int shares, boolean claims) {
         this.kernel = kernel;
         this.counters = counters;
         this.shares = losesTail ? 0 : shares;
+        this.claims = claims && !losesTail;
         keys = 1 + kernel.below(MAX_KEYS);
         writes = 30 + kernel.below(30);
         takes = 40 + kernel.below(40);
@@ -82,6 +85,16 @@ final class WorkloadProfile {
     /** Returns whether this simulation has a shared heap. */
     boolean shares() {
         return shares > 0;
+    }
+
+    /** Returns whether the clients claim entries in this simulation. */
+    boolean claims() {
+        return claims;
+    }
+
+    /** Decides whether to perform a step of the claim workload. */
+    boolean wantsToClaim() {
+        return claims && kernel.percent(80);
     }
 
     /** Returns a random lock name. */

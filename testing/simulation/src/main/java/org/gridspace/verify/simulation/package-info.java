@@ -4,7 +4,7 @@
  * contract or a real network allows, and the same seed always produces an identical history.
  *
  * <p>Only one thread of a simulation runs at a time, and all objects in this package are confined to their simulation.
- * The package may import {@code org.gridspace.verify.history}, the wire protocol and the server, but never the checker.
+ * The package may import the histories, the claim workload, the wire protocol and the server, but never the checker.
  */
 @NullMarked
 package org.gridspace.verify.simulation;

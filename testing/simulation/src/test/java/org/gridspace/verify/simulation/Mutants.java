@@ -84,7 +84,7 @@ final class Mutants {
         return all;
     }
 
-    private static DefectInjectionHooks client(BiFunction<Request, Boolean, List<Request>> defect) {
+    static DefectInjectionHooks client(BiFunction<Request, Boolean, List<Request>> defect) {
         return new DefectInjectionHooks() {
             @Override
             public boolean mutatesRequests() {

@@ -99,14 +99,29 @@ class MutantsTest {
         requireFound(
                 mutant,
                 reporter,
-                seed -> Simulation.usesGcHeap(seed) ? garbage(seed, hooks).findFirst() : Optional.empty());
+                seed -> Simulation.usesGcHeap(seed) ? violation(seed, hooks, Violation.Kind.GARBAGE) : Optional.empty());
     }
 
-    private static Stream<String> garbage(long seed, DefectInjectionHooks hooks) {
+    static Stream<String> claimMutants() {
+        return ClaimMutants.all().keySet().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("claimMutants")
+    void claimMutant_isFoundByTheRulesOfClaims(String mutant, TestReporter reporter) {
+        DefectInjectionHooks hooks = ClaimMutants.all().get(mutant);
+        requireFound(
+                mutant,
+                reporter,
+                seed -> Simulation.usesClaims(seed) ? violation(seed, hooks, Violation.Kind.CLAIMS) : Optional.empty());
+    }
+
+    private static Optional<String> violation(long seed, DefectInjectionHooks hooks, Violation.Kind kind) {
         Simulation.Outcome outcome = Simulation.run(seed, SimulationSettings.DEFAULT, hooks);
         return new HistoryChecker(50_000)
                 .check(outcome.history()).violations().stream()
-                        .filter(violation -> violation.kind() == Violation.Kind.GARBAGE)
-                        .map(Violation::explanation);
+                        .filter(violation -> violation.kind() == kind)
+                        .map(Violation::explanation)
+                        .findFirst();
     }
 }

@@ -1,0 +1,34 @@
+package org.gridspace.verify.simulation;
+
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import org.gridspace.verify.claim.ClaimWorkload;
+import org.gridspace.verify.history.OperationResult;
+import org.gridspace.verify.history.RecordedRequest;
+
+/** Runs the claim workload in a simulated client. Some claims stay open until the client exits or is killed. */
+record SimulatedConsumer(SimulatedClient client, SimulationContext context) implements ClaimWorkload.Client {
+    private static final long HANDLER_MICROS = 10_000;
+    private static final int UNDECIDED_PERCENT = 8;
+
+    static ClaimWorkload workload(SimulatedClient client, SimulationContext context) {
+        var random = new SplittableRandom(context.kernel().bits());
+        return new ClaimWorkload(client.space().typed(), new SimulatedConsumer(client, context), 0, random);
+    }
+
+    @Override
+    public OperationResult execute(RecordedRequest.ClaimStep step, Callable<OperationResult> call) {
+        return client.execute(step, call);
+    }
+
+    @Override
+    public long newNumber() {
+        return context.counters().nextItem();
+    }
+
+    @Override
+    public boolean handle() {
+        client.machine().sleep(context.kernel().around(HANDLER_MICROS));
+        return !context.kernel().percent(UNDECIDED_PERCENT);
+    }
+}

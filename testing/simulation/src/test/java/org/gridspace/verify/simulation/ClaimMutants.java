@@ -1,0 +1,54 @@
+package org.gridspace.verify.simulation;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.wire.ClaimRequest.Claim;
+import org.gridspace.wire.ClaimRequest.Release;
+import org.gridspace.wire.ClaimRequest.Revive;
+import org.gridspace.wire.ClaimRequest.WriteAfter;
+import org.gridspace.wire.Request;
+
+/** Faulty clients that violate the guarantees of claims, delayed entries and dead entries. */
+final class ClaimMutants {
+    private ClaimMutants() {}
+
+    static Map<String, DefectInjectionHooks> all() {
+        Map<String, DefectInjectionHooks> all = new LinkedHashMap<>();
+        all.put(
+                "a failed attempt is not counted",
+                sends(Release.class, old -> new Request.Abort(old.sequence(), old.transaction())));
+        all.put(
+                "a release counts as an attempt",
+                sends(
+                        Request.Abort.class,
+                        old -> new Release(old.sequence(), old.transaction(), Release.Kind.FAILED, 0, "released")));
+        all.put(
+                "the reason of a failure is replaced",
+                sends(
+                        Release.class,
+                        old -> new Release(old.sequence(), old.transaction(), old.kind(), old.delayMillis(), "?")));
+        all.put(
+                "a delayed write is due at once",
+                sends(WriteAfter.class, old -> new WriteAfter(old.sequence(), old.entry(), 0)));
+        all.put(
+                "an entry has too many attempts",
+                sends(
+                        Claim.class,
+                        old -> new Claim(
+                                old.sequence(), old.template(), old.timeoutMillis(), new RetryPolicy(9, 0, 0), 1, 0)));
+        all.put(
+                "a revival removes the entry",
+                sends(
+                        Revive.class,
+                        old -> new Revive(old.sequence(), old.template(), old.afterEntryId(), Long.MAX_VALUE, true)));
+        return all;
+    }
+
+    private static <R extends Request> DefectInjectionHooks sends(Class<R> kind, Function<R, Request> instead) {
+        return Mutants.client(
+                (request, again) -> List.of(kind.isInstance(request) ? instead.apply(kind.cast(request)) : request));
+    }
+}
