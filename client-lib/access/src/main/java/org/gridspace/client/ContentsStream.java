@@ -4,7 +4,6 @@ import java.rmi.RemoteException;
 import java.util.Spliterator;
 import java.util.Spliterators.AbstractSpliterator;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import net.jini.core.lease.Lease;
@@ -14,24 +13,22 @@ import org.gridspace.entry.PackedEntry;
  * Presents the entries that match a query (a match set) as a stream. The match set's lease is cancelled when the stream
  * is exhausted or closed. Confined to one thread, like any stream.
  */
-final class ContentsStream<T> extends AbstractSpliterator<T> {
+final class ContentsStream extends AbstractSpliterator<PackedEntry> {
     private final RemoteMatchSet matches;
-    private final Function<PackedEntry, T> unpacking;
     private boolean finished;
 
-    private ContentsStream(RemoteMatchSet matches, Function<PackedEntry, T> unpacking) {
+    private ContentsStream(RemoteMatchSet matches) {
         super(Long.MAX_VALUE, Spliterator.NONNULL | Spliterator.ORDERED);
         this.matches = matches;
-        this.unpacking = unpacking;
     }
 
-    static <T> Stream<T> of(RemoteMatchSet matches, Function<PackedEntry, T> unpacking) {
-        var entries = new ContentsStream<>(matches, unpacking);
+    static Stream<PackedEntry> of(RemoteMatchSet matches) {
+        var entries = new ContentsStream(matches);
         return StreamSupport.stream(entries, false).onClose(entries::close);
     }
 
     @Override
-    public boolean tryAdvance(Consumer<? super T> action) {
+    public boolean tryAdvance(Consumer<? super PackedEntry> action) {
         PackedEntry next;
         try {
             next = finished ? null : matches.nextPacked();
@@ -42,7 +39,7 @@ final class ContentsStream<T> extends AbstractSpliterator<T> {
             close();
             return false;
         }
-        action.accept(unpacking.apply(next));
+        action.accept(next);
         return true;
     }
 

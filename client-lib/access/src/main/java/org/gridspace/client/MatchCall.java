@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import java.util.List;
 import java.util.Optional;
 import org.gridspace.client.session.ReplySink;
 import org.gridspace.client.session.Session;
@@ -49,7 +50,10 @@ final class MatchCall<T> extends WaitingCall<T> {
     @Override
     void prepare() {
         session.typeIds()
-                .with(template.entry().type(), typeId -> send(number -> request(number, typeId)), this::failed);
+                .with(
+                        template.entry().type(),
+                        typeId -> send(List.of(template), number -> request(number, typeId)),
+                        this::failed);
     }
 
     private Request request(long number, int typeId) {

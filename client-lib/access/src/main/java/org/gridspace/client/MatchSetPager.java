@@ -78,7 +78,7 @@ final class MatchSetPager {
                                 number -> new Request.OpenContents(
                                         number,
                                         transaction,
-                                        PackedTemplate.numbered(templates, typeIds, session),
+                                        PackedTemplate.numbered(PackedTemplate.unordered(templates), typeIds, session),
                                         leaseMillis,
                                         maxEntries,
                                         transaction == 0 ? PAGE_SIZE : 0)),

@@ -53,6 +53,24 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
         this(entry, List.of());
     }
 
+    /** Returns whether this template has an order, which older spaces cannot decode. */
+    boolean hasOrder() {
+        return Condition.firstOrder(conditions) != null;
+    }
+
+    /** Returns a template with the same matches but no order. */
+    PackedTemplate unordered() {
+        return hasOrder()
+                ? new PackedTemplate(
+                        entry, conditions.stream().filter(each -> !each.isOrder()).toList())
+                : this;
+    }
+
+    /** Removes the orders from the templates of a match set or a registration, where the space would ignore them. */
+    static List<PackedTemplate> unordered(List<PackedTemplate> templates) {
+        return templates.stream().map(PackedTemplate::unordered).toList();
+    }
+
     private static long conditionBytes(List<Condition> conditions) {
         long bytes = 0;
         for (Condition condition : conditions) {

@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.codec.EntryCodec;
+import org.gridspace.codec.ValueBounds;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
@@ -93,10 +95,39 @@ public final class Query<T> {
      * @throws IllegalArgumentException if the class has no such field
      */
     public Field where(String name) {
+        int index = indexOf(name);
+        return new Field(index, name, fieldTypes.get(index));
+    }
+
+    /**
+     * Returns a query that finds the entry with the lowest value in a field first, and the oldest among equal values.
+     * Entries come last if the field is null, or if their version of the class lacks it. This order replaces that of a
+     * range condition and of an earlier call.
+     *
+     * <p>The order applies to reads, takes, claims and {@link TypedSpace#contents(Query)}. It has no effect on
+     * {@code watch} and {@code dead}. Until all hosts of a space run a release with this method, reads and takes throw
+     * {@link org.gridspace.failure.RequestDenied}.
+     *
+     * @param name the name of a field whose declared type supports range conditions
+     * @throws IllegalArgumentException if the class has no such field, or its values have no order in a space
+     */
+    public Query<T> orderBy(String name) {
+        int index = indexOf(name);
+        Class<?> fieldType = fieldTypes.get(index);
+        if (!ValueBounds.isOrdered(MethodType.methodType(fieldType).wrap().returnType())) {
+            throw new IllegalArgumentException("cannot order by " + type.getName() + "." + name + ": values of "
+                    + fieldType.getTypeName() + " have no order in a space; use a number, a string, an enum or a time");
+        }
+        var conditions = new ArrayList<>(template.unordered().conditions());
+        conditions.add(Condition.orderBy(index));
+        return new Query<>(type, packedType, fieldTypes, values, conditions);
+    }
+
+    private int indexOf(String name) {
         List<EntryType.Field> fields = packedType.fields();
         for (int i = fields.size() - 1; i >= 0; i--) {
             if (fields.get(i).name().equals(name)) {
-                return new Field(i, name, fieldTypes.get(i));
+                return i;
             }
         }
         var names = new TreeSet<String>();
@@ -118,7 +149,8 @@ public final class Query<T> {
     @Override
     public String toString() {
         long equal = Arrays.stream(values).filter(Objects::nonNull).count();
-        return "Query[" + type.getName() + ", " + (equal + template.conditions().size()) + " conditions]";
+        int others = template.unordered().conditions().size();
+        return "Query[" + type.getName() + ", " + (equal + others) + " conditions]";
     }
 
     /**

@@ -36,7 +36,7 @@ final class RegisterCall implements ReplySink {
         this.client = client;
         this.session = session;
         this.kind = kind;
-        this.templates = templates;
+        this.templates = PackedTemplate.unordered(templates);
         this.receiver = receiver;
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         this.loader = context == null ? ClassLoader.getSystemClassLoader() : context;

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.GridUnavailable;
@@ -212,9 +213,10 @@ final class RemoteTypedSpace implements TypedSpace {
     }
 
     private <T> Stream<T> contents(QuerySet<T> queries) {
+        UnaryOperator<Stream<PackedEntry>> order = ContentsOrder.of(queries.templates());
         MatchSetPager open =
                 await(client().contentsPacked(queries.templates(), CONTENTS_LEASE_MILLIS, Long.MAX_VALUE, transaction));
-        return ContentsStream.of(new RemoteMatchSet(space, open), queries::unpack);
+        return order.apply(ContentsStream.of(new RemoteMatchSet(space, open))).map(queries::unpack);
     }
 
     // listening

@@ -206,16 +206,23 @@ public interface TypedSpace {
      * Returns a stream of the matching entries that are currently in the space. Entries are fetched in pages as the
      * stream is consumed, which must happen within one hour. Close the stream unless it is consumed completely. Under a
      * transaction, every entry that is consumed is locked.
+     *
+     * <p>The oldest entry comes first. With {@link Query#orderBy}, consuming the first entry fetches all of them into
+     * this program's memory, and under a transaction locks them, in order to sort them.
      */
     <T> Stream<T> contents(Query<T> query);
 
-    /** Like {@link #contents(Query)}, for entries that match any of several queries. Each entry appears once. */
+    /**
+     * Like {@link #contents(Query)}, for entries that match any of several queries. Each entry appears once.
+     *
+     * @throws IllegalArgumentException if one of several queries uses {@link Query#orderBy}
+     */
     <T> Stream<T> contents(Collection<? extends Query<? extends T>> queries);
 
     /**
      * Calls a listener for each matching entry that becomes visible from now on, because it is written, committed, or
      * released by a transaction. The listener is called for one entry at a time, in order, on a thread that it may
-     * block.
+     * block. That is the order in which the entries became visible, even with {@link Query#orderBy}.
      *
      * @param query selects the entries
      * @param listener receives the entries
@@ -294,7 +301,10 @@ public interface TypedSpace {
         return ThreadConsumer.start(this, query, retry, results, threads, handler);
     }
 
-    /** Returns the matching dead entries, oldest first. They are fetched in pages as the stream is consumed. */
+    /**
+     * Returns the matching dead entries, oldest first even with {@link Query#orderBy}. They are fetched in pages as the
+     * stream is consumed.
+     */
     default <T> Stream<DeadEntry<T>> dead(Query<T> query) {
         return new ClaimOperations(this).dead(query);
     }

@@ -6,10 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Comparison;
+import org.gridspace.vocabulary.EventKind;
+import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +64,49 @@ class QueryTest {
                         .entry())
                 .isEqualTo(codec.pack(template))
                 .isEqualTo(Query.like(template).template().entry());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"paid", "note", "missing"})
+    void orderBy_fieldWithoutAnOrder_isRefused(String field) {
+        assertThatThrownBy(() -> ORDERS.orderBy(field))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("Order", field);
+    }
+
+    @Test
+    void orderBy_inAnyRequest_requiresVersion6() {
+        var plain = new Template(1, new byte[1]);
+        var ordered = new Template(1, new byte[1], ORDERS.orderBy("amount").template().conditions());
+        List<Template> both = List.of(plain, ordered);
+        var match = new Request.Match(1, MatchKind.TAKE, 0, ordered, 0, 0);
+
+        assertThat(List.<Request>of(
+                        match,
+                        new Request.Guarded(List.of(new Request.Guard("lock", 1)), match),
+                        new Request.TakeBatch(1, 0, both, 0, 1),
+                        new Request.OpenContents(1, 0, both, 1, 1, 1),
+                        new Request.Register(1, 0, EventKind.VISIBLE, both, 1)))
+                .allSatisfy(request -> assertThat(request.since()).isEqualTo(6));
+        assertThat(new Request.Match(1, MatchKind.TAKE, 0, plain, 0, 0).since()).isEqualTo(1);
+    }
+
+    @Test
+    void contentsOrder_subclassesAndVersions_sortsByTheSameField() {
+        EntryType queried = codec.typeOf(Base.class);
+        var other = new EntryType.Field("age", "java.lang.String");
+        var wider = new EntryType(List.of(new EntryType.Level(
+                queried.className(), List.of(other, queried.fields().get(0)))));
+        var lacking = new EntryType(List.of(new EntryType.Level(queried.className(), List.of(other))));
+        var last = new PackedEntry(lacking, PackedFields.pack(new byte[][] {codec.encode("a")}));
+        var second = new PackedEntry(wider, PackedFields.pack(new byte[][] {codec.encode("a"), codec.encode("c")}));
+        var derived = new Derived();
+        derived.name = "b";
+        PackedEntry first = codec.pack(derived);
+
+        assertThat(ContentsOrder.of(List.of(Query.of(Base.class).orderBy("name").template()))
+                        .apply(Stream.of(last, second, first)))
+                .containsExactly(first, second, last);
     }
 
     @Test

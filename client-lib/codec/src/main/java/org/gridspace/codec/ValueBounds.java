@@ -1,6 +1,20 @@
 package org.gridspace.codec;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
 import java.util.Arrays;
+import java.util.Date;
+import java.util.Set;
+import java.util.UUID;
 
 /**
  * Computes the encoded lower and upper bounds of a range condition, so that comparing bytes gives the same result as
@@ -11,8 +25,35 @@ public final class ValueBounds {
     private static final int SCALE_BYTES = 4;
     private static final byte MIN_BYTE = 0;
     private static final byte MAX_BYTE = (byte) 0xff;
+    private static final Set<Class<?>> ORDERED_CLASSES = Set.of(
+            Byte.class,
+            Short.class,
+            Character.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            BigInteger.class,
+            BigDecimal.class,
+            String.class,
+            UUID.class,
+            Date.class,
+            Instant.class,
+            Duration.class,
+            LocalDate.class,
+            LocalTime.class,
+            LocalDateTime.class,
+            OffsetDateTime.class,
+            ZonedDateTime.class,
+            Year.class,
+            YearMonth.class);
 
     private ValueBounds() {}
+
+    /** Returns whether the encodings of a class's values sort in {@code compareTo} order. Primitives must be boxed. */
+    public static boolean isOrdered(Class<?> type) {
+        return type.isEnum() || ORDERED_CLASSES.contains(type);
+    }
 
     /** Returns a lower bound for the encodings of all equal values, for use with {@code <} and {@code >=}. */
     public static byte[] lowerBound(byte[] encoded) {

@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /**
  * An operator that compares a field with a value. Encoded values are compared lexicographically as unsigned bytes,
- * which works because the encoding of comparable values preserves their order. A null field satisfies no comparison.
- * The ordinal is sent and stored, so only append constants.
+ * which works because the encoding of comparable values preserves their order. A null field satisfies only
+ * {@link #ORDER}. The ordinal is sent and stored, so only append constants.
  */
 public enum Comparison {
     /** The field has a different value, of any type. */
@@ -17,14 +17,24 @@ public enum Comparison {
     /** The field is greater than the value. */
     GREATER,
     /** The field is greater than or equal to the value. */
-    AT_LEAST;
+    AT_LEAST,
+    /**
+     * Always satisfied; the value is ignored. Matches are ordered by the field instead of by a range, with null fields
+     * last.
+     */
+    ORDER;
+
+    /** The first protocol version with {@link #ORDER}. */
+    public static final int ORDER_SINCE = 6;
 
     /**
      * Returns whether the value in {@code fields} from {@code start} to {@code end} satisfies this comparison with
      * {@code other}.
      */
     public boolean isMet(byte[] fields, int start, int end, byte[] other) {
-        if (this == NOT_EQUAL) {
+        if (this == ORDER) {
+            return true;
+        } else if (this == NOT_EQUAL) {
             return !Arrays.equals(fields, start, end, other, 0, other.length);
         }
         if (start == end || other.length == 0 || fields[start] != other[0]) {
@@ -37,6 +47,7 @@ public enum Comparison {
             case AT_MOST -> order <= 0;
             case GREATER -> order > 0;
             case AT_LEAST -> order >= 0;
+            case ORDER -> true;
         };
     }
 }

@@ -1,5 +1,10 @@
 package org.gridspace.wire;
 
+import java.util.List;
+import org.gridspace.vocabulary.Comparison;
+import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.Template;
+
 /**
  * A request that is executed by the space's state machine (the engine), such as a write, a take or a commit. It is
  * identified by its sequence number in the session. The client, the engine and the log all use the same Java record for
@@ -14,6 +19,7 @@ public sealed interface Operation extends Request
         permits Operation.Deduplicated,
                 Operation.Rerunnable,
                 Operation.Searching,
+                Operation.Selecting,
                 Operation.Waiting,
                 Operation.Taking,
                 Operation.Acquiring,
@@ -93,6 +99,23 @@ public sealed interface Operation extends Request
         @Override
         default boolean isDeduplicated() {
             return false;
+        }
+    }
+
+    /** An operation whose templates determine the protocol version that it requires. */
+    sealed interface Selecting extends Operation
+            permits Request.Match, Request.TakeBatch, Request.OpenContents, Request.Register {
+        /** Returns the templates. An entry needs to match only one of them. */
+        List<Template> templates();
+
+        @Override
+        default int since() {
+            for (Template template : templates()) {
+                if (Condition.firstOrder(template.conditions()) != null) {
+                    return Comparison.ORDER_SINCE;
+                }
+            }
+            return Operation.super.since();
         }
     }
 

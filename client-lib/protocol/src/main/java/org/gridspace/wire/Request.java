@@ -14,6 +14,7 @@ import org.gridspace.wire.Operation.Deduplicated;
 import org.gridspace.wire.Operation.Guardable;
 import org.gridspace.wire.Operation.Rerunnable;
 import org.gridspace.wire.Operation.Searching;
+import org.gridspace.wire.Operation.Selecting;
 import org.gridspace.wire.Operation.Taking;
 import org.gridspace.wire.Operation.Transactional;
 import org.gridspace.wire.Operation.Waiting;
@@ -228,7 +229,12 @@ public sealed interface Request permits Request.Plain, Operation, PieceRequest, 
      */
     record Match(
             long sequence, MatchKind kind, long transaction, Template template, long timeoutMillis, long holdMillis)
-            implements Searching, Waiting, Taking, Transactional, Guardable {
+            implements Searching, Selecting, Waiting, Taking, Transactional, Guardable {
+        @Override
+        public List<Template> templates() {
+            return List.of(template);
+        }
+
         @Override
         public Match after(long waitedMillis) {
             return new Match(sequence, kind, transaction, template, left(waitedMillis), holdMillis);
@@ -289,7 +295,7 @@ public sealed interface Request permits Request.Plain, Operation, PieceRequest, 
      * @param maxEntries the maximum number of entries; a reply never has more than fit into a frame
      */
     record TakeBatch(long sequence, long transaction, List<Template> templates, long timeoutMillis, long maxEntries)
-            implements Searching, Waiting, Taking, Transactional, Guardable {
+            implements Searching, Selecting, Waiting, Taking, Transactional, Guardable {
         public TakeBatch {
             templates = List.copyOf(templates);
         }
@@ -320,7 +326,7 @@ public sealed interface Request permits Request.Plain, Operation, PieceRequest, 
      */
     record OpenContents(
             long sequence, long transaction, List<Template> templates, long leaseMillis, long maxEntries, int count)
-            implements Searching, Transactional {
+            implements Searching, Selecting, Transactional {
         public OpenContents {
             templates = List.copyOf(templates);
         }
@@ -430,7 +436,7 @@ public sealed interface Request permits Request.Plain, Operation, PieceRequest, 
      * session's connection. Reply: {@link Reply.Registered}.
      */
     record Register(long sequence, long transaction, EventKind kind, List<Template> templates, long leaseMillis)
-            implements Deduplicated, Transactional {
+            implements Deduplicated, Selecting, Transactional {
         public Register {
             templates = List.copyOf(templates);
         }

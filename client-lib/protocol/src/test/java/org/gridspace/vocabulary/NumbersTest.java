@@ -46,7 +46,8 @@ class NumbersTest {
                         Comparison.LESS,
                         Comparison.AT_MOST,
                         Comparison.GREATER,
-                        Comparison.AT_LEAST);
+                        Comparison.AT_LEAST,
+                        Comparison.ORDER);
     }
 
     @Test

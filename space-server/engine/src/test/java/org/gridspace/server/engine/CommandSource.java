@@ -7,6 +7,7 @@ import java.util.Random;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
@@ -348,7 +349,8 @@ final class CommandSource {
         var conditions = new ArrayList<Condition>();
         while (fields > 0 && chance(25)) {
             int field = chance(1) ? random.nextInt(8) - 2 : random.nextInt(fields);
-            var comparison = Comparison.values()[random.nextInt(5)];
+            boolean orders = space.takes.level() >= FeatureLevel.CONSUMERS && chance(30);
+            var comparison = orders ? Comparison.ORDER : Comparison.values()[random.nextInt(5)];
             conditions.add(new Condition(field, comparison, pool[random.nextInt(pool.length)]));
         }
         return conditions;

@@ -111,8 +111,8 @@ final class ReferenceTemplates {
 
     private boolean isMet(Condition condition, byte @Nullable [] value) {
         byte[] other = condition.value();
-        if (value == null) {
-            return false;
+        if (condition.isOrder() || value == null) {
+            return condition.isOrder();
         }
         if (condition.comparison() == Comparison.NOT_EQUAL) {
             return !areEqual(value, other);
@@ -127,24 +127,24 @@ final class ReferenceTemplates {
             case AT_MOST -> order <= 0;
             case GREATER -> order > 0;
             case AT_LEAST -> order >= 0;
+            case ORDER -> true;
         };
     }
 
     /**
-     * Returns the order of the entries that match a template: by the field of the first range condition, if any, then
-     * by age.
+     * Returns the order of the entries that match a template: by the field of the first order or else of the first range
+     * condition, if any, with null last, and then by age.
      */
     Comparator<Item> order(Template template) {
         Comparator<Item> byAge = Comparator.comparingLong(item -> item.id);
-        for (Condition condition : template.conditions()) {
-            if (condition.comparison() != Comparison.NOT_EQUAL) {
-                int field = condition.field();
-                Comparator<Item> byValue =
-                        (a, b) -> Arrays.compareUnsigned(valuesFor(template, a)[field], valuesFor(template, b)[field]);
-                return byValue.thenComparing(byAge);
-            }
-        }
-        return byAge;
+        Comparator<byte[]> byBytes = Comparator.nullsLast(Arrays::compareUnsigned);
+        return template.conditions().stream()
+                .filter(condition -> condition.comparison() != Comparison.NOT_EQUAL)
+                .sorted(Comparator.comparing(condition -> !condition.isOrder()))
+                .findFirst()
+                .map(first -> Comparator.comparing((Item item) -> valuesFor(template, item)[first.field()], byBytes)
+                        .thenComparing(byAge))
+                .orElse(byAge);
     }
 
     /** Returns the refusal for invalid templates, or null if they are valid. */

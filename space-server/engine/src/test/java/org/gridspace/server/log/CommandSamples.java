@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
@@ -112,7 +113,7 @@ final class CommandSamples {
         for (MatchKind kind : MatchKind.values()) {
             all.add(ORIGIN.asks(n -> new Request.Match(n, kind, 0, TEMPLATE, EVER, 0)));
         }
-        for (Comparison comparison : Comparison.values()) {
+        for (Comparison comparison : EnumSet.range(Comparison.NOT_EQUAL, Comparison.AT_LEAST)) {
             var template = new Template(1, packed("z"), List.of(new Condition(0, comparison, bytes("value"))));
             all.add(ORIGIN.asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, -1, 5_000)));
         }

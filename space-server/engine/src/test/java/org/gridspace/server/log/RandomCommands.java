@@ -13,6 +13,7 @@ import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
@@ -146,6 +147,8 @@ final class RandomCommands {
             asked.remove(Request.Guarded.class);
             asked.removeIf(RandomCommands::isOnlyAWireMessage);
             return record(asked.get(random.nextInt(asked.size())));
+        } else if (type == Comparison.class) { // a request with an order is only ever a wire message
+            return Comparison.values()[random.nextInt(Comparison.ORDER.ordinal())];
         } else if (type.isEnum()) {
             return type.getEnumConstants()[random.nextInt(type.getEnumConstants().length)];
         } else if (type == List.class) {

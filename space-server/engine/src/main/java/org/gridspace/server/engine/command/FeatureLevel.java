@@ -15,7 +15,8 @@ package org.gridspace.server.engine.command;
  *       All replicas have the same write and take counters. The log stores requests as their wire messages.
  *   <li>Templates can exclude job entries.
  *   <li>One request can renew several transactions.
- *   <li>Entries can be claimed, delayed and dead. An enum field matches by the name of its constant.
+ *   <li>Entries can be claimed, delayed and dead. An enum field matches by the name of its constant. Templates can
+ *       order their matches by a field.
  * </ol>
  */
 public final class FeatureLevel {

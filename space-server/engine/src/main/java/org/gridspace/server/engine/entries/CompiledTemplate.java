@@ -95,7 +95,8 @@ public record CompiledTemplate(
 
     /**
      * Returns a copy that matches only the given other version. Returns null if that version lacks a field that this
-     * template sets or has a condition on, because such a field counts as null and cannot match.
+     * template sets or has a condition on, because such a field counts as null and cannot match. An order by
+     * such a field gets the field index -1.
      */
     @Nullable
     CompiledTemplate translated(ClassVersions.OtherVersion version, FieldHash keyed) {
@@ -109,7 +110,7 @@ public record CompiledTemplate(
         var demanded = new ArrayList<Condition>(conditions.inTemplateOrder().size());
         for (Condition condition : conditions.inTemplateOrder()) {
             int field = version.from().sourceIndex(condition.field());
-            if (field < 0) {
+            if (field < 0 && !condition.isOrder()) {
                 return null;
             }
             demanded.add(new Condition(field, condition.comparison(), condition.value()));

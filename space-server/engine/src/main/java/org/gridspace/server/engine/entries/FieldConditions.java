@@ -22,7 +22,7 @@ final class FieldConditions {
 
     private FieldConditions(List<Condition> conditions) {
         inTemplateOrder = conditions;
-        byField = conditions.toArray(Condition[]::new);
+        byField = conditions.stream().filter(condition -> !condition.isOrder()).toArray(Condition[]::new);
         Arrays.sort(byField, Comparator.comparingInt(Condition::field));
         range = FieldRange.of(conditions);
     }
@@ -31,7 +31,7 @@ final class FieldConditions {
         return conditions.isEmpty() ? NONE : new FieldConditions(conditions);
     }
 
-    /** Returns the conditions in their original order. The first range among them determines the order of matches. */
+    /** Returns the conditions in their original order, on which {@link #range} depends. */
     List<Condition> inTemplateOrder() {
         return inTemplateOrder;
     }
@@ -44,7 +44,7 @@ final class FieldConditions {
 
     long bytes() {
         long bytes = 0;
-        for (Condition condition : byField) {
+        for (Condition condition : inTemplateOrder) {
             bytes += OVERHEAD_BYTES + condition.value().length;
         }
         return bytes;

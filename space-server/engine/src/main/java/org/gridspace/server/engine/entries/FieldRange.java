@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A range of values of one entry field. Both bounds start with the same type tag. A template with a range returns its
- * matches in the order of that field's values, and by age among equal values. Immutable.
+ * matches in the order of that field's values, and by age among equal values. A template that is ordered by a
+ * field without bounds has a range with {@link #ANY_TAG}. Immutable.
  *
- * @param field the index of the field
- * @param tag the first byte of every value in the range
+ * @param field the index of the field, or -1 for an order by a field that this version of the class lacks
+ * @param tag the first byte of every value in the range, or {@link #ANY_TAG}
  * @param low the lower bound, or null if there is none
  * @param lowIncluded whether the lower bound is inclusive
  * @param high the upper bound, or null if there is none
@@ -21,17 +22,26 @@ import org.jspecify.annotations.Nullable;
  */
 record FieldRange(
         int field,
-        byte tag,
+        int tag,
         byte @Nullable [] low,
         boolean lowIncluded,
         byte @Nullable [] high,
         boolean highIncluded,
         boolean empty) {
-    /** Returns the range for the first field that has a range condition, or null if there is none. */
+    /** The tag of a range that contains all values, followed by null. */
+    static final int ANY_TAG = Integer.MIN_VALUE;
+
+    /**
+     * Returns the range for the field of the first order or, without one, of the first range condition. Returns null if
+     * there is neither.
+     */
     static @Nullable FieldRange of(List<Condition> conditions) {
+        Condition order = Condition.firstOrder(conditions);
         FieldRange range = null;
         for (Condition condition : conditions) {
-            if (condition.comparison() == Comparison.NOT_EQUAL) {
+            if (condition.comparison() == Comparison.NOT_EQUAL
+                    || condition.isOrder()
+                    || order != null && condition.field() != order.field()) {
                 continue;
             }
             if (range == null) {
@@ -42,6 +52,9 @@ record FieldRange(
                 range = range.and(condition);
             }
         }
+        if (range == null && order != null) {
+            return new FieldRange(order.field(), ANY_TAG, null, true, null, true, false);
+        }
         return range == null || range.low == null || range.high == null ? range : range.checked(range.low, range.high);
     }
 
@@ -51,7 +64,7 @@ record FieldRange(
             return new FieldRange(field, tag, low, lowIncluded, high, highIncluded, true);
         }
         return switch (condition.comparison()) {
-            case NOT_EQUAL -> this;
+            case NOT_EQUAL, ORDER -> this;
             case LESS -> below(value, false);
             case AT_MOST -> below(value, true);
             case GREATER -> above(value, false);
@@ -81,23 +94,29 @@ record FieldRange(
         return new FieldRange(field, tag, low, lowIncluded, high, highIncluded, empty || none);
     }
 
-    /** Compares two entries by the range's field and then by age. Both must have a value in that field. */
+    /** Compares two entries by the range's field, with null last, and then by age. */
     int compare(byte[] one, long oneId, byte[] other, long otherId) {
         return compare(one, oneId, this, other, otherId);
     }
 
     /** Compares two entries whose types have the range's field at different indexes. */
     int compare(byte[] one, long oneId, FieldRange otherRange, byte[] other, long otherId) {
-        int mine = at(one);
-        int its = otherRange.at(other);
-        int order = Arrays.compareUnsigned(
-                one,
-                PackedFields.valueStart(one, mine),
-                PackedFields.next(one, mine),
-                other,
-                PackedFields.valueStart(other, its),
-                PackedFields.next(other, its));
+        int mine = valueStart(one);
+        int its = otherRange.valueStart(other);
+        int order = mine < 0 || its < 0
+                ? Boolean.compare(mine < 0, its < 0)
+                : Arrays.compareUnsigned(one, mine, valueEnd(one), other, its, otherRange.valueEnd(other));
         return order != 0 ? order : Long.compare(oneId, otherId);
+    }
+
+    /** Returns the offset of the entry's value in the range's field, or -1 if that field is null or missing. */
+    int valueStart(byte[] fields) {
+        return field < 0 ? -1 : PackedFields.valueStart(fields, at(fields));
+    }
+
+    /** Returns the end offset of the entry's value, which must not be null. */
+    int valueEnd(byte[] fields) {
+        return PackedFields.next(fields, at(fields));
     }
 
     /** Returns whether the entry's value, which must have the range's tag, is above the upper bound. */

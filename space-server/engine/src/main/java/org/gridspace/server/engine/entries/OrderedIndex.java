@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
-import org.gridspace.entry.PackedFields;
 
 /**
  * A sorted index for range queries on one field. Entries are grouped by their values in the fields that a template sets
  * (the template's shape). Within a group, entries are ordered by the value of the indexed field, and then by age. The
- * index contains only entries whose value has one particular type tag.
+ * index contains only entries whose value has one particular type tag. For {@link FieldRange#ANY_TAG}, it contains
+ * entries with any value, which then includes its tag, followed by those whose field is null.
  *
  * <p>The index consists of sorted blocks of rows. A row has three longs: the hash of the shape's fields, the first
  * eight bytes of the value after the tag, and the entry ID combined with the value's length. The entry itself is read
@@ -21,13 +21,14 @@ public final class OrderedIndex {
     private static final int BLOCK_ROWS = 256;
     private static final int PREFIX_BYTES = 8;
     private static final int LONG_VALUE = PREFIX_BYTES + 1; // the length recorded for all longer values
+    private static final int NULL_VALUE = LONG_VALUE + 1; // the length recorded for null, with the highest prefix
     private static final int LENGTH_SHIFT = 59;
     private static final long ID_MASK = (1L << LENGTH_SHIFT) - 1;
     private static final byte[] NOTHING = {};
 
     private final long mask;
-    private final int field;
-    private final byte tag;
+    private final FieldRange indexed; // has no bounds
+    private final int tagBytes; // the leading bytes that all values share
     private final FieldHash hash;
     private final EntryTable entries;
     private final List<Block> blocks = new ArrayList<>();
@@ -39,7 +40,7 @@ public final class OrderedIndex {
         private int size;
     }
 
-    /** A search key. The range of {@code bytes} holds the field's value without its tag. */
+    /** A search key. The range of {@code bytes} holds the field's value without a shared tag. */
     private static final class Row {
         private long key;
         private long prefix;
@@ -51,15 +52,15 @@ public final class OrderedIndex {
 
     OrderedIndex(long mask, FieldRange range, FieldHash hash, EntryTable entries) {
         this.mask = mask;
-        this.field = range.field();
-        this.tag = range.tag();
+        this.indexed = new FieldRange(range.field(), range.tag(), null, true, null, true, false);
+        this.tagBytes = range.tag() == FieldRange.ANY_TAG ? 0 : 1;
         this.hash = hash;
         this.entries = entries;
     }
 
     /** Returns whether this index can answer templates with the given shape and range. */
     boolean serves(long shape, FieldRange range) {
-        return mask == shape && field == range.field() && tag == range.tag();
+        return mask == shape && indexed.field() == range.field() && indexed.tag() == range.tag();
     }
 
     long lastUsed() {
@@ -245,7 +246,7 @@ public final class OrderedIndex {
         if (rows[mine + 2] >>> LENGTH_SHIFT == LONG_VALUE && rows[its + 2] >>> LENGTH_SHIFT == LONG_VALUE) {
             long id = rows[mine + 2] & ID_MASK;
             byte[] fields = entries.fields(id);
-            set(rows[mine], fields, valueStart(fields) + 1, valueEnd(fields), id);
+            set(rows[mine], fields, indexed.valueStart(fields) + tagBytes, indexed.valueEnd(fields), id);
             return -compare(rows, its, probe);
         }
         return Long.compareUnsigned(rows[mine + 2], rows[its + 2]);
@@ -268,28 +269,21 @@ public final class OrderedIndex {
     /** Compares two entries that belong in this index, using only their fields and IDs rather than the rows. */
     public int compare(long one, byte[] oneFields, long other, byte[] otherFields) {
         int byKey = Long.compare(hash.of(oneFields, mask), hash.of(otherFields, mask));
-        if (byKey != 0) {
-            return byKey;
-        }
-        int byValue = Arrays.compareUnsigned(
-                oneFields,
-                valueStart(oneFields),
-                valueEnd(oneFields),
-                otherFields,
-                valueStart(otherFields),
-                valueEnd(otherFields));
-        return byValue != 0 ? byValue : Long.compare(one, other);
+        return byKey != 0 ? byKey : indexed.compare(oneFields, one, otherFields, other);
     }
 
     private boolean probeFor(long id, byte[] fields) {
-        int at = at(fields);
-        int start = PackedFields.valueStart(fields, at);
-        int end = PackedFields.next(fields, at);
-        if (start < 0 || start == end || fields[start] != tag) {
+        int start = indexed.valueStart(fields);
+        int end = start < 0 ? start : indexed.valueEnd(fields);
+        if (indexed.tag() != FieldRange.ANY_TAG && (start == end || fields[start] != indexed.tag())) {
             return false;
         }
         long key = hash.of(fields, mask);
-        set(key, fields, start + 1, end, id);
+        set(key, fields, start + tagBytes, end, id);
+        if (start < 0) {
+            probe.prefix = -1;
+            probe.tail = (long) NULL_VALUE << LENGTH_SHIFT | id;
+        }
         return key != FieldHash.NONE;
     }
 
@@ -346,8 +340,8 @@ public final class OrderedIndex {
         long tail = rows[at + 2];
         if (tail >>> LENGTH_SHIFT == LONG_VALUE && row.tail >>> LENGTH_SHIFT == LONG_VALUE) {
             byte[] fields = entries.fields(tail & ID_MASK);
-            int order = Arrays.compareUnsigned(
-                    fields, valueStart(fields) + 1, valueEnd(fields), row.bytes, row.from, row.to);
+            int start = indexed.valueStart(fields) + tagBytes;
+            int order = Arrays.compareUnsigned(fields, start, indexed.valueEnd(fields), row.bytes, row.from, row.to);
             if (order != 0) {
                 return order;
             }
@@ -375,21 +369,5 @@ public final class OrderedIndex {
         block.rows[row + 1] = probe.prefix;
         block.rows[row + 2] = probe.tail;
         block.size++;
-    }
-
-    private int at(byte[] fields) {
-        int at = 0;
-        for (int i = 0; i < field; i++) {
-            at = PackedFields.next(fields, at);
-        }
-        return at;
-    }
-
-    private int valueStart(byte[] fields) {
-        return PackedFields.valueStart(fields, at(fields));
-    }
-
-    private int valueEnd(byte[] fields) {
-        return PackedFields.next(fields, at(fields));
     }
 }

@@ -95,6 +95,8 @@ public final class RequestValidator {
                     || condition.field() >= type.fieldCount()
                     || condition.value().length > PackedFields.MAX_BYTES) {
                 return refused(Refusal.BAD_REQUEST, "a condition on a field that isn't there");
+            } else if (condition.isOrder() && level.getAsInt() < FeatureLevel.CONSUMERS) {
+                return refused(Refusal.BAD_REQUEST, "an order by a field requires feature level 6");
             }
         }
         return null;

@@ -72,7 +72,7 @@ final class QueryPredicates {
             at = end;
         }
         for (Condition condition : pattern.template().conditions()) {
-            if (tests.size() < Filter.MOST_TESTS) {
+            if (!condition.isOrder() && tests.size() < Filter.MOST_TESTS) {
                 tests.add(new Filter.Test(
                         fields.get(condition.field()).name(), comparison(condition), condition.value()));
                 places.add(condition.field());
@@ -94,6 +94,7 @@ final class QueryPredicates {
             case AT_MOST -> Filter.Comparison.AT_MOST;
             case GREATER -> Filter.Comparison.GREATER;
             case AT_LEAST -> Filter.Comparison.AT_LEAST;
+            case ORDER -> throw new IllegalArgumentException("an order is not a test");
         };
     }
 

@@ -1,0 +1,68 @@
+package org.gridspace.client;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.FieldMapping;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
+import org.gridspace.vocabulary.Condition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts the entries of a match set, which a space returns oldest first, in the order of {@link Query#orderBy}.
+ * Thread-safe.
+ */
+final class ContentsOrder {
+    private static final Comparator<Keyed> BY_VALUE =
+            Comparator.comparing(Keyed::value, Comparator.nullsLast(Arrays::compareUnsigned));
+
+    private final EntryType queried;
+    private final int field;
+    private final Map<EntryType, Integer> fieldIndexes = new ConcurrentHashMap<>();
+
+    private record Keyed(byte @Nullable [] value, PackedEntry entry) {}
+
+    private ContentsOrder(EntryType queried, int field) {
+        this.queried = queried;
+        this.field = field;
+    }
+
+    /**
+     * Returns the function that sorts the matches of the templates, if they have an order.
+     *
+     * @throws IllegalArgumentException if one of several templates has an order
+     */
+    static UnaryOperator<Stream<PackedEntry>> of(List<PackedTemplate> templates) {
+        if (templates.size() > 1 && templates.stream().anyMatch(PackedTemplate::hasOrder)) {
+            throw new IllegalArgumentException(
+                    "contents supports orderBy only for a single query; remove it and sort the stream");
+        }
+        PackedTemplate only = templates.get(0);
+        Condition order = Condition.firstOrder(only.conditions());
+        return order == null
+                ? UnaryOperator.identity()
+                : new ContentsOrder(only.entry().type(), order.field())::sorted;
+    }
+
+    private Stream<PackedEntry> sorted(Stream<PackedEntry> entries) {
+        return entries.map(this::keyed).sorted(BY_VALUE).map(Keyed::entry);
+    }
+
+    private Keyed keyed(PackedEntry entry) {
+        EntryType type = entry.type();
+        int index = fieldIndexes.computeIfAbsent(type, this::fieldIndexIn);
+        return new Keyed(index < 0 ? null : PackedFields.unpack(entry.fields(), type.fieldCount())[index], entry);
+    }
+
+    /** Returns the index of the field in a subclass or another version of the queried class, or -1 if it is missing. */
+    private int fieldIndexIn(EntryType type) {
+        var version = new EntryType(type.levels().subList(0, queried.levels().size()));
+        return FieldMapping.of(version, queried).sourceIndex(field);
+    }
+}
