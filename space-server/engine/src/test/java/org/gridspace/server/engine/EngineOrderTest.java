@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -105,6 +106,72 @@ class EngineOrderTest extends EngineScenario {
         assertThat(engine.state().store().typeOf(1).partition(0).ordered())
                 .singleElement()
                 .satisfies(index -> assertThat(index.size()).isEqualTo(values.size()));
+    }
+
+    private void writeTogether(long transaction, String... values) {
+        List<NewEntry> entries = Stream.of(values)
+                .map(value -> entry(FOREVER, base, "a", value))
+                .toList();
+        apply(origin().asks(n -> new Request.WriteBatch(n, transaction, entries)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void blockedRequests_whenEntriesArriveTogether_getTheLowest(boolean isUnderTransaction) {
+        raise(FeatureLevel.CONSUMERS);
+        long transaction = isUnderTransaction ? begin(FOREVER) : 0;
+        ask(MatchKind.TAKE, transaction, with(BY_B), FOREVER);
+        ask(MatchKind.TAKE, transaction, with(atLeast(1, "x0")), FOREVER);
+        ask(MatchKind.READ, transaction, with(BY_B), FOREVER);
+        long read = sequence;
+
+        writeTogether(transaction, null, "x5", "x1", "x3");
+
+        assertThat(completed).containsExactlyInAnyOrder((read - 2) + ":a,x1", (read - 1) + ":a,x3", read + ":a,x1");
+    }
+
+    @Test
+    void blockedRead_whenAPlainTakeGetsTheLowest_stillSeesIt() {
+        raise(FeatureLevel.CONSUMERS);
+        takeBatch(with(), FOREVER, 9);
+        ask(MatchKind.READ, 0, with(BY_B), FOREVER);
+        long read = sequence;
+
+        writeTogether(0, "x5", "x1");
+
+        assertThat(completed).containsExactlyInAnyOrder((read - 1) + ":[a,x5, a,x1]", read + ":a,x1");
+    }
+
+    @Test
+    void blockedRead_whenAnotherVersionArrives_getsIt() {
+        raise(FeatureLevel.CONSUMERS);
+        int lacking = define(new EntryType(List.of(level("Base", "a"))));
+        ask(MatchKind.READ, 0, with(BY_B), FOREVER);
+
+        write(lacking, "old");
+
+        assertThat(completed).containsExactly((sequence - 1) + ":old");
+    }
+
+    @Test
+    void blockedBatchTake_whenEntriesArriveTogether_getsTheLowestInOrder() {
+        raise(FeatureLevel.CONSUMERS);
+        takeBatch(with(BY_B), FOREVER, 2);
+
+        writeTogether(0, "x5", "x3", "x1");
+
+        assertThat(completed).containsExactly((sequence - 1) + ":[a,x1, a,x3]");
+    }
+
+    @Test
+    void blockedRequests_withARangeBelowLevel6_getTheFirst() {
+        raise(FeatureLevel.CONSUMERS - 1);
+        ask(MatchKind.READ, 0, with(atLeast(1, "x0")), FOREVER);
+        ask(MatchKind.TAKE, 0, with(atLeast(1, "x0")), FOREVER);
+
+        writeTogether(0, "x5", "x1");
+
+        assertThat(completed).containsExactly((sequence - 2) + ":a,x5", (sequence - 1) + ":a,x5");
     }
 
     @Test

@@ -200,6 +200,7 @@ final class ReferenceClaims {
         } else {
             chosen.forEach(item -> item.failures = 0);
             bringBack(chosen::contains, false);
+            space.offerWhatIsFree();
         }
         long[] ids = chosen.stream().mapToLong(item -> item.id).toArray();
         return kept(client, revive, new Outcome.Committed(ids));
@@ -210,10 +211,11 @@ final class ReferenceClaims {
                 .filter(item -> item.due == DEAD && space.templates.matches(template, item));
     }
 
-    /** Makes the entries that are due available: first those that were claimed before, then the new ones. */
+    /** Makes the entries that are due available together. Events for those that were claimed before come first. */
     void releaseDue() {
         bringBack(item -> item.due <= space.now() && !item.reason.isEmpty(), false);
         bringBack(item -> item.due <= space.now(), true);
+        space.offerWhatIsFree();
     }
 
     private void bringBack(Predicate<Item> which, boolean asWritten) {
@@ -223,7 +225,6 @@ final class ReferenceClaims {
             space.events.mark();
             ids.forEach(id -> space.items.put(id, absent.remove(id)));
             space.events.tell(asWritten ? ids : Set.of());
-            space.offerWhatIsFree();
         }
     }
 

@@ -15,11 +15,13 @@ import org.gridspace.server.engine.ReferenceParts.Waiting;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.engine.session.Transaction;
+import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
@@ -354,8 +356,8 @@ final class ReferenceSpace {
     }
 
     /**
-     * Offers each entry, oldest first, to all eligible reads and then to the oldest eligible take. If that is a claim,
-     * the takes search for themselves once all entries have been offered.
+     * Offers each entry, oldest first, to all eligible reads and then to the oldest eligible take. If that take searches
+     * itself, the takes do so once all entries have been offered.
      */
     void offerWhatIsFree() {
         if (waiting.isEmpty()) {
@@ -364,14 +366,16 @@ final class ReferenceSpace {
         var deferred = new ArrayList<Item>();
         for (Item item : List.copyOf(items.values())) {
             for (Waiting wait : List.copyOf(waiting)) {
-                if (!wait.kind.takes() && mayHave(wait, item)) {
+                if (!wait.kind.takes()
+                        && mayHave(wait, item)
+                        && (!searchesItself(wait) || item == first(wait, wait.templates.get(0)))) {
                     satisfy(wait, item);
                 }
             }
             for (Waiting wait : List.copyOf(waiting)) {
                 if (wait.kind.takes()
                         && mayHave(wait, item)
-                        && (wait.claim != null ? deferred.add(item) : give(wait, item))) {
+                        && (searchesItself(wait) ? deferred.add(item) : give(wait, item))) {
                     break;
                 }
             }
@@ -388,6 +392,14 @@ final class ReferenceSpace {
                 }
             }
         }
+    }
+
+    /** Returns whether a blocked request chooses among all entries that have become free. */
+    private boolean searchesItself(Waiting wait) {
+        boolean isOrdered = wait.templates.stream()
+                .flatMap(template -> template.conditions().stream())
+                .anyMatch(condition -> condition.comparison() != Comparison.NOT_EQUAL);
+        return wait.claim != null || isOrdered && takes.level() >= FeatureLevel.CONSUMERS;
     }
 
     /** Gives an entry to a take. A batch collects entries until one does not fit, and is then skipped. */

@@ -2,6 +2,7 @@ package org.gridspace.server.engine.entries;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Objects;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedFields;
@@ -156,6 +157,18 @@ public record CompiledTemplate(
     @Nullable
     FieldRange range() {
         return conditions.range();
+    }
+
+    /** Returns whether matches are ordered by a field, because of a range or an order, rather than by age. */
+    public boolean isOrdered() {
+        return range() != null;
+    }
+
+    /** Returns the fields of a matching entry, as they would be in this template's version of the class. */
+    byte[] inOwnVersion(TypeNode its, byte[] entry) {
+        return its.isWithin(type)
+                ? entry
+                : Objects.requireNonNull(its.asVersionOf(type)).to().translate(entry);
     }
 
     /** Returns the accounted size of this template while it is stored, in bytes. */

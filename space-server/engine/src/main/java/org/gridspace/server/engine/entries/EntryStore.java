@@ -4,9 +4,11 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectMaps;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongIterable;
 import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.vocabulary.FoundEntry;
@@ -309,6 +311,23 @@ public final class EntryStore {
             return search(pattern, false, 0, takes, transaction).current();
         }
         return visible.first(pattern, acceptable(takes, transaction));
+    }
+
+    /** Returns which of the given entries is the first match of an ordered template, or -1 if none matches. */
+    public long lowestOf(LongIterable ids, CompiledTemplate pattern) {
+        FieldRange order = Objects.requireNonNull(pattern.range());
+        long lowest = -1;
+        byte[] lowestFields = {};
+        for (long id : ids) {
+            if (table.contains(id) && pattern.matches(typeOf(id), table.fields(id))) {
+                byte[] fields = pattern.inOwnVersion(typeOf(id), table.fields(id));
+                if (lowest < 0 || order.compare(fields, id, lowestFields, lowest) < 0) {
+                    lowest = id;
+                    lowestFields = fields;
+                }
+            }
+        }
+        return lowest;
     }
 
     /**

@@ -6,10 +6,13 @@ import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.CompiledTemplate;
@@ -57,6 +60,7 @@ public final class EntryMatcher {
     private final List<BlockedRequest> gatherers = new ArrayList<>();
 
     private final LongArrayList deferred = new LongArrayList(); // see searchesItself
+    private final Map<BlockedRequest, Long> choices = new HashMap<>(); // see offerToRead
 
     private record RemovedEntry(TypeNode type, byte[] fields) {}
 
@@ -155,30 +159,54 @@ public final class EntryMatcher {
      * Offers newly available entries to the blocked requests: every matching read gets a copy, and the oldest matching
      * take gets the entry. Each entry must be either in the store of visible entries or in no store; if it is not
      * taken, it is visible afterwards. A blocked batch take receives all entries of one call for which it is the oldest
-     * matching take.
+     * matching take. From feature level 6, a request with a range or an order gets the lowest entries of the call.
      */
     void offer(LongIterable ids) {
         for (LongIterator each = ids.iterator(); each.hasNext(); ) {
-            offer(each.nextLong());
+            offer(each.nextLong(), ids);
         }
+        endOffer(null);
+    }
+
+    /** @param writer the transaction whose uncommitted writes were offered, or null */
+    private void endOffer(@Nullable Transaction writer) {
         endGathering();
         for (int i = 0; i < deferred.size(); i++) {
-            offerDeferred(deferred.getLong(i));
+            offerDeferred(deferred.getLong(i), writer);
         }
         deferred.clear();
+        choices.clear();
     }
 
-    /** Returns whether a blocked take chooses its entries itself, once all entries of the command have become visible. */
-    private static boolean searchesItself(BlockedRequest taker) {
-        return taker.parameters().claims() != null;
+    /** Returns whether a blocked take chooses its entries itself, once all offered entries have become available. */
+    private boolean searchesItself(BlockedRequest taker) {
+        return taker.parameters().claims() != null || wantsLowest(taker);
     }
 
-    private void offerDeferred(long id) {
+    private boolean wantsLowest(BlockedRequest wait) {
+        boolean isOrdered = false;
+        for (int i = 0; i < wait.patternCount(); i++) {
+            isOrdered |= wait.pattern(i).isOrdered();
+        }
+        return isOrdered && context.level() >= FeatureLevel.CONSUMERS;
+    }
+
+    /** A read cannot search afterwards as a take does, because a take may have removed the lowest entry by then. */
+    private void offerToRead(BlockedRequest read, long id, LongIterable offered) {
+        if (!wantsLowest(read)
+                || id == choices.computeIfAbsent(read, ignored -> store.lowestOf(offered, read.pattern(0)))) {
+            satisfy(read, id);
+        }
+    }
+
+    private void offerDeferred(long id, @Nullable Transaction writer) {
         boolean wasServed = true;
-        while (wasServed && store.visible().contains(id)) {
+        while (wasServed && (writer == null ? store.visible().contains(id) : writer.written().contains(id))) {
             TypeNode type = store.typeOf(id);
             byte[] fields = store.table().fields(id);
-            BlockedRequest taker = firstTaker(waits.linesFor(type, fields), id, type, fields);
+            BlockedRequest taker = writer == null
+                    ? firstTaker(waits.linesFor(type, fields), id, type, fields)
+                    : firstTaker(writer, type, fields);
             if (taker != null) {
                 retry(taker);
             }
@@ -186,14 +214,14 @@ public final class EntryMatcher {
         }
     }
 
-    private void offer(long id) {
+    private void offer(long id, LongIterable offered) {
         if (waits.anyListed()) {
             TypeNode type = store.typeOf(id);
             byte[] fields = store.table().fields(id);
             List<WatcherBucket<BlockedRequest>> lines = waits.linesFor(type, fields);
             if (!lines.isEmpty()) {
                 for (BlockedRequest wait : matchingRequests(lines, READS, type, fields)) {
-                    satisfy(wait, id);
+                    offerToRead(wait, id, offered);
                 }
                 giveToFirst(() -> firstTaker(lines, id, type, fields), id, fields);
             }
@@ -206,17 +234,17 @@ public final class EntryMatcher {
     /** Offers the uncommitted writes of a transaction to the requests that are blocked under that transaction. */
     void offerWithin(Transaction transaction, LongIterable ids) {
         for (LongIterator each = ids.iterator(); each.hasNext(); ) {
-            offerWithin(transaction, each.nextLong());
+            offerWithin(transaction, each.nextLong(), ids);
         }
-        endGathering();
+        endOffer(transaction);
     }
 
-    private void offerWithin(Transaction transaction, long id) {
+    private void offerWithin(Transaction transaction, long id, LongIterable offered) {
         TypeNode type = store.typeOf(id);
         byte[] fields = store.table().fields(id);
         for (BlockedRequest wait : List.copyOf(transaction.waits().values())) {
             if (!wait.parameters().takes() && wait.isListed() && wait.matches(type, fields)) {
-                satisfy(wait, id);
+                offerToRead(wait, id, offered);
             }
         }
         giveToFirst(() -> firstTaker(transaction, type, fields), id, fields);

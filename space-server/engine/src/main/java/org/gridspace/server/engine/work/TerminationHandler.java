@@ -118,8 +118,10 @@ public final class TerminationHandler {
             store.setAttempts(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), AttemptTable.Row.READY));
             (row.reason().isEmpty() ? written : returned).add(id);
         } while ((id = store.attempts().deadlines().pollDue(context.nowMillis())) >= 0);
-        available(returned, AvailabilityCause.RETURNED);
-        available(written, AvailabilityCause.WRITTEN);
+        announce(returned, AvailabilityCause.RETURNED);
+        announce(written, AvailabilityCause.WRITTEN);
+        written.addAll(returned);
+        matcher.offer(written); // together, so that an ordered request gets the lowest of all
     }
 
     /** Makes dead entries available again, with all their attempts. */
@@ -359,12 +361,16 @@ public final class TerminationHandler {
      * visible the cause is a released read lock; for the others it is {@code cause}.
      */
     private void available(LongCollection ids, AvailabilityCause cause) {
+        announce(ids, cause);
+        matcher.offer(ids);
+    }
+
+    private void announce(LongCollection ids, AvailabilityCause cause) {
         if (registrations.grants().size() > 0) {
             for (LongIterator each = ids.iterator(); each.hasNext(); ) {
                 long id = each.nextLong();
                 registrations.available(id, store.visible().contains(id) ? AvailabilityCause.RELEASED : cause);
             }
         }
-        matcher.offer(ids);
     }
 }
