@@ -16,6 +16,7 @@ import org.gridspace.console.command.BenchCommand;
 import org.gridspace.console.command.CacheCommand;
 import org.gridspace.console.command.CancelCommand;
 import org.gridspace.console.command.ConsoleCommand;
+import org.gridspace.console.command.DeadCommand;
 import org.gridspace.console.command.DemoCommand;
 import org.gridspace.console.command.DoctorCommand;
 import org.gridspace.console.command.EachCommand;
@@ -222,6 +223,7 @@ public final class Gridspace implements Runnable {
         commands.put("cache", CacheCommand::new);
         commands.put("replay", ReplayCommand::new);
         commands.put("console", ConsoleCommand::new);
+        commands.put("dead", DeadCommand::new);
         commands.put("why", WhyCommand::new);
         commands.put("stats", StatsCommand::new);
         commands.put("transactions", TransactionsCommand::new);

@@ -39,6 +39,7 @@ class GridspaceTest {
                 "take",
                 "write",
                 "console",
+                "dead",
                 "why",
                 "stats",
                 "transactions",

@@ -17,6 +17,7 @@ class HelpTextTest {
                 "run",
                 "new",
                 "console",
+                "dead",
                 "why",
                 "stats",
                 "transactions",

@@ -54,7 +54,12 @@ final class ClaimOperations {
     }
 
     private Session session() {
-        Session session = open(client());
+        return session(client());
+    }
+
+    /** Returns the client's session, provided that the space supports these operations. */
+    static Session session(SpaceClient client) {
+        Session session = open(client);
         if (session.version() < ClaimRequest.SINCE) {
             throw new RequestDenied(NEEDS_UPGRADE + "; upgrade all its hosts first", null);
         }

@@ -11,11 +11,16 @@ import org.gridspace.client.session.EventReceiver;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
+import org.gridspace.failure.RequestDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
@@ -80,6 +85,38 @@ public final class Onlooker {
     public CompletableFuture<Boolean> cutShort(boolean waits, long number) {
         return new SimpleCall<>(Reply.Done.class, (Reply.Done done, long sent) -> true)
                 .send(client.session(), 0, sequence -> new Request.CutShort(sequence, waits, number));
+    }
+
+    /**
+     * Returns the next page of the dead entries of a type and its subtypes, oldest first, or an empty list at the end.
+     *
+     * @param afterEntry the last entry of the previous page; 0 for none
+     * @throws RequestDenied if the space's feature level has no dead entries
+     */
+    public CompletableFuture<List<AttemptedEntry>> deadEntries(EntryType type, long afterEntry) {
+        Session session = ClaimOperations.session(client);
+        byte[] anyValues = PackedFields.pack(new byte[type.fieldCount()][]);
+        var call = new SimpleCall<>(Reply.Attempted.class, (Reply.Attempted page, long sent) -> page.entries());
+        session.typeIds()
+                .with(
+                        type,
+                        typeId -> call.send(
+                                session,
+                                anyValues.length,
+                                sequence -> new ClaimRequest.ListDead(
+                                        sequence, new Template(typeId, anyValues), afterEntry)),
+                        call::failed);
+        return call.future();
+    }
+
+    /** Makes one dead entry available again, or removes it. The result is false if the entry is no longer dead. */
+    public CompletableFuture<Boolean> revive(long entry, boolean removes) {
+        var any = new Template(0, PackedEntry.ANY.fields());
+        return new SimpleCall<>(Reply.Committed.class, (Reply.Committed done, long sent) -> done.entryIds().length > 0)
+                .send(
+                        ClaimOperations.session(client),
+                        0,
+                        sequence -> new ClaimRequest.Revive(sequence, any, entry - 1, entry, removes));
     }
 
     /** Returns the lease of the entry with the given id. The id is sufficient to renew or cancel the lease. */

@@ -48,13 +48,29 @@ public sealed interface Answer {
      *
      * @param type the type ID
      * @param entries the current number of entries
-     * @param held the number of these entries that a transaction holds
+     * @param held the number of these entries that are held by a transaction, delayed or dead
      * @param bytes the total size of their fields
      * @param written the number of entries written
      * @param taken the number of entries taken
      * @param read the number of entries read
+     * @param delayed the number of delayed entries
+     * @param dead the number of dead entries
      */
-    record TypeFigures(int type, long entries, long held, long bytes, long written, long taken, long read) {}
+    record TypeFigures(
+            int type,
+            long entries,
+            long held,
+            long bytes,
+            long written,
+            long taken,
+            long read,
+            long delayed,
+            long dead) {
+        /** Creates the statistics of a type without delayed and dead entries. */
+        public TypeFigures(int type, long entries, long held, long bytes, long written, long taken, long read) {
+            this(type, entries, held, bytes, written, taken, read, 0, 0);
+        }
+    }
 
     /**
      * One page of entries.
@@ -146,7 +162,8 @@ public sealed interface Answer {
      * @param looked the number of entries scanned
      * @param there the current number of entries of the requested classes; some scanned entries may have been removed
      *     since
-     * @param fitting the first matching entries: any that are available to the request, followed by held ones
+     * @param fitting the first matching entries: any that are available to the request, followed by held ones,
+     *     delayed ones by due time, and dead ones. The first delayed and the first dead entry are always included
      * @param fits the total number of matching entries
      * @param findings for each condition, in order, why entries fail it
      * @param nearest the first of the entries that fail the fewest conditions
@@ -188,10 +205,19 @@ public sealed interface Answer {
      * @param occurrences for each condition, in order, statistics of the values in its field; empty if the space does
      *     not report them
      * @param missed for each of the nearest entries, in order, a bit mask of the conditions that it fails
+     * @param delayed the number of matching entries that are delayed
+     * @param dead the number of matching entries that are dead
      */
-    record Proof(boolean whole, boolean settled, long free, List<Occurrence> occurrences, List<Long> missed) {
+    record Proof(
+            boolean whole,
+            boolean settled,
+            long free,
+            List<Occurrence> occurrences,
+            List<Long> missed,
+            long delayed,
+            long dead) {
         /** The value for spaces that do not report this information. */
-        public static final Proof NONE = new Proof(false, false, 0, List.of(), List.of());
+        public static final Proof NONE = new Proof(false, false, 0, List.of(), List.of(), 0, 0);
 
         /** Copies the lists. */
         public Proof {
@@ -286,7 +312,7 @@ public sealed interface Answer {
      * @param client the owning client or, for a transaction without an owner, the client that used it last; 0 if
      *     unknown
      * @param sinceMillis when the transaction started
-     * @param untilMillis when its lease expires
+     * @param untilMillis when its lease expires; for a claim, the lease of its session
      * @param written the number of entries written under it
      * @param taken the number of entries taken under it
      * @param read the number of entries read under it

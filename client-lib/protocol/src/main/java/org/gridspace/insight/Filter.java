@@ -2,6 +2,11 @@ package org.gridspace.insight;
 
 import java.util.Arrays;
 import java.util.List;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.EnumValues;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects entries for an inspection query by class name and field values, without needing the class itself. Matches all
@@ -20,6 +25,28 @@ public record Filter(String className, List<Test> tests) {
     /** Copies the list. */
     public Filter {
         tests = List.copyOf(tests);
+    }
+
+    /** Returns whether a type is a version of the filter's class or of a subclass. */
+    public boolean covers(EntryType type) {
+        return className.equals(ALL.className)
+                || type.levels().stream().anyMatch(level -> level.className().equals(className));
+    }
+
+    /**
+     * Returns whether an entry matches, as a space of the newest feature level would decide. A field of a subclass
+     * hides a superclass's field of the same name.
+     */
+    public boolean matches(PackedEntry entry) {
+        List<String> names =
+                entry.type().fields().stream().map(EntryType.Field::name).toList();
+        byte[] @Nullable [] values = PackedFields.unpack(entry.fields(), names.size());
+        return covers(entry.type())
+                && tests.stream().allMatch(test -> {
+                    int index = names.lastIndexOf(test.field());
+                    byte[] value = index < 0 ? null : values[index];
+                    return value != null && test.isMetBy(value);
+                });
     }
 
     /** An operator for comparing a field value. The order of the constants is part of the wire format. */
@@ -58,5 +85,11 @@ public record Filter(String className, List<Test> tests) {
      * @param comparison the comparison operator
      * @param value the encoded value to compare with; for {@link Comparison#STARTS_WITH}, a prefix of an encoded value
      */
-    public record Test(String field, Comparison comparison, byte[] value) {}
+    public record Test(String field, Comparison comparison, byte[] value) {
+        private boolean isMetBy(byte[] actual) {
+            boolean isSameConstant = (comparison == Comparison.IS || comparison == Comparison.IS_NOT)
+                    && EnumValues.areSameConstant(actual, 0, actual.length, value, 0, value.length);
+            return isSameConstant ? comparison == Comparison.IS : comparison.isMet(actual, 0, actual.length, value);
+        }
+    }
 }

@@ -34,7 +34,11 @@ public record Row(long entry, int type, List<Cell> cells, long writtenMillis, lo
         /** A transaction has read the entry, so no other client can take it. */
         READ,
         /** The entry represents the ownership of a lock and cannot be taken. */
-        TOKEN
+        TOKEN,
+        /** The entry is absent until its due time. */
+        DELAYED,
+        /** The entry has used up its attempts or was rejected, and is absent until it is revived. */
+        DEAD
     }
 
     /**
@@ -44,9 +48,16 @@ public record Row(long entry, int type, List<Cell> cells, long writtenMillis, lo
      * @param transaction the holding transaction; 0 for none
      * @param client the holding client, whose session may have ended; 0 if unknown
      * @param untilMillis when the entry is released automatically; {@link Long#MAX_VALUE} for never
+     * @param attempts the failed attempts of a delayed or dead entry; otherwise 0
+     * @param reason why the last claim of a delayed or dead entry was released; otherwise empty
      */
-    public record Hold(Keeping keeping, long transaction, long client, long untilMillis) {
+    public record Hold(Keeping keeping, long transaction, long client, long untilMillis, int attempts, String reason) {
         /** The value for an entry that is not held. */
         public static final Hold NONE = new Hold(Keeping.FREE, 0, 0, Long.MAX_VALUE);
+
+        /** Creates a hold of an entry that is neither delayed nor dead. */
+        public Hold(Keeping keeping, long transaction, long client, long untilMillis) {
+            this(keeping, transaction, client, untilMillis, 0, "");
+        }
     }
 }

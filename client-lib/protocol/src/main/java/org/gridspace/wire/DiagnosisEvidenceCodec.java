@@ -34,8 +34,8 @@ final class DiagnosisEvidenceCodec {
         return all;
     }
 
-    /** Returns the explanation with the proof decoded from its extra findings. */
-    static Answer.Explanation explanation(Answer.Explanation read) throws WireFormatException {
+    /** Returns the explanation with the proof decoded from its extra findings, and the given numbers of matches. */
+    static Answer.Explanation explanation(Answer.Explanation read, long delayed, long dead) throws WireFormatException {
         List<Answer.Finding> all = read.findings();
         int demands = read.asked().wanted().isEmpty()
                 ? 0
@@ -56,7 +56,9 @@ final class DiagnosisEvidenceCodec {
                         .toList(),
                 rest.values().stream()
                         .map(each -> each.count() << 1 | (each.resembles() ? 1 : 0))
-                        .toList());
+                        .toList(),
+                delayed,
+                dead);
         return new Answer.Explanation(
                 read.asked(),
                 read.looked(),

@@ -18,6 +18,9 @@ final class InspectionCodec {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int MAX_LIST_SIZE = 4096;
 
+    /** Added to the kind of a result that has the {@linkplain Reply.Told#extended() extended} encoding. */
+    private static final int EXTENDED = 0x40;
+
     private static final Filter.Comparison[] COMPARISONS = Filter.Comparison.values();
     private static final Row.Keeping[] KEEPINGS = Row.Keeping.values();
 
@@ -102,59 +105,67 @@ final class InspectionCodec {
         };
     }
 
-    static void write(Answer answer, WireWriter out) {
+    static void write(Reply.Told reply, WireWriter out) {
+        Answer answer = reply.answer();
+        boolean extended = reply.extended();
+        int encoding = extended ? EXTENDED : 0;
         if (answer instanceof Answer.Figures figures) {
-            out.u8(1);
-            figures(figures, out);
+            out.u8(encoding + 1);
+            figures(figures, extended, out);
         } else if (answer instanceof Answer.Page page) {
-            out.u8(2);
-            list(page.rows(), InspectionCodec::row, out);
+            out.u8(encoding + 2);
+            rows(page.rows(), extended, out);
             out.number(page.reached());
             flag(page.end(), out);
         } else if (answer instanceof Answer.Piece piece) {
-            out.u8(3);
+            out.u8(encoding + 3);
             out.bytes(piece.bytes());
         } else if (answer instanceof Answer.Waiting waiting) {
-            out.u8(4);
+            out.u8(encoding + 4);
             list(waiting.waits(), InspectionCodec::waits, out);
             flag(waiting.end(), out);
         } else if (answer instanceof Answer.Gone) {
-            out.u8(5);
+            out.u8(encoding + 5);
         } else if (answer instanceof Answer.Explanation explanation) {
-            out.u8(6);
-            explanation(explanation, out);
+            out.u8(encoding + 6);
+            explanation(explanation, extended, out);
         } else if (answer instanceof Answer.Clients clients) {
-            out.u8(7);
+            out.u8(encoding + 7);
             list(clients.clients(), InspectionCodec::client, out);
             flag(clients.end(), out);
         } else if (answer instanceof Answer.Transactions transactions) {
-            out.u8(8);
+            out.u8(encoding + 8);
             list(transactions.transactions(), InspectionCodec::transaction, out);
             flag(transactions.end(), out);
         } else if (answer instanceof Answer.Locks locks) {
-            out.u8(9);
+            out.u8(encoding + 9);
             list(locks.locks(), InspectionCodec::lock, out);
             flag(locks.end(), out);
         } else if (answer instanceof Answer.Heaps heaps) {
-            out.u8(10);
+            out.u8(encoding + 10);
             out.number(heaps.count());
             out.number(heaps.bytes());
             list(heaps.first(), InspectionCodec::heap, out);
         } else if (answer instanceof Answer.Time time) {
-            out.u8(11);
+            out.u8(encoding + 11);
             out.number(time.nowMillis());
         }
     }
 
-    static Answer readAnswer(WireReader in) throws WireFormatException {
+    static Reply.Told readReply(long sequence, WireReader in) throws WireFormatException {
         int kind = in.u8();
+        boolean extended = (kind & EXTENDED) != 0;
+        return new Reply.Told(sequence, answer(kind & ~EXTENDED, extended, in), extended);
+    }
+
+    private static Answer answer(int kind, boolean extended, WireReader in) throws WireFormatException {
         return switch (kind) {
-            case 1 -> figures(in);
-            case 2 -> new Answer.Page(list(in, InspectionCodec::row), in.number(), flag(in));
+            case 1 -> figures(extended, in);
+            case 2 -> new Answer.Page(rows(extended, in), in.number(), flag(in));
             case 3 -> new Answer.Piece(in.bytes(PIECE_BYTES, "field size"));
             case 4 -> new Answer.Waiting(list(in, InspectionCodec::waits), flag(in));
             case 5 -> new Answer.Gone();
-            case 6 -> explanation(in);
+            case 6 -> explanation(extended, in);
             case 7 -> new Answer.Clients(list(in, InspectionCodec::client), flag(in));
             case 8 -> new Answer.Transactions(list(in, InspectionCodec::transaction), flag(in));
             case 9 -> new Answer.Locks(list(in, InspectionCodec::lock), flag(in));
@@ -190,7 +201,7 @@ final class InspectionCodec {
         return new Filter(className, tests);
     }
 
-    private static void figures(Answer.Figures figures, WireWriter out) {
+    private static void figures(Answer.Figures figures, boolean extended, WireWriter out) {
         out.number(figures.nowMillis());
         out.number(figures.sinceMillis());
         out.number(figures.lastEntry());
@@ -202,10 +213,10 @@ final class InspectionCodec {
         out.number(figures.waits());
         out.number(figures.transactions());
         out.number(figures.locks());
-        list(figures.types(), InspectionCodec::type, out);
+        list(figures.types(), (type, to) -> type(type, extended, to), out);
     }
 
-    private static Answer.Figures figures(WireReader in) throws WireFormatException {
+    private static Answer.Figures figures(boolean extended, WireReader in) throws WireFormatException {
         return new Answer.Figures(
                 in.number(),
                 in.number(),
@@ -218,10 +229,10 @@ final class InspectionCodec {
                 count(in),
                 count(in),
                 count(in),
-                list(in, InspectionCodec::type));
+                list(in, from -> type(extended, from)));
     }
 
-    private static void type(Answer.TypeFigures type, WireWriter out) {
+    private static void type(Answer.TypeFigures type, boolean extended, WireWriter out) {
         out.number(type.type());
         out.number(type.entries());
         out.number(type.held());
@@ -229,11 +240,23 @@ final class InspectionCodec {
         out.number(type.written());
         out.number(type.taken());
         out.number(type.read());
+        if (extended) {
+            out.number(type.delayed());
+            out.number(type.dead());
+        }
     }
 
-    private static Answer.TypeFigures type(WireReader in) throws WireFormatException {
+    private static Answer.TypeFigures type(boolean extended, WireReader in) throws WireFormatException {
         return new Answer.TypeFigures(
-                count(in), in.number(), in.number(), in.number(), in.number(), in.number(), in.number());
+                count(in),
+                in.number(),
+                in.number(),
+                in.number(),
+                in.number(),
+                in.number(),
+                in.number(),
+                extended ? in.number() : 0,
+                extended ? in.number() : 0);
     }
 
     private static void cell(Cell cell, WireWriter out) {
@@ -249,22 +272,35 @@ final class InspectionCodec {
         return flag(in) ? new Cell(count(in), in.bytes(WireLimits.ENTRY_BYTES, "value size")) : Cell.NULL;
     }
 
-    private static void row(Row row, WireWriter out) {
+    private static void rows(List<Row> rows, boolean extended, WireWriter out) {
+        list(rows, (row, to) -> row(row, extended, to), out);
+    }
+
+    private static List<Row> rows(boolean extended, WireReader in) throws WireFormatException {
+        return list(in, from -> row(extended, from));
+    }
+
+    private static void row(Row row, boolean extended, WireWriter out) {
         out.number(row.entry());
         out.number(row.type());
         list(row.cells(), InspectionCodec::cell, out);
         out.number(row.writtenMillis());
         out.number(row.expiresMillis());
         Row.Hold hold = row.hold();
-        out.constant(hold.keeping());
+        boolean isAbsent = hold.keeping() == Row.Keeping.DELAYED || hold.keeping() == Row.Keeping.DEAD;
+        out.constant(isAbsent && !extended ? Row.Keeping.TAKEN : hold.keeping());
         if (hold.keeping() != Row.Keeping.FREE) {
             out.number(hold.transaction());
             out.number(hold.client());
             out.number(hold.untilMillis());
+            if (extended) {
+                out.number(hold.attempts());
+                out.string(hold.reason());
+            }
         }
     }
 
-    private static Row row(WireReader in) throws WireFormatException {
+    private static Row row(boolean extended, WireReader in) throws WireFormatException {
         long entry = in.number();
         int type = count(in);
         List<Cell> cells = list(in, InspectionCodec::cell);
@@ -275,8 +311,15 @@ final class InspectionCodec {
             throw new WireFormatException(
                     "malformed reply to an inspection of the space: unknown entry state " + keeping);
         }
-        Row.Hold hold =
-                keeping == 0 ? Row.Hold.NONE : new Row.Hold(KEEPINGS[keeping], in.number(), in.number(), in.number());
+        Row.Hold hold = keeping == 0
+                ? Row.Hold.NONE
+                : new Row.Hold(
+                        KEEPINGS[keeping],
+                        in.number(),
+                        in.number(),
+                        in.number(),
+                        extended ? count(in) : 0,
+                        extended ? in.string(RequestLimits.REASON_CHARS, "reason") : "");
         return new Row(entry, type, cells, written, expires, hold);
     }
 
@@ -321,32 +364,37 @@ final class InspectionCodec {
         return new Answer.Demand(name(in), comparison(in), cell(in));
     }
 
-    private static void explanation(Answer.Explanation explanation, WireWriter out) {
+    private static void explanation(Answer.Explanation explanation, boolean extended, WireWriter out) {
         waits(explanation.asked(), out);
         out.number(explanation.looked());
         out.number(explanation.there());
-        list(explanation.fitting(), InspectionCodec::row, out);
+        rows(explanation.fitting(), extended, out);
         out.number(explanation.fits());
         list(DiagnosisEvidenceCodec.findings(explanation), InspectionCodec::finding, out);
-        list(explanation.nearest(), InspectionCodec::row, out);
+        rows(explanation.nearest(), extended, out);
         out.number(explanation.misses());
-        list(explanation.classes(), InspectionCodec::type, out);
+        list(explanation.classes(), (type, to) -> type(type, extended, to), out);
         out.number(explanation.before());
+        if (extended) {
+            out.number(explanation.proof().delayed());
+            out.number(explanation.proof().dead());
+        }
     }
 
-    private static Answer.Explanation explanation(WireReader in) throws WireFormatException {
-        return DiagnosisEvidenceCodec.explanation(new Answer.Explanation(
+    private static Answer.Explanation explanation(boolean extended, WireReader in) throws WireFormatException {
+        var read = new Answer.Explanation(
                 waits(in),
                 in.number(),
                 in.number(),
-                list(in, InspectionCodec::row),
+                rows(extended, in),
                 in.number(),
                 list(in, InspectionCodec::finding),
-                list(in, InspectionCodec::row),
+                rows(extended, in),
                 count(in),
-                list(in, InspectionCodec::type),
+                list(in, from -> type(extended, from)),
                 count(in),
-                Answer.Proof.NONE));
+                Answer.Proof.NONE);
+        return DiagnosisEvidenceCodec.explanation(read, extended ? in.number() : 0, extended ? in.number() : 0);
     }
 
     private static void finding(Answer.Finding finding, WireWriter out) {

@@ -91,7 +91,7 @@ public final class ReplyCodec {
             case Opcode.TYPE_DEFINED -> new Reply.TypeDefined(sequence, RequestCodec.readTypeId(in));
             case Opcode.TYPE_IS -> new Reply.TypeIs(sequence, TypeCodec.read(in));
             case Opcode.CENSUS -> readCensus(sequence, in);
-            case Opcode.TOLD -> new Reply.Told(sequence, InspectionCodec.readAnswer(in));
+            case Opcode.TOLD -> InspectionCodec.readReply(sequence, in);
             case Opcode.WRITTEN -> new Reply.Written(sequence, in.number(), in.number());
             case Opcode.FOUND ->
                 new Reply.Found(
@@ -250,7 +250,7 @@ public final class ReplyCodec {
         @Override
         public WireWriter told(Reply.Told reply) {
             begin(Opcode.TOLD, reply);
-            InspectionCodec.write(reply.answer(), out);
+            InspectionCodec.write(reply, out);
             return out;
         }
 

@@ -9,6 +9,7 @@ import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -70,7 +71,9 @@ class InspectionCodecTest {
                                 false,
                                 1,
                                 List.of(new Answer.Occurrence(1, 2, List.of(new Answer.ValueCount(CELL, 998, false)))),
-                                List.of(0x8000_0000_0000_0001L))),
+                                List.of(0x8000_0000_0000_0001L),
+                                0,
+                                0)),
                 new Answer.Clients(
                         List.of(new Answer.Client(4, "billing 4711 pike", "10.0.0.9", true, 90_000, 1, 2, 3)), true),
                 new Answer.Transactions(
@@ -93,12 +96,48 @@ class InspectionCodecTest {
     @ParameterizedTest
     @MethodSource("answers")
     void answer_writtenAndRead_isTheSame(Answer answer) throws Exception {
+        assertThat(sent(answer, false)).usingRecursiveComparison().isEqualTo(answer);
+        assertThat(sent(answer, true)).usingRecursiveComparison().isEqualTo(answer);
+    }
+
+    private static byte[] encoded(Answer answer, boolean extended) {
         var out = new WireWriter(64);
-        InspectionCodec.write(answer, out);
-        byte[] bytes = out.toByteArray();
-        assertThat(InspectionCodec.readAnswer(new WireReader(bytes, 0, bytes.length)))
-                .usingRecursiveComparison()
-                .isEqualTo(answer);
+        InspectionCodec.write(new Reply.Told(1, answer, extended), out);
+        return out.toByteArray();
+    }
+
+    private static Answer sent(Answer answer, boolean extended) throws WireFormatException {
+        byte[] bytes = encoded(answer, extended);
+        return InspectionCodec.readReply(1, new WireReader(bytes, 0, bytes.length))
+                .answer();
+    }
+
+    /** Returns one answer of each kind that can describe delayed and dead entries. */
+    private static List<Answer> answersWith(Row.Hold delayed, Row.Hold dead, int count) {
+        List<Row> rows = List.of(new Row(7, 2, List.of(CELL), 1, 2, delayed), new Row(8, 2, List.of(CELL), 1, 2, dead));
+        var types = List.of(new Answer.TypeFigures(2, 9, 8, 40, 9, 0, 0, count, 2L * count));
+        var findings = List.of(new Answer.Finding(0, 0, List.of()));
+        var proof = new Answer.Proof(
+                true, true, 0, List.of(new Answer.Occurrence(9, 0, List.of())), List.of(), count, 2L * count);
+        return List.of(
+                new Answer.Page(rows, 8, true),
+                new Answer.Figures(90_000, 1, 77, 1, 2, 5, 10, 3, 2, 1, 4, types),
+                new Answer.Explanation(WAIT, 9, 9, rows, 9, findings, rows, 1, types, 0, proof));
+    }
+
+    @Test
+    void answer_withDelayedAndDeadEntries_showsThemAsTakenOnlyToOlderClients() throws Exception {
+        List<Answer> actual = answersWith(
+                new Row.Hold(Row.Keeping.DELAYED, 0, 0, 70_000, 1, "no stock"),
+                new Row.Hold(Row.Keeping.DEAD, 0, 0, Long.MAX_VALUE, 5, "bad address"),
+                2);
+        List<Answer> asTaken = answersWith(
+                new Row.Hold(Row.Keeping.TAKEN, 0, 0, 70_000), new Row.Hold(Row.Keeping.TAKEN, 0, 0, Long.MAX_VALUE), 0);
+
+        for (int i = 0; i < actual.size(); i++) {
+            assertThat(sent(actual.get(i), true)).usingRecursiveComparison().isEqualTo(actual.get(i));
+            assertThat(sent(actual.get(i), false)).usingRecursiveComparison().isEqualTo(asTaken.get(i));
+        }
     }
 
     @ParameterizedTest

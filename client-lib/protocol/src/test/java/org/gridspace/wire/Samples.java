@@ -179,7 +179,7 @@ final class Samples {
     static Map<String, Reply> repliesSince2() {
         Map<String, Reply> all = new LinkedHashMap<>();
         add(all, new Reply.Inherited(32, new long[] {6, 300}));
-        add(all, new Reply.Told(35, new Answer.Page(List.of(), 12, true)));
+        add(all, new Reply.Told(35, new Answer.Page(List.of(), 12, true), false));
         add(all, new Reply.Version(0, 2));
         add(all, new Reply.PiecesMissing(37, List.of(PIECE)));
         add(all, new Reply.PieceIs(39, FIELDS));

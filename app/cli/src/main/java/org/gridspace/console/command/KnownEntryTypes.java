@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Filter;
 
 /**
  * Holds the entry types that are defined in a space, including their superclasses. Validates the templates and entries
@@ -104,6 +104,33 @@ final class KnownEntryTypes {
     }
 
     /**
+     * Checks that a version of the class, or of a subclass, has all the named fields.
+     *
+     * @throws org.gridspace.console.outcome.CommandFailedException with exit code 2 if none has
+     */
+    void requireFields(String className, List<String> fields) {
+        List<List<String>> declared = types.stream()
+                .filter(new Filter(className, List.of())::covers)
+                .map(type -> type.fields().stream().map(EntryType.Field::name).toList())
+                .toList();
+        if (declared.stream().noneMatch(names -> names.containsAll(fields))) {
+            List<String> all =
+                    declared.stream().flatMap(List::stream).distinct().toList();
+            throw UsageErrors.of(fields.stream()
+                    .filter(field -> !all.contains(field))
+                    .findFirst()
+                    .map(field -> noSuchField(className, field, all))
+                    .orElse("no version or subclass of " + className + " has all the fields "
+                            + String.join(", ", fields)));
+        }
+    }
+
+    private static String noSuchField(String className, String field, List<String> available) {
+        return className + " has no field '" + field + "'"
+                + (available.isEmpty() ? "; it has no fields" : "; available fields: " + String.join(", ", available));
+    }
+
+    /**
      * Checks that all mandatory fields, which are a record's primitive components, have a value.
      *
      * @throws org.gridspace.console.outcome.CommandFailedException with exit code 2 if one is missing
@@ -123,9 +150,10 @@ final class KnownEntryTypes {
         for (FieldArgument field : fields) {
             int position = field.positionIn(type);
             if (position < 0) {
-                String names = declared.stream().map(EntryType.Field::name).collect(Collectors.joining(", "));
-                return type.className() + " has no field '" + field.name() + "'"
-                        + (names.isEmpty() ? "; it has no fields" : "; available fields: " + names);
+                return noSuchField(
+                        type.className(),
+                        field.name(),
+                        declared.stream().map(EntryType.Field::name).toList());
             }
             String typeName = declared.get(position).typeName();
             Optional<String> held =

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         header = "List the spaces of a grid, or the entry classes in one.",
         description = {
             "List the registered spaces. If SPACE is given, list its entry"
-                    + " classes with their fields and number of entries."
+                    + " classes with their fields and number of available entries."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class LsCommand extends BaseCommand {

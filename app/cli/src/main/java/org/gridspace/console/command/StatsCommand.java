@@ -113,14 +113,16 @@ public final class StatsCommand extends BaseCommand {
             out.println(DeathCertificate.cleaned(line, line.length()));
         });
         out.println();
-        var table = new Table("CLASS", "ENTRIES", "SIZE", "WRITTEN/S", "TAKEN/S");
+        var table = new Table("CLASS", "ENTRIES", "SIZE", "WRITTEN/S", "TAKEN/S", "DELAYED", "DEAD");
         overview.classes()
                 .forEach(each -> table.add(
                         each.className(),
                         Long.toString(each.entries()),
                         QuantityFormat.bytes(each.bytes()),
                         Long.toString(Math.round(each.written())),
-                        Long.toString(Math.round(each.taken()))));
+                        Long.toString(Math.round(each.taken())),
+                        Long.toString(each.delayed()),
+                        Long.toString(each.dead())));
         table.print(out);
         out.println();
         if (!overview.shared().isEmpty()) {

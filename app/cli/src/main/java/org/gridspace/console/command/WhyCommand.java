@@ -3,14 +3,13 @@ package org.gridspace.console.command;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
+import org.gridspace.insight.Filter;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
 import org.gridspace.viewer.model.BlockedRequestSummary;
-import org.gridspace.viewer.model.EntryBrowser;
 import org.gridspace.viewer.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         header = "Explain why a take is blocked or would block.",
         description = {
-            "Explain why a take of CLASS with the given field values would block,"
+            "Explain why a take of CLASS with the given conditions would block,"
                     + " and show the closest entries. Without CLASS, list the requests"
                     + " that are waiting in SPACE, each with the reason."
         })
@@ -48,11 +47,8 @@ public final class WhyCommand extends BaseCommand {
 
     @Parameters(
             index = "2..*",
-            paramLabel = "field=[type:]value",
-            description = {
-                "Value that a field must have. If the type is omitted, the field's type is used.",
-                FieldArgument.TYPES
-            })
+            paramLabel = "CONDITION",
+            description = {ConditionArguments.SYNTAX, FieldArgument.TYPES})
     private List<String> fields = new ArrayList<>();
 
     @Option(
@@ -75,43 +71,11 @@ public final class WhyCommand extends BaseCommand {
                 }
                 printWaits(waits);
             } else {
-                var entries = new EntryBrowser(sight);
-                List<EntryBrowser.FieldCondition> typed =
-                        fields.stream().map(WhyCommand::typed).toList();
-                printVerdict(FutureAwaiter.await(entries.filter(className, typed)
-                        .thenCompose(filter -> SpacePoller.startQuery(() -> sight.diagnose(filter, !read)))));
+                Filter filter = ConditionArguments.parse(fields).filter(sight, className);
+                printVerdict(FutureAwaiter.await(sight.diagnose(filter, !read)));
             }
         }
         return ExitCode.DONE.number();
-    }
-
-    private static EntryBrowser.FieldCondition typed(String argument) {
-        int equals = argument.indexOf('=');
-        if (equals <= 0) {
-            throw UsageErrors.of("'" + argument + "' is not of the form field=value or field=type:value");
-        }
-        String field = argument.substring(0, equals);
-        String value = argument.substring(equals + 1);
-        int colon = value.indexOf(':');
-        return colon > 0 && isTyped(value.substring(0, colon), value.substring(colon + 1))
-                ? new EntryBrowser.FieldCondition(field, "is", value.substring(0, colon), value.substring(colon + 1))
-                : new EntryBrowser.FieldCondition(field, "is", "", value);
-    }
-
-    /**
-     * Returns whether the text before a colon names a type. Text that only resembles a type name counts only if the
-     * value parses as that type.
-     */
-    private static boolean isTyped(String type, String value) {
-        if (FieldValueTextConverter.className(type).isPresent()) {
-            return true;
-        }
-        try {
-            return FieldValueTextConverter.resolveTypeName(type).isPresent()
-                    && FieldValueTextConverter.parse(type, value).length > 0;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 
     private void printVerdict(WaitDiagnosis verdict) {

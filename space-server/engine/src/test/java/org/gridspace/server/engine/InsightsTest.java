@@ -6,16 +6,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.command.InspectionTask;
 import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 
@@ -117,6 +123,65 @@ class InsightsTest extends EngineScenario {
         assertThat(second.end()).isTrue();
         assertThat(numbers(newest)).containsExactly(7L, 6L);
         assertThat(numbers(before)).containsExactly(5L, 4L);
+    }
+
+    /** Writes an entry and claims it, which requires that no other entry is available. Returns the claim. */
+    private long writeAndClaim(String text) {
+        writeTexts(base, text, "1");
+        var retry = new RetryPolicy(1, 0, 0);
+        var claimed = (Outcome.Attempted)
+                apply(origin().asks(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, retry, 1, 0)));
+        return claimed.entries().get(0).transaction();
+    }
+
+    private void release(long claim, ClaimRequest.Release.Kind kind, long delayMillis) {
+        assertThat(apply(origin().asks(n -> new ClaimRequest.Release(n, claim, kind, delayMillis, "no stock"))))
+                .isEqualTo(new Outcome.Done());
+    }
+
+    @Test
+    void browsing_delayedDeadAndClaimedEntries_showsTheirStates() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONSUMERS));
+        release(writeAndClaim("a"), ClaimRequest.Release.Kind.POSTPONED, 700);
+        release(writeAndClaim("b"), ClaimRequest.Release.Kind.FAILED, 0);
+        long claim = writeAndClaim("c");
+
+        assertThat(ask(new Question.Browse(Filter.ALL, 0, false, 9), Answer.Page.class)
+                        .rows())
+                .extracting(Row::hold)
+                .containsExactly(
+                        new Row.Hold(Row.Keeping.DELAYED, 0, 0, now + 700, 0, "no stock"),
+                        new Row.Hold(Row.Keeping.DEAD, 0, 0, FOREVER, 1, "no stock"),
+                        new Row.Hold(Row.Keeping.TAKEN, claim, session, now + 10_000));
+        assertThat(ask(new Question.Figures(), Answer.Figures.class).types().get(0))
+                .extracting(
+                        Answer.TypeFigures::entries,
+                        Answer.TypeFigures::held,
+                        Answer.TypeFigures::delayed,
+                        Answer.TypeFigures::dead)
+                .containsExactly(3L, 3L, 1L, 1L);
+    }
+
+    @Test
+    void explanation_withMoreDelayedEntriesThanAreChecked_stillFindsTheOthers() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONSUMERS));
+        for (int i = 0; i < 21_000; i++) {
+            var entry = new NewEntry(base, PackedFields.pack(new byte[][] {textual("open"), null}), FOREVER);
+            apply(origin().asks(n -> new ClaimRequest.WriteAfter(n, entry, 5_000)));
+        }
+        release(writeAndClaim("open"), ClaimRequest.Release.Kind.REJECTED, 0);
+        writeTexts(base, "open", "1");
+
+        Answer.Explanation why = ask(new Question.Foresee(filter("Base", "a", "open"), true), Answer.Explanation.class);
+
+        assertThat(why.looked()).isEqualTo(20_000);
+        assertThat(why.proof())
+                .extracting(Answer.Proof::settled, Answer.Proof::free, Answer.Proof::delayed, Answer.Proof::dead)
+                .containsExactly(false, 1L, 19_998L, 1L);
+        assertThat(why.fitting())
+                .extracting(row -> row.hold().keeping())
+                .startsWith(Row.Keeping.FREE, Row.Keeping.DELAYED)
+                .endsWith(Row.Keeping.DEAD);
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
@@ -247,7 +248,7 @@ public final class SessionConnection {
 
     private void sendAnswer(long sequence, Answer answer) {
         if (state == State.ATTACHED) {
-            port.send(new Reply.Told(sequence, answer));
+            port.send(new Reply.Told(sequence, answer, port.newestVersion() >= ClaimRequest.SINCE));
         }
     }
 

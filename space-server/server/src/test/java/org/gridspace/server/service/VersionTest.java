@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.DirectLog;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -92,6 +95,20 @@ class VersionTest {
         rise();
         open(speaking(1));
         assertThat(client.replies).containsExactly(new Reply.SessionOpened(1, 30_000));
+    }
+
+    @Test
+    void inspection_byAClientOfAnOlderRelease_isAnsweredInTheEncodingThatItKnows() throws Exception {
+        log.rise(ClaimRequest.SINCE);
+        Client older = speaking(ClaimRequest.SINCE - 1);
+        Client current = speaking(ClaimRequest.SINCE);
+
+        open(older).handle(new Request.Ask(2, new Question.Inspect(1)));
+        open(current).handle(new Request.Ask(2, new Question.Inspect(1)));
+
+        var page = new Answer.Page(List.of(), 1, true);
+        assertThat(older.replies).endsWith(new Reply.Told(2, page, false));
+        assertThat(current.replies).endsWith(new Reply.Told(2, page, true));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.gridspace.viewer.diagnosis;
 
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Row;
 
 /** A diagnosis sentence about matching entries and the clients or transactions that hold them. */
@@ -65,8 +66,45 @@ sealed interface HeldEntryClaim extends DiagnosisClaim {
                 case UNCONFIRMED -> it + " was taken by " + who + ", which has since disconnected.";
                 case READ -> it + " has been read by a transaction" + by + ", so no other client can take it yet.";
                 case TOKEN -> it + " represents a held lock and can only be read.";
+                case DELAYED -> it + " is delayed.";
+                case DEAD -> it + " is dead.";
             };
         }
+    }
+
+    /**
+     * States how many matching entries are delayed, and when the first of them is due.
+     *
+     * @param all whether all delayed entries were checked
+     */
+    record Delayed(long count, boolean all, long entry, long leftMillis) implements HeldEntryClaim {
+        @Override
+        public String text() {
+            return matching(count, all) + " delayed; " + (all && count > 1 ? "the next, #" + entry + "," : "#" + entry)
+                    + " is due in " + QuantityFormat.time(leftMillis) + ".";
+        }
+    }
+
+    /**
+     * States how many matching entries are dead, and why one of them is.
+     *
+     * @param all whether all dead entries were checked
+     */
+    record Dead(long count, boolean all, long entry, int attempts, String reason) implements HeldEntryClaim {
+        private static final int MAX_REASON_CHARS = 200;
+
+        @Override
+        public String text() {
+            return matching(count, all) + " dead; #" + entry + " failed "
+                    + (attempts == 1 ? "once, with" : QuantityFormat.count(attempts) + " times, last with") + " “"
+                    + DeathCertificate.cleaned(reason, MAX_REASON_CHARS)
+                    + (reason.length() > MAX_REASON_CHARS ? "…" : "")
+                    + "”. Use `gridspace dead` to list, retry or remove dead entries.";
+        }
+    }
+
+    private static String matching(long count, boolean all) {
+        return (all ? "" : "At least ") + QuantityFormat.count(count, "matching entry is", "matching entries are");
     }
 
     /** States when a held entry becomes available again. */
@@ -75,7 +113,7 @@ sealed interface HeldEntryClaim extends DiagnosisClaim {
         public String text() {
             String left = leftMillis < 0 ? "" : " or its lease expires (" + QuantityFormat.time(leftMillis) + " left)";
             return switch (keeping) {
-                case FREE -> "";
+                case FREE, DELAYED, DEAD -> "";
                 case TAKEN -> "#" + entry + " becomes available again if that transaction aborts" + left + ".";
                 case WRITTEN -> "#" + entry + " is not visible to other clients until that transaction commits.";
                 case UNCONFIRMED ->

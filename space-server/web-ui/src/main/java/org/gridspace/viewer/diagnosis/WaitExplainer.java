@@ -13,8 +13,8 @@ import org.gridspace.insight.Answer;
 
 /**
  * Explains why a request is blocked, based on the space's analysis of its template. The possible causes are tried in
- * order: a matching entry that is held; a class that is unknown or has different fields; and then the causes of
- * {@link NoMatchAnalyzer}. Immutable.
+ * order: a matching entry that is held, delayed or dead; a class that is unknown or has different fields; and then the
+ * causes of {@link NoMatchAnalyzer}. Immutable.
  */
 public final class WaitExplainer {
     private static final long LONG_MILLIS = 60_000;

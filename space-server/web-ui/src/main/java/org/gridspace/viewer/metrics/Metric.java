@@ -21,6 +21,8 @@ public enum Metric {
     SPACE_LEADER("Whether this process leads the space, rather than only storing a replica.", "space"),
 
     SPACE_ENTRIES("Entries in the space.", "space"),
+    SPACE_DELAYED_ENTRIES("Entries that are absent until their due time.", "space"),
+    SPACE_DEAD_ENTRIES("Entries that have used up their attempts or were rejected.", "space"),
     SPACE_ENTRY_BYTES("Size of the fields of all entries.", "space"),
     SPACE_OPERATIONS_TOTAL(
             "Entries written, taken and read since this process first queried the space.", "space", "kind"),

@@ -1,5 +1,6 @@
 package org.gridspace.viewer.metrics;
 
+import java.util.function.ToLongFunction;
 import org.gridspace.insight.Answer;
 import org.gridspace.viewer.model.OperationCounter;
 
@@ -9,16 +10,10 @@ final class SpaceMetrics {
 
     static void report(Scrape scrape, String space, OperationCounter.Reading reading) {
         Answer.Figures figures = reading.figures();
-        scrape.set(
-                Metric.SPACE_ENTRIES,
-                figures.types().stream()
-                        .mapToDouble(Answer.TypeFigures::entries)
-                        .sum(),
-                space);
-        scrape.set(
-                Metric.SPACE_ENTRY_BYTES,
-                figures.types().stream().mapToDouble(Answer.TypeFigures::bytes).sum(),
-                space);
+        scrape.set(Metric.SPACE_ENTRIES, sum(figures, Answer.TypeFigures::entries), space);
+        scrape.set(Metric.SPACE_DELAYED_ENTRIES, sum(figures, Answer.TypeFigures::delayed), space);
+        scrape.set(Metric.SPACE_DEAD_ENTRIES, sum(figures, Answer.TypeFigures::dead), space);
+        scrape.set(Metric.SPACE_ENTRY_BYTES, sum(figures, Answer.TypeFigures::bytes), space);
         scrape.set(Metric.SPACE_OPERATIONS_TOTAL, reading.total().written(), space, "write");
         scrape.set(Metric.SPACE_OPERATIONS_TOTAL, reading.total().taken(), space, "take");
         scrape.set(Metric.SPACE_OPERATIONS_TOTAL, reading.total().read(), space, "read");
@@ -31,5 +26,9 @@ final class SpaceMetrics {
             scrape.set(Metric.SPACE_DISK_FREE_BYTES, figures.diskFree(), space);
             scrape.set(Metric.SPACE_DISK_SIZE_BYTES, figures.diskSize(), space);
         }
+    }
+
+    private static long sum(Answer.Figures figures, ToLongFunction<Answer.TypeFigures> figure) {
+        return figures.types().stream().mapToLong(figure).sum();
     }
 }

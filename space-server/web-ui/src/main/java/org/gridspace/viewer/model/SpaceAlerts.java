@@ -48,6 +48,7 @@ final class SpaceAlerts {
         addDisk(space, figures, alerts);
         addFollowersDisks(space, hosts, alerts);
         addHeap(space, figures, alerts);
+        addDeadEntries(space, figures, alerts);
         clients.forEach(client -> addListeners(client, figures.nowMillis(), alerts));
         transactions.stream().filter(each -> !each.holder().connected()).forEach(each -> alerts.add(orphan(each)));
         waits.stream()
@@ -103,6 +104,17 @@ final class SpaceAlerts {
      */
     private static String waited(BlockedRequestSummary line) {
         return line.sinceMillis() < 0 ? " is waiting" : " has waited " + QuantityFormat.time(line.sinceMillis());
+    }
+
+    private static void addDeadEntries(String space, Answer.Figures figures, List<SpaceOverview.Alert> alerts) {
+        long dead = figures.types().stream().mapToLong(Answer.TypeFigures::dead).sum();
+        if (dead > 0) {
+            alerts.add(new SpaceOverview.Alert(
+                    WaitDiagnosis.WARN,
+                    "The space " + space + " has " + QuantityFormat.count(dead, "dead entry.", "dead entries."),
+                    "No program receives a dead entry. `gridspace dead " + space + "` shows the reasons.",
+                    ""));
+        }
     }
 
     private static void addListeners(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {

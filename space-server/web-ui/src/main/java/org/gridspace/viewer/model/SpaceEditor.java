@@ -97,6 +97,8 @@ public final class SpaceEditor {
             String remedy = switch (hold.keeping()) {
                 case TOKEN -> "It disappears when the owner releases the lock.";
                 case UNCONFIRMED -> "Try again when that client's session has expired.";
+                case DELAYED -> "Try again when it is due.";
+                case DEAD -> "Use `gridspace dead` to retry or remove it.";
                 case FREE, WRITTEN, TAKEN, READ -> "Wait for the transaction to end, or abort it.";
             };
             throw new IllegalArgumentException(

@@ -93,7 +93,9 @@ public record SpaceOverview(
      * @param name the simple class name
      * @param className the binary class name
      * @param entries the number of entries
-     * @param held how many of them are held by transactions
+     * @param held how many of them are held by transactions, delayed or dead
+     * @param delayed how many of them are delayed
+     * @param dead how many of them are dead
      * @param bytes the total size of their fields
      * @param written writes per second
      * @param taken takes per second
@@ -107,6 +109,8 @@ public record SpaceOverview(
             String className,
             long entries,
             long held,
+            long delayed,
+            long dead,
             long bytes,
             double written,
             double taken,

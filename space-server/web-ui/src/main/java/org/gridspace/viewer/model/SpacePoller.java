@@ -358,6 +358,8 @@ public final class SpacePoller implements AutoCloseable {
                 type.className(),
                 figures.entries(),
                 figures.held(),
+                figures.delayed(),
+                figures.dead(),
                 figures.bytes(),
                 rates.written(),
                 rates.taken(),

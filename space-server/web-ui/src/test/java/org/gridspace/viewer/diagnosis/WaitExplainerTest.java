@@ -87,7 +87,9 @@ class WaitExplainerTest {
                     true,
                     0,
                     List.of(new Answer.Occurrence(there - finding.missedAlone(), 0, kinds(finding))),
-                    List.of());
+                    List.of(),
+                    0,
+                    0);
             var found = new Answer.Explanation(
                     wait, there, there, fitting, fitting.size(), List.of(finding), List.of(), 1, classes, 0, proof);
             return new WaitExplainer(found, className, TYPES, client -> "packer", NOW).verdict();

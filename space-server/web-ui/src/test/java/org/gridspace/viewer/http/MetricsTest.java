@@ -18,7 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.gridspace.client.Query;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
@@ -86,6 +90,29 @@ class MetricsTest {
 
     private static String scrape(URI server, String... headers) throws IOException {
         return send(server, "GET /metrics", headers.length == 0 ? new String[] {LOCAL} : headers);
+    }
+
+    @Test
+    void host_withDelayedAndDeadEntries_countsThem() throws Exception {
+        write(1);
+        var remote = new RemoteSpace(space.address());
+        try (MetricsServer host = host(null)) {
+            TypedSpace typed = remote.typed();
+            typed.claim(Query.of(ConsoleServerTest.Note.class), Retry.attempts(1), PATIENCE)
+                    .orElseThrow()
+                    .reject("illegible");
+            for (int i = 0; i < 2; i++) {
+                typed.writeAfter(new ConsoleServerTest.Note("later"), Duration.ofHours(1), TypedSpace.FOREVER);
+            }
+
+            assertThat(scrape(host.uri()))
+                    .contains(
+                            "gridspace_space_entries{" + LABEL + "} 3.0",
+                            "gridspace_space_delayed_entries{" + LABEL + "} 2.0",
+                            "gridspace_space_dead_entries{" + LABEL + "} 1.0");
+        } finally {
+            remote.client().close();
+        }
     }
 
     @Test

@@ -6,8 +6,8 @@ import java.util.function.LongPredicate;
 
 /**
  * Iterates over the entries of given types in ascending or descending ID order. Entries may be added and removed
- * between calls. An entry that exists during the whole iteration is returned exactly once, unless a transaction starts
- * or stops holding it.
+ * between calls. An entry that exists during the whole iteration is returned exactly once, unless it moves to another
+ * set.
  */
 public final class EntryScanner {
     private final boolean descending;
@@ -36,7 +36,7 @@ public final class EntryScanner {
      *
      * @param store the entries of the space
      * @param types the exact types to scan
-     * @param entrySets the sets to scan: the visible entries, the held entries, or both
+     * @param entrySets the sets to scan
      * @param beyond the ID after which the scan starts, in scan order
      * @param descending whether to scan in descending order
      */

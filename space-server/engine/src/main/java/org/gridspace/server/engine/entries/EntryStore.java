@@ -83,6 +83,16 @@ public final class EntryStore {
         return dead;
     }
 
+    /** Returns all sets. Each entry is in one of them. */
+    public List<IndexedEntrySet> sets() {
+        return sets;
+    }
+
+    /** Returns the number of entries of exactly one type, in all sets. */
+    public long count(TypeNode type) {
+        return sets.stream().mapToLong(set -> set.count(type)).sum();
+    }
+
     /** Returns the failed attempts and due times of the entries. */
     public AttemptTable attempts() {
         return attempts;

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.Row;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Scans entries to find out why a request is blocked. It examines at most {@value #MAX_ENTRIES} entries of the
  * request's types and records which of the template's field conditions (predicates) each entry fails. An entry that
- * satisfies all of them is being held by another client. If many entries fail the same predicate, that predicate is the
- * likely mistake.
+ * satisfies all of them is held by another client, delayed or dead. If many entries fail the same predicate, that
+ * predicate is the likely mistake.
  *
  * <p>Entries may be added and removed during the scan. Added entries are examined too, so the answer can state whether
  * it covers all current entries.
@@ -140,7 +141,7 @@ final class BlockedRequestScan implements InspectionTask {
         long candidateCount = 0;
         for (TypeNode type : state.types().nodes()) {
             if (query.canMatchType(type)) {
-                candidateCount += store.visible().count(type) + store.held().count(type);
+                candidateCount += store.count(type);
             }
         }
         return candidateCount;
@@ -148,13 +149,15 @@ final class BlockedRequestScan implements InspectionTask {
 
     private Answer.Proof proof(List<NearMissCollector.Candidate> close) {
         boolean whole = end && arrivals.isComplete();
-        boolean keptSeen = order.hasReturnedAllLocked() && arrivals.isComplete();
+        boolean keptSeen = order.hasReturnedAllUnavailable() && arrivals.isComplete();
         return new Answer.Proof(
                 whole,
                 whole || keptSeen && isListed(), // the request would already have received any unlocked match
                 matching.longStream().filter(this::isFree).count(),
                 occurrences(),
-                close.stream().map(NearMissCollector.Candidate::missed).toList());
+                close.stream().map(NearMissCollector.Candidate::missed).toList(),
+                matching.longStream().filter(store.delayed()::contains).count(),
+                matching.longStream().filter(store.dead()::contains).count());
     }
 
     private List<Answer.Occurrence> occurrences() {
@@ -181,15 +184,23 @@ final class BlockedRequestScan implements InspectionTask {
     }
 
     private boolean isFree(long id) {
-        return requester.canAccess(store.lockIfAny(id));
+        return store.attempts().get(id).isReady() && requester.canAccess(store.lockIfAny(id));
     }
 
     /** Returns the first matching entries: those available to the request now, then those that may become available. */
     private List<Row> matchingRows() {
-        return matching.longStream()
+        List<Long> sorted = matching.longStream()
                 .boxed()
-                .sorted(Comparator.comparingInt(this::distance).thenComparing(Comparator.naturalOrder()))
-                .limit(MAX_SHOWN)
+                .sorted(Comparator.<Long>comparingLong(id -> store.attempts().get(id).dueMillis())
+                        .thenComparingInt(this::distance)
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
+        return Stream.of(
+                        sorted.stream().limit(MAX_SHOWN),
+                        sorted.stream().filter(store.delayed()::contains).limit(1),
+                        sorted.stream().filter(store.dead()::contains).limit(1))
+                .flatMap(ids -> ids)
+                .distinct()
                 .map(id -> rowFactory.of(id, EntryRowFactory.LIST_FIELD_BYTES, requester))
                 .toList();
     }

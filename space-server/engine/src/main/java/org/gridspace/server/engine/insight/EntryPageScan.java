@@ -38,7 +38,7 @@ final class EntryPageScan implements InspectionTask {
         boolean newest = question.newestFirst();
         long beyond = newest && question.beyond() == 0 ? store.lastId() + 1 : question.beyond();
         this.reached = beyond;
-        this.scanner = EntryScanner.through(store, types, List.of(store.visible(), store.held()), beyond, newest);
+        this.scanner = EntryScanner.through(store, types, store.sets(), beyond, newest);
     }
 
     @Override

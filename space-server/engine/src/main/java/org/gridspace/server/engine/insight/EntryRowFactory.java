@@ -9,6 +9,7 @@ import org.gridspace.insight.Cell;
 import org.gridspace.insight.Row;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.command.SpaceTime;
+import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryLockOwner;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -72,9 +73,21 @@ final class EntryRowFactory {
         return new Cell(value.length, value.length <= maxBytes ? value : Arrays.copyOf(value, maxBytes));
     }
 
+    /** Returns when a transaction ends unless a lease is renewed. A claim has only the lease of its session. */
+    static long endMillis(Transaction transaction) {
+        Session session = transaction.session();
+        return transaction.claim() == null || session == null
+                ? transaction.expiresAtMillis()
+                : Math.min(transaction.expiresAtMillis(), session.expiresAtMillis());
+    }
+
     private Row.Hold hold(long id, @Nullable Transaction asking) {
+        AttemptTable.Row attempts = store.attempts().get(id);
         EntryLock lock = store.lockIfAny(id);
-        if (lock == null) {
+        if (!attempts.isReady()) {
+            Row.Keeping keeping = attempts.isDead() ? Row.Keeping.DEAD : Row.Keeping.DELAYED;
+            return new Row.Hold(keeping, 0, 0, attempts.dueMillis(), attempts.failedAttempts(), attempts.reason());
+        } else if (lock == null) {
             return Row.Hold.NONE;
         } else if (lock.taker() != null) {
             return by(Row.Keeping.TAKEN, lock.taker());
@@ -99,7 +112,7 @@ final class EntryRowFactory {
         } else if (holder instanceof Transaction transaction) {
             Session session = transaction.session();
             long client = session == null ? metadata.lastSessionOf(transaction.id()) : session.number();
-            return new Row.Hold(keeping, transaction.id(), client, transaction.expiresAtMillis());
+            return new Row.Hold(keeping, transaction.id(), client, endMillis(transaction));
         }
         return new Row.Hold(keeping, 0, 0, SpaceTime.NEVER);
     }

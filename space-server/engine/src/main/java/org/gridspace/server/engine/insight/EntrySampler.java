@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 import org.gridspace.server.engine.entries.EntryScanner;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.TypeNode;
@@ -13,7 +14,8 @@ import org.gridspace.server.engine.entries.TypeNode;
 /**
  * Iterates over the entries of given types in an order that makes a partial scan representative. It first returns the
  * locked entries, which are few and may be what blocks a request. It then returns the visible entries, round-robin from
- * segments that span the whole ID range. An entry may be returned in both phases.
+ * segments that span the whole ID range. The delayed and the dead entries are one more segment each, so that many of
+ * them cannot crowd out the others. An entry may be returned in both phases.
  */
 final class EntrySampler {
     private static final int SEGMENTS = 16;
@@ -24,6 +26,7 @@ final class EntrySampler {
     private final long[] locked;
     private final boolean hasAllLocked;
     private final Deque<Segment> segments = new ArrayDeque<>();
+    private final List<Segment> absent; // the delayed and the dead entries
     private int atLocked;
     private int turn;
 
@@ -35,6 +38,10 @@ final class EntrySampler {
         locked = locked(store, types);
         long last = store.lastId();
         long segmentSize = types.size() > MAX_TYPES ? last : last / SEGMENTS;
+        absent = Stream.of(store.delayed(), store.dead())
+                .map(set -> new Segment(EntryScanner.through(store, types, List.of(set), 0, false), last))
+                .toList();
+        segments.addAll(absent);
         long from = 0;
         while (from < last) {
             long to = last - from < 2 * segmentSize ? last : from + Math.max(1, segmentSize);
@@ -56,9 +63,9 @@ final class EntrySampler {
         return found.toLongArray();
     }
 
-    /** Returns whether all entries that were locked at the start have been returned. */
-    boolean hasReturnedAllLocked() {
-        return hasAllLocked && atLocked == locked.length;
+    /** Returns whether all entries that were locked, delayed or dead at the start have been returned. */
+    boolean hasReturnedAllUnavailable() {
+        return hasAllLocked && atLocked == locked.length && absent.stream().noneMatch(segments::contains);
     }
 
     /**

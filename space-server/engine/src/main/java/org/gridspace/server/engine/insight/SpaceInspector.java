@@ -139,15 +139,17 @@ public final class SpaceInspector {
 
     private Answer.TypeFigures figures(TypeNode node) {
         TypeStatistics statistics = node.statistics();
-        long held = store.held().count(node);
+        long entries = store.count(node);
         return new Answer.TypeFigures(
                 node.id(),
-                store.visible().count(node) + held,
-                held,
+                entries,
+                entries - store.visible().count(node),
                 statistics.bytes(),
                 statistics.written(),
                 statistics.taken(),
-                statistics.timesRead());
+                statistics.timesRead(),
+                store.delayed().count(node),
+                store.dead().count(node));
     }
 
     private byte[] fieldChunk(Question.ReadField read) {
@@ -215,7 +217,7 @@ public final class SpaceInspector {
                 transaction.id(),
                 session == null ? metadata.lastSessionOf(transaction.id()) : session.number(),
                 metadata.transactionBegan(transaction.id()),
-                transaction.expiresAtMillis(),
+                EntryRowFactory.endMillis(transaction),
                 transaction.written().size(),
                 transaction.taken().size(),
                 transaction.read().size(),
