@@ -220,7 +220,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         CommitCall commit;
         try {
             commit = SessionClaim.prepare(results, leaseMillis);
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | Error e) {
             return fail(claim, "cannot write the handler's results: " + e, null);
         }
         CompletableFuture<Void> sent = claim.send(commit, awaited);

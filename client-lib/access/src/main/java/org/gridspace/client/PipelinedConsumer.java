@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private static final long AHEAD_MILLIS = 50;
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int IDLE_TICKS = 10;
     private static final long POSTPONE_MILLIS = 10_000;
 
     private final HandlerRunner<T> runner;
@@ -41,7 +42,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private final Queue<SessionClaim<T>> claimed = new ArrayDeque<>();
     private @Nullable PendingMatch<List<SessionClaim<T>>> request;
     private @Nullable Throwable claimFailure;
-    private boolean hasFoundNothing; // since the last verdict
+    private int idleTicks; // for which no entry is claimed ahead, because the last request has found none
     private int running;
     private int ahead = 1;
     private int finished; // since the last tick
@@ -105,7 +106,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
         int missing = runner.slots() - running - claimed.size();
         int free = Math.min(RequestLimits.CLAIMED_ENTRIES, Math.max(0, missing));
         int further = claimsAhead ? ahead + Math.min(0, missing) : 0;
-        if (request == null && claimFailure == null && (free > 0 || further >= batchSize() && !hasFoundNothing)) {
+        if (request == null && claimFailure == null && (free > 0 || further >= batchSize() && idleTicks == 0)) {
             request = newClaim(session, free, further).start();
             request.future().whenComplete((found, problem) -> events.add(() -> onClaimed(found, problem)));
         }
@@ -115,7 +116,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
         request = null;
         claimFailure = problem;
         if (problem == null) {
-            hasFoundNothing = found.isEmpty();
+            idleTicks = found.isEmpty() ? IDLE_TICKS : 0;
             found.ifPresent(claimed::addAll);
         }
     }
@@ -144,7 +145,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private void onVerdict(SessionClaim<T> claim, Verdict verdict) {
         running--;
         finished++;
-        hasFoundNothing = false;
+        idleTicks = 0;
         if (verdict instanceof HandlerRunner.Handled handled) {
             ending.add(commit(claim, handled.results(), false));
         } else if (verdict instanceof HandlerRunner.Failed failed) {
@@ -165,6 +166,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
         long recent = finished * TimeUnit.MILLISECONDS.toNanos(AHEAD_MILLIS) / elapsedNanos;
         ahead = (int) Math.max(1, Math.min(RequestLimits.CLAIMED_ENTRIES, recent));
         finished = 0;
+        idleTicks = Math.max(0, idleTicks - 1);
         tickedAtNanos += elapsedNanos;
         ending.removeIf(CompletableFuture::isDone);
         if (running > 0) {

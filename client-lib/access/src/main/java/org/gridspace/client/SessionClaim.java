@@ -48,7 +48,7 @@ final class SessionClaim<T> implements Claim<T> {
         try {
             entry = query.unpack(packed);
             return null;
-        } catch (RuntimeException | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | Error e) {
             return e instanceof EntryUnusable ? String.valueOf(e.getMessage()) : "cannot unpack the entry: " + e;
         }
     }

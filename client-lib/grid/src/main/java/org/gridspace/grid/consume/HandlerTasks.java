@@ -194,6 +194,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
             this.receiver = receiver;
         }
 
+        @SuppressWarnings("checkstyle:IllegalCatch") // the entry's serialization methods run
         void submit() {
             TaskFuture<@Nullable Object> future = future(entry);
             future.setHandlerAttempt(attempt);
@@ -205,7 +206,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
                 end(future, new Returned());
             } catch (GridException e) {
                 end(future, new Postponed(String.valueOf(e.getMessage())));
-            } catch (RuntimeException | StackOverflowError e) {
+            } catch (RuntimeException | Error e) {
                 end(future, new Failed("cannot send the entry to a worker: " + StackTraces.summary(e), null));
             }
         }

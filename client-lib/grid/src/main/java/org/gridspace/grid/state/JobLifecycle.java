@@ -85,7 +85,8 @@ public final class JobLifecycle {
         lock.lock();
         try {
             awaitRoom();
-            var submitted = new SubmittedTask(nextNumber++, future);
+            var submitted = new SubmittedTask(nextNumber, future);
+            nextNumber = following(nextNumber);
             admitted++;
             counters.submitted();
             statistics.onSubmitted(unfinished.size(), submitted.isBatch());
@@ -108,6 +109,11 @@ public final class JobLifecycle {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Counts up, and starts again at 0 after the largest {@code int}. A consumer's job can get that far within days. */
+    static int following(int number) {
+        return (number + 1) & Integer.MAX_VALUE;
     }
 
     /** Returns the number of the next task. */

@@ -33,7 +33,7 @@ public final class TaskCounters {
     }
 
     void submitted() {
-        submitted.incrementAndGet();
+        submitted.updateAndGet(JobLifecycle::following);
     }
 
     public void failed() {

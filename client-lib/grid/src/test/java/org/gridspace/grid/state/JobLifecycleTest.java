@@ -37,6 +37,12 @@ class JobLifecycleTest {
     }
 
     @Test
+    void following_theLargestNumber_isNotNegative() {
+        assertThat(JobLifecycle.following(Integer.MAX_VALUE - 1)).isEqualTo(Integer.MAX_VALUE);
+        assertThat(JobLifecycle.following(Integer.MAX_VALUE)).isZero();
+    }
+
+    @Test
     void shutdown_repeated_leavesOnce() {
         life.shutdown();
         life.shutdown();

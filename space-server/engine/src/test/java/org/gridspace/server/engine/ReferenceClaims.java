@@ -119,8 +119,13 @@ final class ReferenceClaims {
                 space.deals.get(id), "the program that had claimed it has crashed, hung or lost its connection"));
     }
 
-    void fail(Deal deal, String reason) {
-        decide(deal, Kind.FAILED, 0, reason);
+    void fail(Deal deal, String cause) {
+        Item item = space.items.get(deal.claimed);
+        String reason = cause;
+        if (item != null && item.failures > 0) {
+            reason = item.reason.startsWith(cause) ? item.reason : cause + "; before that: " + item.reason;
+        }
+        decide(deal, Kind.FAILED, 0, reason.length() > 1024 ? reason.substring(0, 1024) : reason);
     }
 
     private void decide(Deal deal, Kind kind, long delay, String reason) {

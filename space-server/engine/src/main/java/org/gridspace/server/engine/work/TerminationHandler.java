@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.work;
 
+import org.gridspace.vocabulary.RequestLimits;
 import it.unimi.dsi.fastutil.longs.LongCollection;
 import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongList;
@@ -138,9 +139,17 @@ public final class TerminationHandler {
         endSession(session, true);
     }
 
-    /** Counts a failed attempt if the transaction is a claim. The caller must then abort the transaction. */
-    void failClaim(Transaction transaction, String reason) {
-        releaseClaim(transaction, ClaimRequest.Release.Kind.FAILED, 0, reason);
+    /**
+     * Counts a failed attempt if the transaction is a claim. The caller must then abort the transaction. The entry may be
+     * blameless this time, so it also keeps the reason for its previous failure.
+     */
+    void failClaim(Transaction transaction, String cause) {
+        Transaction.Claim claim = transaction.claim();
+        if (claim != null) {
+            String before = store.attempts().get(claim.entryId()).reason();
+            String reason = before.startsWith(cause) ? before : before.isEmpty() ? cause : cause + "; before that: " + before;
+            releaseClaim(transaction, ClaimRequest.Release.Kind.FAILED, 0, reason.substring(0, Math.min(reason.length(), RequestLimits.REASON_CHARS)));
+        }
     }
 
     /** Decides what becomes of a claimed entry that still exists. The caller must then abort the transaction. */
