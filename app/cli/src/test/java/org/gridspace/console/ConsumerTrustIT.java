@@ -1,37 +1,41 @@
 package org.gridspace.console;
 
-import org.gridspace.client.TypedSpace;
-import org.junit.jupiter.api.Test;
-import org.gridspace.keys.Role;
-import org.gridspace.client.Retry;
-import org.gridspace.client.ResultOptions;
-import org.gridspace.client.Query;
-import java.util.List;
-import org.gridspace.grid.JobOptions;
-import java.util.stream.IntStream;
-import org.gridspace.keys.Identity;
-import org.gridspace.grid.GridExecutor;
-import org.gridspace.grid.Grid;
-import org.gridspace.client.EntryHandler;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.gridspace.client.Claim;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AfterAll;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.EntryHandler;
+import org.gridspace.client.Query;
+import org.gridspace.client.ResultOptions;
+import org.gridspace.client.Retry;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.Role;
+import org.gridspace.server.access.AccessRules;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -96,14 +100,26 @@ class ConsumerTrustIT {
 
     private WorkerNode worker(String member, Role role, String owner) throws Exception {
         Identity identity = Identity.load(secured.issue(member, role, owner));
-        WorkerNode worker = WorkerNode.start(WorkerConfig.of(secured.network(identity), SourceCheckout.file("policy/worker.policy"))
-                .withSlots(1).withHold(Duration.ofMinutes(1)));
+        WorkerNode worker =
+                WorkerNode.start(WorkerConfig.of(secured.network(identity), SourceCheckout.file("policy/worker.policy"))
+                        .withSlots(1)
+                        .withHold(Duration.ofMinutes(1)));
         assertThat(worker.awaitRegistered(LONG)).isTrue();
         return worker;
     }
 
+    private void startTrustedWorker() throws Exception {
+        if (trusted == null) {
+            trusted = secured.closing(worker("jos-server", Role.WORKER, "jo"));
+        }
+    }
+
     private void write(String action, int from, int to) {
-        space.writeAll(IntStream.range(from, to).mapToObj(number -> new Work(action, number)).toList(), TypedSpace.FOREVER);
+        space.writeAll(
+                IntStream.range(from, to)
+                        .mapToObj(number -> new Work(action, number))
+                        .toList(),
+                TypedSpace.FOREVER);
     }
 
     private List<Done> awaitResults(int count) {
@@ -130,6 +146,20 @@ class ConsumerTrustIT {
     }
 
     @Test
+    @Order(1)
+    void consumer_withoutAWorker_leavesItsEntriesToAnother() {
+        write("plain", 0, 2);
+        try (GridExecutor pool = grid.executor("stranded")) {
+            pool.consume(WORK, TWICE, new Handler());
+            await().atMost(LONG).until(() -> space.contents(WORK).count() == 0);
+
+            try (EntryConsumer other = space.consume(WORK, 2, new Handler())) {
+                assertThat(awaitResults(2)).hasSize(2);
+            }
+        }
+    }
+
+    @Test
     @Order(2)
     void lender_failsOrForgesSomeEntries_handlesTheOthersButKillsAndWritesNothing() throws Exception {
         write("fail", 0, 2);
@@ -141,9 +171,12 @@ class ConsumerTrustIT {
             assertThat(awaitResults(20)).hasSize(20).noneMatch(Done::isTrusted).allMatch(done -> done.number() >= 4);
             assertThat(space.dead(WORK)).isEmpty();
 
-            trusted = secured.closing(worker("jos-server", Role.WORKER, "jo"));
+            startTrustedWorker();
 
-            assertThat(awaitResults(24)).hasSize(24).filteredOn(done -> done.number() < 4).allMatch(Done::isTrusted);
+            assertThat(awaitResults(24))
+                    .hasSize(24)
+                    .filteredOn(done -> done.number() < 4)
+                    .allMatch(Done::isTrusted);
         }
         assertThat(space.dead(WORK)).isEmpty();
         assertThat(space.contents(Query.of(Payment.class))).isEmpty();
@@ -153,15 +186,37 @@ class ConsumerTrustIT {
     @ValueSource(booleans = {false, true})
     @Order(3)
     void consumer_namesNoClass_usesOnlyTrustedWorkers(boolean picksWorkers) throws Exception {
-        if (trusted == null) {
-            trusted = secured.closing(worker("jos-server", Role.WORKER, "jo"));
-        }
+        startTrustedWorker();
         write("plain", 0, 300);
         JobOptions.Builder options = JobOptions.builder();
         try (GridExecutor pool = grid.executor("trusted", (picksWorkers ? options.pickWorkers() : options).build())) {
             pool.consume(WORK, new Handler());
 
             assertThat(awaitResults(300)).hasSize(300).doesNotHaveDuplicates().allMatch(Done::isTrusted);
+        }
+    }
+
+    @Test
+    @Order(4)
+    void consumer_memberIsAtItsLimit_drainsTheEntries() throws Exception {
+        startTrustedWorker();
+        try (GridExecutor pool = grid.executor("limited");
+                SpaceClient admin = SpaceClient.connect(space.standard().address(), secured.admin())) {
+            admin.onlooker()
+                    .access(AccessRules.DEFAULT.text() + "jos-laptop entries=1000 main")
+                    .get();
+            List<Work> backlog = IntStream.range(0, 2_000)
+                    .mapToObj(number -> new Work("plain", number))
+                    .toList();
+            assertThatThrownBy(() -> backlog.forEach(work -> space.write(work, TypedSpace.FOREVER)))
+                    .hasMessageContaining("entries=1000");
+
+            long written = space.contents(WORK).count();
+
+            pool.consume(WORK, TWICE, new Handler());
+
+            assertThat(awaitResults((int) written)).hasSize((int) written).doesNotHaveDuplicates();
+            assertThat(space.dead(WORK)).isEmpty();
         }
     }
 }

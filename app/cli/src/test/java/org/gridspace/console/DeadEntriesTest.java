@@ -121,7 +121,8 @@ class DeadEntriesTest {
     }
 
     private List<JsonNode> listed(String... arguments) throws IOException {
-        Ran ran = run("dead", Stream.concat(Stream.of("--json"), Stream.of(arguments)).toArray(String[]::new));
+        Ran ran = run(
+                "dead", Stream.concat(Stream.of("--json"), Stream.of(arguments)).toArray(String[]::new));
         assertThat(ran.exitCode()).as(ran.err()).isZero();
         var entries = new ArrayList<JsonNode>();
         for (String line : ran.out().lines().toList()) {
@@ -171,7 +172,8 @@ class DeadEntriesTest {
     void retryAndRemove_withConditions_changeOnlyTheListedEntries() throws Exception {
         rejectOrders(6);
 
-        assertThat(run("dead", ORDER, "state=PAID", "amount>1", "--retry").out()).contains("2 dead entries were revived");
+        assertThat(run("dead", ORDER, "state=PAID", "amount>1", "--retry").out())
+                .contains("2 dead entries were revived");
         assertThat(run("dead", ORDER, "amount=2", "--remove", "--json").out()).contains("{\"removed\":1}");
 
         assertThat(amounts()).containsExactly(0, 1, 4);
@@ -192,7 +194,9 @@ class DeadEntriesTest {
                         new EntryType.Field("stamp", "java.lang.String"),
                         new EntryType.Field("to", "java.lang.String")))));
         byte[] fields = PackedFields.pack(new byte[][] {null, FieldValueTextConverter.parse("string", "ada")});
-        remote.client().writePacked(new PackedEntry(stamped, fields), Long.MAX_VALUE).get();
+        remote.client()
+                .writePacked(new PackedEntry(stamped, fields), Long.MAX_VALUE)
+                .get();
         claim(Query.of(Letter.class)).reject("version");
 
         assertThat(listed(letter, "to=ada"))
@@ -226,7 +230,8 @@ class DeadEntriesTest {
         rejectOrders(1);
         var waiting = CompletableFuture.supplyAsync(() -> run("dead", ORDER, "amount=9", "--timeout", "60s"));
 
-        assertThat(run("dead", ORDER, "amount=9", "--timeout", "50ms").exitCode()).isEqualTo(1);
+        assertThat(run("dead", ORDER, "amount=9", "--timeout", "50ms").exitCode())
+                .isEqualTo(1);
         reject(new Order(9), "late");
 
         assertThat(waiting.get().out()).contains("late").doesNotContain("no stock");
@@ -263,7 +268,8 @@ class DeadEntriesTest {
     void transactions_withAClaim_showsTheLeaseOfItsSession() throws Exception {
         space.write(new Order(1), TypedSpace.FOREVER);
         try (Claim<Order> claim = claim(ORDERS)) {
-            JsonNode open = new ObjectMapper().readTree(run("transactions", "--json").out());
+            JsonNode open =
+                    new ObjectMapper().readTree(run("transactions", "--json").out());
             claim.commit(List.of());
 
             assertThat(open.at("/transactions/0/leftMillis").asLong()).isBetween(1L, 600_000L);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -33,6 +34,8 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     private static final System.Logger LOG = System.getLogger(EntryConsumer.class.getName());
     private static final Backoff PAUSE_MILLIS = new Backoff(50, 1_000);
 
+    private static final long POSTPONE_MILLIS = 10_000;
+
     /** A warning costs ten tokens, so there are ten at once, and then one in ten seconds. */
     private static final int WARNING_COST = 10;
 
@@ -44,11 +47,12 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     private final long outageNanos = Timeout.SPACE_OUTAGE.nanos();
     private final TokenBucket warnings = new TokenBucket(1, 10L * WARNING_COST, System.nanoTime());
     private final CountDownLatch stopping = new CountDownLatch(1);
-    private final CountDownLatch ended = new CountDownLatch(1);
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final Supplier<CompletableFuture<?>> exitAction = this::onExit;
     private final AtomicReference<@Nullable GridException> failure = new AtomicReference<>();
     private volatile SpaceClient client;
+    private volatile boolean isRefused; // whether the space has refused results since the last pause
     private volatile String obstacle = ""; // why claims fail at present; written under the monitor
     private long pauseMillis; // guarded by this, as is the next field
     private long obstacleSinceNanos;
@@ -96,11 +100,28 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         } catch (InterruptedException | RuntimeException | Error e) {
             stop(new GridUnavailable(this + " has ended unexpectedly: " + e, e));
         } finally {
-            threads.remove(Thread.currentThread());
-            if (threads.isEmpty()) {
-                SpaceClients.removeExitAction(exitAction);
-                ended.countDown();
-            }
+            onThreadEnded(Thread.currentThread());
+        }
+    }
+
+    /** Records that a thread will do no more work. */
+    final void onThreadEnded(Thread thread) {
+        threads.remove(thread);
+        if (threads.isEmpty()) {
+            SpaceClients.removeExitAction(exitAction);
+            ended.complete(null);
+        }
+    }
+
+    final CompletableFuture<Void> ended() {
+        return ended;
+    }
+
+    private void awaitEnd() throws InterruptedException {
+        try {
+            ended.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("internal error: the end of a consumer never fails", e);
         }
     }
 
@@ -119,7 +140,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
 
     @Override
     public final void await() throws InterruptedException {
-        ended.await();
+        awaitEnd();
         GridException why = failure.get();
         if (why != null) {
             throw why;
@@ -131,7 +152,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         stop(null);
         try {
             if (!threads.contains(Thread.currentThread())) {
-                ended.await();
+                awaitEnd();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -140,6 +161,11 @@ abstract class ConsumerCore<T> implements EntryConsumer {
 
     /** Returns a session in which to claim. If there is none at present, pauses and returns null. */
     final @Nullable Session session() throws InterruptedException {
+        if (isRefused) { // the next handler would run in vain too
+            stopping.await(PAUSE_MILLIS.longest(), TimeUnit.MILLISECONDS);
+            isRefused = false;
+            return null;
+        }
         try {
             Session session = ClaimOperations.open(client);
             if (session.version() >= ClaimRequest.SINCE) {
@@ -172,7 +198,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         if (client.isClosed() || denial != null) {
             stop(denial);
         } else if (why instanceof RequestDenied) { // a limit of the space
-            warn("cannot claim an entry, and tries again: " + why.getMessage(), null);
+            warn("cannot claim an entry, and tries again: " + why.getMessage());
             stopping.await(PAUSE_MILLIS.longest(), TimeUnit.MILLISECONDS);
         } else if (pause("waits for the space " + client.address().name() + ", which is unreachable") > outageNanos) {
             stop(new GridUnavailable(
@@ -234,8 +260,9 @@ abstract class ConsumerCore<T> implements EntryConsumer {
 
     private void onCommitFailed(SessionClaim<T> claim, Throwable problem) {
         RuntimeException why = TypedExceptionTranslator.translate(problem);
-        if (why instanceof RequestDenied) {
-            fail(claim, "cannot write the handler's results: " + why.getMessage(), null);
+        if (why instanceof RequestDenied) { // a limit of the space, which is not this entry's fault
+            isRefused = true;
+            postpone(claim, "cannot write the handler's results: " + why.getMessage());
             return;
         } else if (why instanceof PolicyDenied || why instanceof LeaseExpired) { // no other entry would fare better
             stop(
@@ -243,7 +270,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
                             ? denied
                             : new TransactionEnded(String.valueOf(why.getMessage()), why));
         } else if (!client.isClosed()) {
-            warn("has lost its claim of " + claim + ", which may be handled again: " + why.getMessage(), null);
+            warn("has lost its claim of " + claim + ", which may be handled again: " + why.getMessage());
         }
         claim.abort();
     }
@@ -251,17 +278,24 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     /** Fails an attempt. {@code thrown} is the handler's exception, if there is one. */
     final CompletableFuture<Void> fail(SessionClaim<T> claim, String reason, @Nullable Throwable thrown) {
         String next = claim.isLast() ? "It is now dead; see `gridspace dead`" : "It will be retried";
-        warn(
-                "has failed attempt " + claim.attempt() + " of " + claim + ": " + SessionClaim.cleaned(reason) + ". "
-                        + next,
-                claim.attempt() == 1 ? thrown : null);
+        warn("has failed attempt " + claim.attempt() + " of " + claim + ": " + SessionClaim.cleaned(reason) + ". "
+                + next);
+        if (thrown != null) {
+            LOG.log(Level.DEBUG, "The handler has thrown this exception", thrown);
+        }
         return claim.fail(reason);
     }
 
+    /** Delays an entry without counting an attempt. */
+    final CompletableFuture<Void> postpone(SessionClaim<T> claim, String reason) {
+        warn("postpones " + claim + ": " + SessionClaim.cleaned(reason));
+        return claim.send(ClaimRequest.Release.Kind.POSTPONED, POSTPONE_MILLIS, reason);
+    }
+
     /** Logs a warning, unless there have been many recently. */
-    final void warn(String what, @Nullable Throwable thrown) {
+    private void warn(String what) {
         if (warnings.tryTake(WARNING_COST, System.nanoTime())) {
-            LOG.log(Level.WARNING, this + " " + what, thrown);
+            LOG.log(Level.WARNING, "{0} {1}", this, what);
         }
     }
 

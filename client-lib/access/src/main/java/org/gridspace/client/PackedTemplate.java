@@ -62,7 +62,8 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
     PackedTemplate unordered() {
         return hasOrder()
                 ? new PackedTemplate(
-                        entry, conditions.stream().filter(each -> !each.isOrder()).toList())
+                        entry,
+                        conditions.stream().filter(each -> !each.isOrder()).toList())
                 : this;
     }
 

@@ -2,9 +2,11 @@ package org.gridspace.client;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -13,7 +15,6 @@ import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.HandlerRunner.Verdict;
 import org.gridspace.client.session.Session;
 import org.gridspace.vocabulary.RequestLimits;
-import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +29,6 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private static final long AHEAD_MILLIS = 50;
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int IDLE_TICKS = 10;
-    private static final long POSTPONE_MILLIS = 10_000;
 
     private final HandlerRunner<T> runner;
 
@@ -39,11 +39,12 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
 
     // The remaining fields are confined to the consumer's thread.
     private final List<CompletableFuture<Void>> ending = new ArrayList<>();
+    private final Set<SessionClaim<T>> running = new HashSet<>();
     private final Queue<SessionClaim<T>> claimed = new ArrayDeque<>();
     private @Nullable PendingMatch<List<SessionClaim<T>>> request;
     private @Nullable Throwable claimFailure;
     private int idleTicks; // for which no entry is claimed ahead, because the last request has found none
-    private int running;
+
     private int ahead = 1;
     private int finished; // since the last tick
     private long tickedAtNanos = System.nanoTime();
@@ -57,8 +58,20 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     @Override
     void run() throws InterruptedException {
         runner.closed().thenAccept(why -> stop(why.orElse(null)));
+        try {
+            runUntilStopped();
+        } finally { // nothing is left unless the loop has failed, but the session outlives this consumer
+            if (request != null) {
+                request.withdraw().thenAccept(found -> found.ifPresent(claims -> claims.forEach(SessionClaim::abort)));
+            }
+            running.forEach(SessionClaim::abort);
+            claimed.forEach(SessionClaim::abort);
+        }
+    }
+
+    private void runUntilStopped() throws InterruptedException {
         List<Runnable> due = new ArrayList<>();
-        while (!isStopping() || running > 0 || request != null) {
+        while (!isStopping() || !running.isEmpty() || request != null) {
             Session session = isStopping() ? null : session();
             events.drainTo(due);
             if (session == null) {
@@ -75,7 +88,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
             if (claimFailure != null) {
                 onClaimFailed(claimFailure);
                 claimFailure = null;
-            } else if (running > 0 || request != null) {
+            } else if (!running.isEmpty() || request != null) {
                 awaitEvent(due);
             }
         }
@@ -86,7 +99,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
         if (request != null && isStopping()) {
             request.withdraw();
         }
-        Runnable event = events.poll(running > 0 ? TICK_NANOS : Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        Runnable event = events.poll(!running.isEmpty() ? TICK_NANOS : Long.MAX_VALUE, TimeUnit.NANOSECONDS);
         if (event != null) {
             due.add(event);
         }
@@ -103,7 +116,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     }
 
     private void claimIfNeeded(Session session) {
-        int missing = runner.slots() - running - claimed.size();
+        int missing = runner.slots() - running.size() - claimed.size();
         int free = Math.min(RequestLimits.CLAIMED_ENTRIES, Math.max(0, missing));
         int further = claimsAhead ? ahead + Math.min(0, missing) : 0;
         if (request == null && claimFailure == null && (free > 0 || further >= batchSize() && idleTicks == 0)) {
@@ -127,12 +140,8 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
             SessionClaim<T> claim = claimed.remove();
             CompletableFuture<Void> ended = endIfUnusable(claim);
             if (ended == null) {
-                running++;
-                runner.start(
-                        claim.entry(),
-                        claim.isLast(),
-                        batchSize > 1 && claim.attempt() == 1,
-                        verdict -> events.add(() -> onVerdict(claim, verdict)));
+                running.add(claim);
+                runner.start(claim.entry(), claim.isLast(), batchSize > 1 && claim.attempt() == 1, new Attempt(claim));
             } else {
                 ending.add(ended);
             }
@@ -143,16 +152,16 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     }
 
     private void onVerdict(SessionClaim<T> claim, Verdict verdict) {
-        running--;
-        finished++;
+        running.remove(claim);
         idleTicks = 0;
         if (verdict instanceof HandlerRunner.Handled handled) {
+            finished++;
             ending.add(commit(claim, handled.results(), false));
         } else if (verdict instanceof HandlerRunner.Failed failed) {
+            finished++;
             ending.add(fail(claim, failed.reason(), failed.thrown()));
         } else if (verdict instanceof HandlerRunner.Postponed postponed) {
-            warn("postpones " + claim + ": " + SessionClaim.cleaned(postponed.reason()), null);
-            ending.add(claim.send(ClaimRequest.Release.Kind.POSTPONED, POSTPONE_MILLIS, postponed.reason()));
+            ending.add(postpone(claim, postponed.reason()));
         } else {
             ending.add(claim.abort());
         }
@@ -169,8 +178,26 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
         idleTicks = Math.max(0, idleTicks - 1);
         tickedAtNanos += elapsedNanos;
         ending.removeIf(CompletableFuture::isDone);
-        if (running > 0) {
+        if (!running.isEmpty()) {
             runner.tick(isStopping());
+        }
+    }
+
+    private final class Attempt implements HandlerRunner.Receiver {
+        private final SessionClaim<T> claim;
+
+        Attempt(SessionClaim<T> claim) {
+            this.claim = claim;
+        }
+
+        @Override
+        public void accept(Verdict verdict) {
+            events.add(() -> onVerdict(claim, verdict));
+        }
+
+        @Override
+        public boolean isLost() {
+            return claim.isLost();
         }
     }
 }

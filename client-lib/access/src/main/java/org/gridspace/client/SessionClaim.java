@@ -63,6 +63,11 @@ final class SessionClaim<T> implements Claim<T> {
         return claimed.failedAttempts() + 1;
     }
 
+    /** Returns whether the claim has ended with its session, so that no decision can take effect. */
+    boolean isLost() {
+        return session.isClosed();
+    }
+
     /** Returns whether the entry is dead if this attempt fails. */
     boolean isLast() {
         return attempt() >= retry.attempts();

@@ -117,18 +117,19 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
         }
     }
 
-    /** An exit is orderly for all entries, except for one whose handler has caused it. */
+    /** Lets the handlers finish for as long as the JVM waits. An exit counts only against an entry whose handler has caused it. */
     @Override
     CompletableFuture<?> onExit() {
         stop(null);
-        List<CompletableFuture<?>> failed = new ArrayList<>();
+        List<CompletableFuture<?>> awaited = new ArrayList<>(List.of(ended()));
         slots.forEach((thread, slot) -> {
             SessionClaim<T> claim = slot.running;
             if (claim != null && Stream.of(thread.getStackTrace()).anyMatch(ThreadConsumer::isExit)) {
-                failed.add(claim.fail("the handler called System.exit"));
+                awaited.add(claim.fail("the handler called System.exit"));
+                onThreadEnded(thread);
             }
         });
-        return CompletableFuture.allOf(failed.toArray(CompletableFuture[]::new));
+        return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new));
     }
 
     private static boolean isExit(StackTraceElement frame) {

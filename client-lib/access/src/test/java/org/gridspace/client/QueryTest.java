@@ -77,7 +77,8 @@ class QueryTest {
     @Test
     void orderBy_inAnyRequest_requiresVersion6() {
         var plain = new Template(1, new byte[1]);
-        var ordered = new Template(1, new byte[1], ORDERS.orderBy("amount").template().conditions());
+        var ordered =
+                new Template(1, new byte[1], ORDERS.orderBy("amount").template().conditions());
         List<Template> both = List.of(plain, ordered);
         var match = new Request.Match(1, MatchKind.TAKE, 0, ordered, 0, 0);
 

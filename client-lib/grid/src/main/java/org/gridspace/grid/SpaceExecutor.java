@@ -356,8 +356,8 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
 
     @Override
     public void close() {
-        consumers.forEach(EntryConsumer::close);
         shutdown();
+        consumers.forEach(EntryConsumer::close);
         boolean interrupted = false;
         try {
             boolean terminated = false;

@@ -39,7 +39,10 @@ public final class StackTraces {
         }
     }
 
-    /** Returns the text of an exception, followed by that of its root cause if the first does not contain it. */
+    /**
+     * Describes an exception in one line: its text, that of its root cause if the first does not contain it, and the first frame of the
+     * root cause that is outside the JDK.
+     */
     @SuppressWarnings("checkstyle:IllegalCatch") // a program's exception may override its methods
     public static String summary(Throwable thrown) {
         try {
@@ -48,7 +51,13 @@ public final class StackTraces {
                 root = root.getCause();
             }
             String text = String.valueOf(thrown.toString());
-            return text.contains(root.toString()) ? text : text + ", caused by " + root;
+            text = text.contains(root.toString()) ? text : text + ", caused by " + root;
+            for (StackTraceElement frame : root.getStackTrace()) {
+                if (frame.getFileName() != null && !frame.getClassName().matches("(javax?|jdk|sun)\\..*")) {
+                    return text + ", at " + frame.getFileName() + ":" + frame.getLineNumber();
+                }
+            }
+            return text;
         } catch (RuntimeException | StackOverflowError e) {
             return thrown.getClass().getName();
         }

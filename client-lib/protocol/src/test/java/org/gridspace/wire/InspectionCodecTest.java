@@ -132,7 +132,9 @@ class InspectionCodecTest {
                 new Row.Hold(Row.Keeping.DEAD, 0, 0, Long.MAX_VALUE, 5, "bad address"),
                 2);
         List<Answer> asTaken = answersWith(
-                new Row.Hold(Row.Keeping.TAKEN, 0, 0, 70_000), new Row.Hold(Row.Keeping.TAKEN, 0, 0, Long.MAX_VALUE), 0);
+                new Row.Hold(Row.Keeping.TAKEN, 0, 0, 70_000),
+                new Row.Hold(Row.Keeping.TAKEN, 0, 0, Long.MAX_VALUE),
+                0);
 
         for (int i = 0; i < actual.size(); i++) {
             assertThat(sent(actual.get(i), true)).usingRecursiveComparison().isEqualTo(actual.get(i));

@@ -39,7 +39,11 @@ class WireFormatTest {
                         .map(Object::getClass)
                         .distinct())
                 .containsExactlyInAnyOrder(messages(Request.class));
-        assertThat(Stream.of(Samples.replies(), Samples.repliesSince2(), Samples.repliesSince3(), Samples.repliesSince6())
+        assertThat(Stream.of(
+                                Samples.replies(),
+                                Samples.repliesSince2(),
+                                Samples.repliesSince3(),
+                                Samples.repliesSince6())
                         .flatMap(samples -> samples.values().stream())
                         .map(Object::getClass)
                         .distinct())

@@ -52,6 +52,9 @@ final class DeadEntryScan {
     private static Found found(AttemptedEntry dead, Map<Integer, EntryType> types) {
         EntryType type = Objects.requireNonNull(types.get(dead.entry().typeId()));
         return new Found(
-                dead.entry().entryId(), new PackedEntry(type, dead.entry().fields()), dead.failedAttempts(), dead.reason());
+                dead.entry().entryId(),
+                new PackedEntry(type, dead.entry().fields()),
+                dead.failedAttempts(),
+                dead.reason());
     }
 }

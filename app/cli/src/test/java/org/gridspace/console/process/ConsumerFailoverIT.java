@@ -1,38 +1,38 @@
 package org.gridspace.console.process;
 
-import org.gridspace.keys.Member;
-import org.gridspace.client.TypedSpace;
-import org.junit.jupiter.api.Test;
-import java.util.Set;
-import org.gridspace.keys.Role;
-import java.rmi.RemoteException;
-import org.gridspace.client.Query;
-import java.util.Map;
-import java.util.List;
-import org.gridspace.vocabulary.HostPort;
-import java.util.HashMap;
-import org.gridspace.grid.Grid;
-import java.time.Duration;
-import org.gridspace.keys.CredentialsDirectory;
-import org.gridspace.grid.ConnectOptions;
-import java.util.Collections;
-import java.util.Collection;
-import org.gridspace.client.Claim;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.io.IOException;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import java.rmi.RemoteException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
 import net.jini.space.JavaSpace05;
+import org.gridspace.client.Claim;
+import org.gridspace.client.Query;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.console.process.ConsumerPrograms.Done;
 import org.gridspace.console.process.ConsumerPrograms.Work;
+import org.gridspace.grid.ConnectOptions;
+import org.gridspace.grid.Grid;
+import org.gridspace.keys.CredentialsDirectory;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
 import org.gridspace.testkit.PortReservations;
+import org.gridspace.vocabulary.HostPort;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs consuming programs on a secured grid of separate processes, and kills those processes. */
 class ConsumerFailoverIT {
@@ -48,7 +48,15 @@ class ConsumerFailoverIT {
             """;
 
     /** The actions of the bad entries, and a part of the reason that each must get. */
-    private static final Map<String, String> CAUSES = Map.of("throw", "no such street", "halt", "exit code 7", "loop", "took longer than 3", "trespass", "/etc/consumer-test");
+    private static final Map<String, String> CAUSES = Map.of(
+            "throw",
+            "no such street",
+            "halt",
+            "exit code 7",
+            "loop",
+            "took longer than 3",
+            "trespass",
+            "/etc/consumer-test");
 
     private final List<Launched> all = new ArrayList<>();
     private final int port = PortReservations.reserve();
@@ -77,8 +85,11 @@ class ConsumerFailoverIT {
     }
 
     private void join(String name, Role role, String owner) throws Exception {
-        keys.authority().exportCredentials(new Member("lab", name, Set.of(role), owner),
-                new CredentialsDirectory(folder.resolve(name)), new HostPort("127.0.0.1", port));
+        keys.authority()
+                .exportCredentials(
+                        new Member("lab", name, Set.of(role), owner),
+                        new CredentialsDirectory(folder.resolve(name)),
+                        new HostPort("127.0.0.1", port));
     }
 
     private Launched start(String member, String line) {
@@ -97,13 +108,22 @@ class ConsumerFailoverIT {
     }
 
     private TypedSpace connect() {
-        grid = Grid.connect(address(), ConnectOptions.builder().credentials(folder.resolve("ada")).timeout(LONG).build());
+        grid = Grid.connect(
+                address(),
+                ConnectOptions.builder()
+                        .credentials(folder.resolve("ada"))
+                        .timeout(LONG)
+                        .build());
         return grid.typedSpace();
     }
 
     private Launched consumer(String kind) {
-        Launched launched = Launched.program(folder,
-                List.of("-Dgridspace.keys=" + folder.resolve("ada"), "-Dgridspace.timeout.session-lease=10s"), ConsumerPrograms.class, address(), kind);
+        Launched launched = Launched.program(
+                folder,
+                List.of("-Dgridspace.keys=" + folder.resolve("ada"), "-Dgridspace.timeout.session-lease=10s"),
+                ConsumerPrograms.class,
+                address(),
+                kind);
         all.add(launched);
         return launched;
     }
@@ -117,7 +137,11 @@ class ConsumerFailoverIT {
     private void takeResults(List<Integer> numbers, int upTo) throws Exception {
         while (numbers.size() < upTo) {
             Collection<?> taken = grid.space().take(List.of(new Done()), null, LONG.toMillis(), upTo - numbers.size());
-            assertThat(taken).as("results after the first %d; the processes said %s", numbers.size(), all.stream().map(Launched::err).toList()).isNotEmpty();
+            assertThat(taken)
+                    .as(
+                            "results after the first %d; the processes said %s",
+                            numbers.size(), all.stream().map(Launched::err).toList())
+                    .isNotEmpty();
             taken.forEach(done -> numbers.add(((Done) done).number));
         }
     }
@@ -136,7 +160,9 @@ class ConsumerFailoverIT {
             join(name, Role.WORKER, "ada");
             workers.add(start(name, "worker --policy tasks.policy --slots 1"));
         }
-        await().atMost(LONG).pollInterval(Duration.ofSeconds(1)).until(() -> replicas().matches("(?s)(.*follows){2}.*"));
+        await().atMost(LONG)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> replicas().matches("(?s)(.*follows){2}.*"));
         workers.forEach(Launched::awaitReady);
         TypedSpace space = connect();
         List<Launched> consumers = List.of(consumer("pool"), consumer("pool"));
@@ -147,7 +173,8 @@ class ConsumerFailoverIT {
         List<Integer> healthy = new ArrayList<>();
         for (int number = 0; number < ENTRIES; number++) {
             boolean isBad = number % 1_250 == 600;
-            entries.add(Work.of(number, isBad ? bad.get(number / 1_250 % bad.size()) : number % 1_250 == 599 ? "print" : "solve"));
+            entries.add(Work.of(
+                    number, isBad ? bad.get(number / 1_250 % bad.size()) : number % 1_250 == 599 ? "print" : "solve"));
             if (!isBad) {
                 healthy.add(number);
             }
@@ -158,7 +185,12 @@ class ConsumerFailoverIT {
         List<Integer> results = new ArrayList<>();
         takeResults(results, 1_000);
         workers.get(0).kill();
-        String leader = replicas().lines().filter(line -> line.contains("leads")).findFirst().orElseThrow().split(" ")[0];
+        String leader = replicas()
+                .lines()
+                .filter(line -> line.contains("leads"))
+                .findFirst()
+                .orElseThrow()
+                .split(" ")[0];
         hosts.get(leader).kill();
         takeResults(results, 4_000);
         consumers.get(0).kill();
@@ -182,13 +214,17 @@ class ConsumerFailoverIT {
             Launched program = consumer("threads");
             program.awaitReady();
             space.write(Work.of(1, action), TypedSpace.FOREVER);
-            await().atMost(LONG).until(() -> space.read(ConsumerPrograms.WORK, Duration.ZERO).isEmpty() || !program.process().isAlive());
+            await().atMost(LONG)
+                    .until(() ->
+                            space.read(ConsumerPrograms.WORK, Duration.ZERO).isEmpty()
+                                    || !program.process().isAlive());
             if (action.equals("loop")) {
                 program.signal("TERM");
             }
             program.awaitExit(LONG);
 
-            try (Claim<Work> claim = space.claim(ConsumerPrograms.WORK, ConsumerPrograms.RETRY, LONG).orElseThrow()) {
+            try (Claim<Work> claim = space.claim(ConsumerPrograms.WORK, ConsumerPrograms.RETRY, LONG)
+                    .orElseThrow()) {
                 assertThat(claim.attempt()).as(action).isEqualTo(action.equals("loop") ? 1 : 2);
                 claim.commit(List.of());
             }

@@ -1,18 +1,18 @@
 package org.gridspace.console.process;
 
-import java.util.concurrent.TimeUnit;
-import org.gridspace.client.Retry;
-import org.gridspace.client.Query;
-import java.util.List;
-import org.gridspace.grid.GridExecutor;
-import org.gridspace.grid.Grid;
-import org.gridspace.client.EntryConsumer;
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.Query;
+import org.gridspace.client.Retry;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
 
 /** A consuming program. Its arguments are the address of a space, and {@code pool} or {@code threads}. */
 @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the program reports to the test on standard output

@@ -1,15 +1,15 @@
 package org.gridspace.local.inprocess;
 
-import java.util.UUID;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.gridspace.client.DeadEntry;
@@ -89,7 +89,8 @@ class ConsumerTest {
                 .doesNotContain(1, 2, 3, 4);
         List<DeadEntry<Work>> dead = space.dead(WORK).toList();
         assertThat(dead).extracting(DeadEntry::attempts).containsOnly(3);
-        assertThat(dead.get(0).reason()).contains("IOException: no such street", "map is missing");
+        assertThat(dead.get(0).reason())
+                .contains("IOException: no such street", "map is missing", "at ConsumerTest.java:");
         assertThat(dead.get(1).reason()).contains("impossible");
         assertThat(dead.get(2).reason()).contains("returned null");
         assertThat(dead.get(3).reason()).contains("cannot write", "String");

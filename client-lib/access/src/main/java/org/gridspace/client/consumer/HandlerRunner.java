@@ -3,7 +3,6 @@ package org.gridspace.client.consumer;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.gridspace.failure.GridException;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +23,22 @@ public interface HandlerRunner<T> {
     /** The entry returns to the space at once, and no attempt counts. */
     record Returned() implements Verdict {}
 
+    /** The consumer's side of one attempt. Thread-safe. */
+    interface Receiver {
+        /** Accepts the verdict. Called once. */
+        void accept(Verdict verdict);
+
+        /** Returns whether the entry is no longer claimed, so that its handler would run in vain. */
+        boolean isLost();
+    }
+
     /**
      * Starts the handler. May block.
      *
      * @param isLast whether the entry is dead if this attempt fails
      * @param mayBatch whether the entry may be held back until {@link #flush}, and share a message with others
-     * @param receiver gets the verdict once, on any thread
      */
-    void start(T entry, boolean isLast, boolean mayBatch, Consumer<Verdict> receiver);
+    void start(T entry, boolean isLast, boolean mayBatch, Receiver receiver);
 
     /** Sends the entries that are held back. */
     void flush();

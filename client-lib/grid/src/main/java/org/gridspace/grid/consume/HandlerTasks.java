@@ -16,9 +16,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.consumer.HandlerRunner;
+import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.StackTraces;
 import org.gridspace.failure.GridException;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.failure.RequestDenied;
 import org.gridspace.grid.outcome.JobTasks;
 import org.gridspace.grid.result.ResultReader;
 import org.gridspace.grid.state.HandlerAttempt;
@@ -36,6 +39,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HandlerTasks<T> implements HandlerRunner<T> {
     private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Backoff NO_WORKER_NANOS = new Backoff(COUNT_NANOS / 4, 5 * COUNT_NANOS);
+
+    /** The interval in which a consumer without workers offers its entries to other consumers. */
+    private static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The pause between two counts of the workers is at least this many times as long as a count. */
     private static final int COUNT_PAUSE_FACTOR = 50;
@@ -43,6 +50,9 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     private static final String NO_TRUSTED_WORKER =
             "the grid has no worker that this job trusts; start a worker of this program's"
                     + " owner, or name another owner with JobOptions.Builder.trust";
+
+    private static final Verdict NEEDS_TRUSTED_WORKER =
+            new Postponed("it needs a trusted worker, but " + NO_TRUSTED_WORKER);
 
     private final Job job;
     private final JobContext context;
@@ -56,6 +66,8 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     private volatile long nextCountNanos = System.nanoTime();
     private volatile int slots = 1;
     private volatile boolean lacksTrustedWorker;
+    private volatile long noWorkerPauseNanos; // 0 while the job has a worker
+    private long returnAtNanos = System.nanoTime() + RETURN_NANOS; // confined to the consumer's thread
 
     /**
      * The parts of a job's master that a consumer uses.
@@ -97,9 +109,19 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     }
 
     @Override
-    public void start(T entry, boolean isLast, boolean mayBatch, Consumer<Verdict> receiver) {
-        new Run(entry, new HandlerAttempt(!areAllTrusted && (isLast || accepted.isEmpty()), mayBatch), receiver)
-                .submit();
+    public void start(T entry, boolean isLast, boolean mayBatch, Receiver receiver) {
+        boolean needsTrustedWorker = !areAllTrusted && (isLast || accepted.isEmpty());
+        if (needsTrustedWorker && hasOnlyUntrustedWorkers()) {
+            countIfDue();
+            receiver.accept(NEEDS_TRUSTED_WORKER);
+        } else {
+            new Run(entry, new HandlerAttempt(needsTrustedWorker, mayBatch), receiver).submit();
+        }
+    }
+
+    /** Returns whether entries that need a trusted worker would keep the others from the untrusted ones. */
+    private boolean hasOnlyUntrustedWorkers() {
+        return lacksTrustedWorker && !accepted.isEmpty();
     }
 
     @Override
@@ -121,17 +143,20 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
 
     @Override
     public void tick(boolean isClosing) {
-        if (isClosing) {
+        unfinished.forEach((future, run) -> {
+            if (run.receiver.isLost()) {
+                end(future, new Returned());
+                future.cancel(false);
+            }
+        });
+        long now = System.nanoTime();
+        if (isClosing || noWorkerPauseNanos > 0 && now - returnAtNanos >= 0) {
+            returnAtNanos = now + RETURN_NANOS;
             withdraw(run -> true, new Returned());
-            return;
+        } else if (hasOnlyUntrustedWorkers()) {
+            withdraw(run -> run.attempt.needsTrustedWorker(), NEEDS_TRUSTED_WORKER);
         }
         countIfDue();
-        if (lacksTrustedWorker
-                && !accepted.isEmpty()) { // these entries must not keep the others from the untrusted workers
-            withdraw(
-                    run -> run.attempt.needsTrustedWorker(),
-                    new Postponed("it needs a trusted worker, but " + NO_TRUSTED_WORKER));
-        }
     }
 
     private void withdraw(Predicate<Run> isChosen, Verdict verdict) {
@@ -161,23 +186,25 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
 
     private void count() {
         long startNanos = System.nanoTime();
-        long all = 0;
+        long usable = 0;
         try {
-            all = job.workers().slots(false);
+            long all = job.workers().slots(false);
             long trusted = areAllTrusted ? all : job.workers().slots(true);
-            boolean lacked = lacksTrustedWorker;
-            lacksTrustedWorker = trusted == 0 && all > 0;
-            slots = (int) Math.max(1, Math.min(TaskWindow.MIN_TASKS / 2, accepted.isEmpty() ? trusted : all));
-            if (lacksTrustedWorker && !lacked && accepted.isEmpty()) {
+            usable = accepted.isEmpty() ? trusted : all;
+            if (usable > 0) { // the workers may still be there if it is the tracker that has gone
+                slots = (int) Math.min(TaskWindow.MIN_TASKS / 2, usable);
+            } else if (all > 0 && !lacksTrustedWorker) {
                 context.print(
                         "The consumer waits, because " + NO_TRUSTED_WORKER
                                 + ". To use untrusted workers, name the handler's result classes with ResultOptions.acceptFromUntrusted");
             }
+            lacksTrustedWorker = trusted == 0 && all > 0;
         } finally {
             long now = System.nanoTime();
+            noWorkerPauseNanos = usable > 0 ? 0 : NO_WORKER_NANOS.after(noWorkerPauseNanos);
             long pauseNanos =
-                    all == 0 ? COUNT_NANOS / 4 : Math.max(COUNT_NANOS, COUNT_PAUSE_FACTOR * (now - startNanos));
-            nextCountNanos = now + Math.min(pauseNanos, 30 * COUNT_NANOS);
+                    Math.min(30 * COUNT_NANOS, Math.max(COUNT_NANOS, COUNT_PAUSE_FACTOR * (now - startNanos)));
+            nextCountNanos = now + (usable > 0 ? pauseNanos : noWorkerPauseNanos);
             isCounting.set(false);
         }
     }
@@ -186,9 +213,9 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     private final class Run {
         private final T entry;
         private final HandlerAttempt attempt;
-        private final Consumer<Verdict> receiver;
+        private final Receiver receiver;
 
-        Run(T entry, HandlerAttempt attempt, Consumer<Verdict> receiver) {
+        Run(T entry, HandlerAttempt attempt, Receiver receiver) {
             this.entry = entry;
             this.attempt = attempt;
             this.receiver = receiver;
@@ -254,7 +281,9 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
                     : StackTraces.summary(failure);
             boolean isWorkersFault = future.hasResult(ResultEntry.Kind.REFUSED)
                     || future.hasResult(ResultEntry.Kind.NOT_LOADABLE) && reason.contains(ResultReader.OLDER_WORKER);
-            return isWorkersFault && isTrusted ? new Postponed(reason) : new Failed(reason, null);
+            boolean wasNeverQueued =
+                    !future.hasResult() && (failure instanceof RequestDenied || failure instanceof PolicyDenied);
+            return wasNeverQueued || isWorkersFault && isTrusted ? new Postponed(reason) : new Failed(reason, null);
         }
     }
 }

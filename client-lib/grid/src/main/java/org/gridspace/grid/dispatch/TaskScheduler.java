@@ -397,7 +397,7 @@ final class TaskScheduler {
     /** Cancels the tasks that were never assigned and returns their numbers. */
     Set<Integer> cancelUnassigned(IntPredicate isChosen) {
         List<TaskState> unassigned = all.values().stream()
-                .filter(task -> !task.hasBegun() && !task.isOver() && isChosen.test(task.number()))
+                .filter(task -> task.isUnstarted() && isChosen.test(task.number()))
                 .toList();
         unassigned.forEach(task -> end(task, false));
         return unassigned.stream().map(TaskState::number).collect(Collectors.toSet());

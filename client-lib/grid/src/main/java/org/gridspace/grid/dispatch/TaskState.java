@@ -53,8 +53,9 @@ final class TaskState {
         return assignments;
     }
 
-    boolean hasBegun() {
-        return hasBegun;
+    /** Returns whether no worker has the task or has answered it, as when its only worker is gone. */
+    boolean isUnstarted() {
+        return !isDecided() && (!hasBegun || order.isFirst() && assignments.isEmpty() && voteGroups.isEmpty());
     }
 
     boolean isOver() {

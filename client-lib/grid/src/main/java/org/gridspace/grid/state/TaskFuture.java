@@ -233,6 +233,11 @@ public class TaskFuture<V extends @Nullable Object> extends FutureTask<V> implem
         resultBytes = bytes;
     }
 
+    /** Returns whether any result of a worker has completed this future. */
+    public boolean hasResult() {
+        return resultKind != null;
+    }
+
     /** Returns whether a worker's result of the given kind has completed this future. */
     public boolean hasResult(ResultEntry.Kind kind) {
         return kind.toString().equals(resultKind);

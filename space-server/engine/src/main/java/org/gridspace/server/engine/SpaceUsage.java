@@ -1,11 +1,14 @@
 package org.gridspace.server.engine;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
+import org.gridspace.server.engine.entries.TypeNode;
+import org.gridspace.server.engine.entries.TypeTree;
 import org.gridspace.server.engine.session.LeasedQueryTable;
 import org.gridspace.server.engine.session.NamedLock;
 import org.gridspace.server.engine.session.Registration;
@@ -16,6 +19,7 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.work.SharedHeapTable;
 import org.gridspace.server.engine.work.SpaceState;
+import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.ClaimRequest;
@@ -30,6 +34,7 @@ import org.gridspace.wire.Request;
  */
 public final class SpaceUsage {
     private final EntryStore store;
+    private final TypeTree types;
     private final SessionTable sessions;
     private final TransactionTable transactions;
     private final RequestValidator validator;
@@ -40,6 +45,7 @@ public final class SpaceUsage {
     public SpaceUsage(SpaceEngine engine) {
         SpaceState state = engine.state();
         store = state.store();
+        types = state.types();
         sessions = state.sessions();
         transactions = state.transactions();
         validator = state.validator();
@@ -127,11 +133,32 @@ public final class SpaceUsage {
                 && (session.isFinished(request.sequence()) || session.receipt(request.sequence()) != null);
     }
 
-    /** Returns whether the transaction is usable by the session and has taken an entry. */
-    public boolean hasTaken(long sessionNumber, long transaction) {
-        Session session = sessions.get(sessionNumber);
-        Transaction found = session == null ? null : transactions.get(session, transaction);
+    /**
+     * Returns whether a write belongs to the handling of a taken entry. That is the case if its transaction has taken an entry, and
+     * for the tasks of a session whose latest transaction is a claim, because its consumer could not drain a full space otherwise.
+     */
+    public boolean followsTake(Command command, long transaction) {
+        Session session = sessions.get(command.session());
+        if (session == null) {
+            return false;
+        } else if (transaction == 0) {
+            Map.Entry<Long, Transaction> latest = session.transactions().lastEntry();
+            return latest != null && latest.getValue().claim() != null && writesJobEntries(command);
+        }
+        Transaction found = transactions.get(session, transaction);
         return found != null && !found.taken().isEmpty();
+    }
+
+    private boolean writesJobEntries(Command command) {
+        Operation request = command instanceof Command.OfSession asked ? asked.request() : null;
+        return request instanceof Request.Write write && isJobEntry(write.entry())
+                || request instanceof Request.WriteBatch batch
+                        && batch.entries().stream().allMatch(this::isJobEntry);
+    }
+
+    private boolean isJobEntry(NewEntry entry) {
+        TypeNode type = types.node(entry.typeId());
+        return type != null && type.isJobEntry();
     }
 
     /**

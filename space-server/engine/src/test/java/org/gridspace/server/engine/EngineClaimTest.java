@@ -105,7 +105,9 @@ class EngineClaimTest extends EngineScenario {
         release(second, Kind.FAILED, 0);
         now += 1_000;
         assertThat(take(base, null, null)).isEqualTo("nothing");
-        assertThat(dead()).extracting(each -> each.failedAttempts() + each.reason()).containsExactly("2because");
+        assertThat(dead())
+                .extracting(each -> each.failedAttempts() + each.reason())
+                .containsExactly("2because");
 
         ask(n -> new ClaimRequest.Revive(n, ANY, 0, FOREVER, false));
         assertThat(claimOne().failedAttempts()).isZero();

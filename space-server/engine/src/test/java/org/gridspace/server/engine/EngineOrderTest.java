@@ -109,9 +109,8 @@ class EngineOrderTest extends EngineScenario {
     }
 
     private void writeTogether(long transaction, String... values) {
-        List<NewEntry> entries = Stream.of(values)
-                .map(value -> entry(FOREVER, base, "a", value))
-                .toList();
+        List<NewEntry> entries =
+                Stream.of(values).map(value -> entry(FOREVER, base, "a", value)).toList();
         apply(origin().asks(n -> new Request.WriteBatch(n, transaction, entries)));
     }
 

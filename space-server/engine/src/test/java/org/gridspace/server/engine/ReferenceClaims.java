@@ -115,8 +115,10 @@ final class ReferenceClaims {
     }
 
     void failAll(Client client) {
-        of(client.number).forEach(id -> fail(
-                space.deals.get(id), "the program that had claimed it has crashed, hung or lost its connection"));
+        of(client.number)
+                .forEach(id -> fail(
+                        space.deals.get(id),
+                        "the program that had claimed it has crashed, hung or lost its connection"));
     }
 
     void fail(Deal deal, String cause) {

@@ -7,8 +7,10 @@ import static org.gridspace.server.access.RawSession.LONG;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.gridspace.client.Claim;
@@ -154,5 +156,30 @@ class ClaimRightsTest extends JobScenario {
                 .orElseThrow()) {
             assertThat(claim.attempt()).isOne();
         }
+    }
+
+    @Test
+    @Timeout(value = 1, unit = MINUTES)
+    void consumer_resultsExceedALimit_postponesTheEntryInsteadOfKillingIt() throws Exception {
+        Query<Note> notes = Query.of(Note.class);
+        rules(AccessRules.DEFAULT.text() + "ada entries=2 render");
+        ada.put(new Note("large", 100));
+        ada.put(new Note("small", 0));
+        TypedSpace space = typed("ada", Role.USER);
+        var handled = new CountDownLatch(2);
+
+        EntryConsumer consumer = space.consume(notes, Retry.attempts(1), 1, note -> {
+            handled.countDown();
+            return note.topic.equals("large") ? Collections.nCopies(100, note) : List.of();
+        });
+        handled.await();
+        consumer.close();
+
+        assertThat(space.dead(notes)).isEmpty();
+        assertThat(space.contents(notes)).isEmpty();
+        assertAccepted(ada.write(new Note("fits", 1)));
+        assertThat(ada.write(new Note("does not fit beside the postponed one", 2)))
+                .asString()
+                .contains("entries=2");
     }
 }

@@ -160,7 +160,12 @@ class RestoreTest {
     @Test
     void consumer_whileItsSpaceRestarts_goesOnAndUsesNoAttempt() throws Exception {
         var config = new SpaceHostConfig(
-                "render", network, PortReservations.reserve(), 0, false, kept("render", "data").storage());
+                "render",
+                network,
+                PortReservations.reserve(),
+                0,
+                false,
+                kept("render", "data").storage());
         var started = new CountDownLatch(1);
         var restarted = new CountDownLatch(1);
         TypedSpace space;

@@ -41,10 +41,17 @@ final class HeldEntryAnalyzer {
         var claims = new ArrayList<DiagnosisClaim>();
         first(found, Row.Keeping.DELAYED)
                 .ifPresent(row -> claims.add(new HeldEntryClaim.Delayed(
-                        proof.delayed(), all, row.entry(), Math.max(0, row.hold().untilMillis() - now))));
+                        proof.delayed(),
+                        all,
+                        row.entry(),
+                        Math.max(0, row.hold().untilMillis() - now))));
         first(found, Row.Keeping.DEAD)
                 .ifPresent(row -> claims.add(new HeldEntryClaim.Dead(
-                        proof.dead(), all, row.entry(), row.hold().attempts(), row.hold().reason())));
+                        proof.dead(),
+                        all,
+                        row.entry(),
+                        row.hold().attempts(),
+                        row.hold().reason())));
         return claims;
     }
 

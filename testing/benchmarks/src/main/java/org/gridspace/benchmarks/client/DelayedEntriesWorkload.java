@@ -45,7 +45,8 @@ record DelayedEntriesWorkload(Call call) implements Workload {
                 Work work = work(number);
                 if (number < count / 2) {
                     space.write(work, TypedSpace.FOREVER);
-                    try (Claim<Work> claim = space.claim(WORK, Retry.DEFAULT, Duration.ZERO).orElseThrow()) {
+                    try (Claim<Work> claim =
+                            space.claim(WORK, Retry.DEFAULT, Duration.ZERO).orElseThrow()) {
                         claim.reject("rejected by the benchmark");
                     }
                 } else {

@@ -130,7 +130,8 @@ abstract class PeerQueueWorkload extends QueueWorkload {
                 link.send("DEL work done\r\nXGROUP CREATE work g 0 MKSTREAM\r\n");
                 link.expect(2, "+OK");
             }
-            link.send(items.stream().map(item -> "XADD work * p " + item + "\r\n").collect(Collectors.joining()));
+            link.send(
+                    items.stream().map(item -> "XADD work * p " + item + "\r\n").collect(Collectors.joining()));
             link.expect(2 * items.size(), "");
         }
 
@@ -142,7 +143,9 @@ abstract class PeerQueueWorkload extends QueueWorkload {
         @Override
         @Nullable
         Item readItem(Link link) throws IOException {
-            return link.line(1).equals("*1") ? new Item(link.line(LINES_TO_ID), link.line(LINES_FROM_ID_TO_BODY)) : null;
+            return link.line(1).equals("*1")
+                    ? new Item(link.line(LINES_TO_ID), link.line(LINES_FROM_ID_TO_BODY))
+                    : null;
         }
 
         @Override

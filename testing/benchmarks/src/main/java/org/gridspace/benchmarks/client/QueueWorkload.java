@@ -30,7 +30,8 @@ abstract class QueueWorkload implements Workload {
     @Override
     public Map<MeasuredQuantity, Double> run(ServerEndpoint server, WorkloadRequest request) throws Exception {
         int count = request.getInt("count");
-        List<String> items = IntStream.range(0, count).mapToObj(QueueWorkload::item).toList();
+        List<String> items =
+                IntStream.range(0, count).mapToObj(QueueWorkload::item).toList();
         for (int first = 0; first < count; first += BATCH) {
             add(server, first, items.subList(first, Math.min(count, first + BATCH)));
         }

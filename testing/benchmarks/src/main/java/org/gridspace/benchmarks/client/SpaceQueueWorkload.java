@@ -125,7 +125,8 @@ abstract class SpaceQueueWorkload extends QueueWorkload {
                 // Waiting for the last item puts no load on the space. Other items may still be on their way then.
                 Optional<Integer> missing = Optional.of(count - 1);
                 while (missing.isPresent()) {
-                    if (space.read(DONE.where("number").is(missing.get()), TIMEOUT).isEmpty()) {
+                    if (space.read(DONE.where("number").is(missing.get()), TIMEOUT)
+                            .isEmpty()) {
                         throw new IllegalStateException("timed out waiting for the result of item " + missing.get());
                     }
                     missing = space.readIfExists(WORK, TIMEOUT).map(Work::number);

@@ -32,7 +32,8 @@ public final class InstalledServer {
             if (output.lines().anyMatch(line -> line.contains(args[0]))) {
                 out.println("@ready " + GridNetwork.LOOPBACK + ":" + port);
                 out.flush();
-                DaemonThreads.start("gridspace-server-output", () -> output.lines().forEach(out::println));
+                DaemonThreads.start(
+                        "gridspace-server-output", () -> output.lines().forEach(out::println));
                 waitForParent(server);
                 return;
             }

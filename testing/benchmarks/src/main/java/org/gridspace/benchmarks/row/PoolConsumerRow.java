@@ -42,8 +42,8 @@ final class PoolConsumerRow implements BenchmarkRow {
             rates.put(PeerName.BEANSTALKD, () -> beanstalkd.run(ConsumerRow.request(runner, "beanstalkd")));
         }
         runner.measureWarm(TRIVIAL, rates);
-        WorkloadRequest slow =
-                trivial.with("millis", HANDLER_MILLIS).with("count", runner.scale().slowItemsPerTurn());
+        WorkloadRequest slow = trivial.with("millis", HANDLER_MILLIS)
+                .with("count", runner.scale().slowItemsPerTurn());
         runner.measureWarm("pool.consume, 10 ms", RowRunner.measurements(clients, client -> busy(client.run(slow))));
     }
 

@@ -67,8 +67,10 @@ class BenchRunIT {
         String table = run("consume", Set.of(), 1);
         assertThat(table).containsPattern("entries/s .*\\R  speed-up of gridspace +[0-9.]+ ×");
         assertThat(table).contains("transactions").doesNotContain("not available");
-        assertThat(table.contains("redis pipelined")).isEqualTo(InstalledPeer.redis().isPresent());
-        assertThat(table.contains("beanstalkd pipelined")).isEqualTo(InstalledPeer.beanstalkd().isPresent());
+        assertThat(table.contains("redis pipelined"))
+                .isEqualTo(InstalledPeer.redis().isPresent());
+        assertThat(table.contains("beanstalkd pipelined"))
+                .isEqualTo(InstalledPeer.beanstalkd().isPresent());
     }
 
     @Test
@@ -82,7 +84,8 @@ class BenchRunIT {
     void run_delayed_comparesEachCallWithAnEmptySpace() throws Exception {
         String table = run("delayed", Set.of(), 1);
         for (String call : List.of("take", "takeIfExists", "claim")) {
-            assertThat(table).containsPattern(call + " beside 100 .*, entries/s .*\\R  speed-up of gridspace +[0-9.]+ ×");
+            assertThat(table)
+                    .containsPattern(call + " beside 100 .*, entries/s .*\\R  speed-up of gridspace +[0-9.]+ ×");
         }
     }
 

@@ -173,7 +173,8 @@ final class ClaimRules {
             add(entry, "went back from " + first.failures + " to " + second.failures + " failed attempts", one, other);
         } else if (isLaterClaim
                 && delay > 0
-                && other.responded().millis() + history.earlyMillis() < one.invoked().millis() + delay) {
+                && other.responded().millis() + history.earlyMillis()
+                        < one.invoked().millis() + delay) {
             add(entry, "was claimed before its delay of " + delay + " ms had passed", one, other);
         } else if (first.isDead()
                 && second.isDead()
@@ -219,8 +220,9 @@ final class ClaimRules {
     private boolean mayBeAbsent(Entry entry, Operation inventory) {
         return openClaims(entry).anyMatch(claim -> mayOutlast(claim.operation, inventory))
                 || entry.requests.stream()
-                        .anyMatch(request -> request.invoked().millis() + step(request).delayMillis()
-                                > inventory.invoked().millis());
+                        .anyMatch(request ->
+                                request.invoked().millis() + step(request).delayMillis()
+                                        > inventory.invoked().millis());
     }
 
     /** Returns the entry's claims that may have lasted until the end of their session. */

@@ -98,7 +98,8 @@ public final class ClaimWorkload {
 
     private static OperationResult required(OperationResult result) {
         if (!result.isSuccess()) {
-            throw new IllegalStateException("a request for claimed entries failed after all faults had ended: " + result);
+            throw new IllegalStateException(
+                    "a request for claimed entries failed after all faults had ended: " + result);
         }
         return result;
     }

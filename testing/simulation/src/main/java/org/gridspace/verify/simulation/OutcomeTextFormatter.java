@@ -23,8 +23,11 @@ final class OutcomeTextFormatter {
                     .collect(Collectors.joining(", ", "FoundBatch[", "]"));
         } else if (outcome instanceof Outcome.Attempted attempted) {
             return attempted.entries().stream()
-                    .map(each -> one(each.entry().entryId(), each.entry().typeId(), each.entry().fields()) + ":"
-                            + each.transaction() + ":" + each.failedAttempts() + ":" + each.reason())
+                    .map(each -> one(
+                                    each.entry().entryId(),
+                                    each.entry().typeId(),
+                                    each.entry().fields()) + ":" + each.transaction() + ":" + each.failedAttempts()
+                            + ":" + each.reason())
                     .collect(Collectors.joining(", ", "Attempted[", "]"));
         } else if (outcome instanceof Outcome.WrittenBatch written) {
             return "WrittenBatch" + Arrays.toString(written.entryIds()) + Arrays.toString(written.expiresAtMillis());

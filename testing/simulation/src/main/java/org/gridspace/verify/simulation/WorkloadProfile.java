@@ -42,7 +42,8 @@ final class WorkloadProfile {
      * @param shares the percentage of activities that use the shared heap
      * @param claims whether the clients also claim entries
      */
-    WorkloadProfile(SimulationKernel kernel, SimulationCounters counters, boolean losesTail, int shares, boolean claims) {
+    WorkloadProfile(
+            SimulationKernel kernel, SimulationCounters counters, boolean losesTail, int shares, boolean claims) {
         this.kernel = kernel;
         this.counters = counters;
         this.shares = losesTail ? 0 : shares;

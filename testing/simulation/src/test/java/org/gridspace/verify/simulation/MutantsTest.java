@@ -99,7 +99,9 @@ class MutantsTest {
         requireFound(
                 mutant,
                 reporter,
-                seed -> Simulation.usesGcHeap(seed) ? violation(seed, hooks, Violation.Kind.GARBAGE) : Optional.empty());
+                seed -> Simulation.usesGcHeap(seed)
+                        ? violation(seed, hooks, Violation.Kind.GARBAGE)
+                        : Optional.empty());
     }
 
     static Stream<String> claimMutants() {

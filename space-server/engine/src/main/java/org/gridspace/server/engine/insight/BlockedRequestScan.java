@@ -191,7 +191,8 @@ final class BlockedRequestScan implements InspectionTask {
     private List<Row> matchingRows() {
         List<Long> sorted = matching.longStream()
                 .boxed()
-                .sorted(Comparator.<Long>comparingLong(id -> store.attempts().get(id).dueMillis())
+                .sorted(Comparator.<Long>comparingLong(
+                                id -> store.attempts().get(id).dueMillis())
                         .thenComparingInt(this::distance)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();

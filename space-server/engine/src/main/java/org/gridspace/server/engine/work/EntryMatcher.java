@@ -201,7 +201,10 @@ public final class EntryMatcher {
 
     private void offerDeferred(long id, @Nullable Transaction writer) {
         boolean wasServed = true;
-        while (wasServed && (writer == null ? store.visible().contains(id) : writer.written().contains(id))) {
+        while (wasServed
+                && (writer == null
+                        ? store.visible().contains(id)
+                        : writer.written().contains(id))) {
             TypeNode type = store.typeOf(id);
             byte[] fields = store.table().fields(id);
             BlockedRequest taker = writer == null

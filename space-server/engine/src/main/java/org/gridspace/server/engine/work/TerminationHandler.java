@@ -1,6 +1,5 @@
 package org.gridspace.server.engine.work;
 
-import org.gridspace.vocabulary.RequestLimits;
 import it.unimi.dsi.fastutil.longs.LongCollection;
 import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongList;
@@ -22,6 +21,7 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -147,8 +147,13 @@ public final class TerminationHandler {
         Transaction.Claim claim = transaction.claim();
         if (claim != null) {
             String before = store.attempts().get(claim.entryId()).reason();
-            String reason = before.startsWith(cause) ? before : before.isEmpty() ? cause : cause + "; before that: " + before;
-            releaseClaim(transaction, ClaimRequest.Release.Kind.FAILED, 0, reason.substring(0, Math.min(reason.length(), RequestLimits.REASON_CHARS)));
+            String reason =
+                    before.startsWith(cause) ? before : before.isEmpty() ? cause : cause + "; before that: " + before;
+            releaseClaim(
+                    transaction,
+                    ClaimRequest.Release.Kind.FAILED,
+                    0,
+                    reason.substring(0, Math.min(reason.length(), RequestLimits.REASON_CHARS)));
         }
     }
 
