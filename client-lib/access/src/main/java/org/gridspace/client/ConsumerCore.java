@@ -161,7 +161,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
 
     /** Returns a session in which to claim. If there is none at present, pauses and returns null. */
     final @Nullable Session session() throws InterruptedException {
-        if (isRefused) { // the next handler would run in vain too
+        if (isRefused) { // the next results would probably be refused too
             stopping.await(PAUSE_MILLIS.longest(), TimeUnit.MILLISECONDS);
             isRefused = false;
             return null;

@@ -43,7 +43,7 @@ public sealed interface ClaimRequest extends Operation {
      */
     record Release(long sequence, long transaction, Kind kind, long delayMillis, String reason)
             implements ClaimRequest, Deduplicated {
-        /** What happens to the entry. The ordinal is sent and stored, so only append constants. */
+        /** The effect on the entry. The ordinal is sent and stored, so only append constants. */
         public enum Kind {
             /** The attempt counts, and the claim's policy determines the delay. */
             FAILED,

@@ -28,6 +28,7 @@ import org.gridspace.keys.CredentialsDirectory;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
 import org.gridspace.testkit.PortReservations;
+import org.gridspace.testkit.PreviousRelease;
 import org.gridspace.vocabulary.HostPort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -229,5 +230,36 @@ class ConsumerFailoverIT {
                 claim.commit(List.of());
             }
         }
+    }
+
+    @Test
+    void poolConsumer_workerRunsThePreviousRelease_waitsForTheUpgradeWithoutUsingAttempts() throws Exception {
+        host("shop", "").awaitReady();
+        Files.writeString(folder.resolve("tasks.policy"), POLICY);
+        join("attic", Role.WORKER, "ada");
+        Path previous = PreviousRelease.dist();
+        Launched old = Launched.gridspaceOn(
+                previous.resolve("lib") + "/*",
+                List.of(
+                        "-Dgridspace.keys=" + folder.resolve("attic"),
+                        "-Dgridspace.sandbox.image=" + previous.resolve("runtime-image")),
+                "worker",
+                "--policy",
+                folder.resolve("tasks.policy").toString(),
+                "--slots",
+                "1");
+        all.add(old);
+        TypedSpace space = connect();
+        space.write(Work.of(1, "solve"), TypedSpace.FOREVER);
+        Launched program = consumer("pool");
+
+        await().atMost(LONG)
+                .until(() -> program.err().stream().anyMatch(line -> line.contains("upgrade the grid's services")));
+        old.signal("TERM");
+        old.awaitExit(LONG);
+        start("attic", "worker --policy tasks.policy --slots 1");
+
+        assertThat(space.take(DONE, LONG)).isPresent();
+        assertThat(program.err()).noneMatch(line -> line.contains("failed attempt"));
     }
 }

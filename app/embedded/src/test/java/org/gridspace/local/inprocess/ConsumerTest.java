@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -15,12 +16,15 @@ import java.util.stream.IntStream;
 import org.gridspace.client.DeadEntry;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.EntryHandler;
+import org.gridspace.client.Onlooker;
 import org.gridspace.client.Query;
 import org.gridspace.client.ResultOptions;
 import org.gridspace.client.Retry;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,6 +160,33 @@ class ConsumerTest {
         grid.close();
 
         consumer.await();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @SuppressWarnings("try")
+    void consume_afterTheLastEntry_waitsInTheSpaceWithoutATimeout(Kind kind) throws Exception {
+        Onlooker onlooker = space.standard().client().onlooker();
+        try (EntryConsumer consumer = consume(kind, ResultOptions.DEFAULT, ConsumerTest::solve)) {
+            write(1);
+            assertThat(space.take(DONE, LONG)).isPresent();
+
+            await().untilAsserted(() -> assertThat(waitsForWork(onlooker))
+                    .hasSize(kind == Kind.THREADS ? 4 : 1)
+                    .allMatch(wait -> wait.untilMillis() == Long.MAX_VALUE));
+        }
+    }
+
+    private static List<Answer.Wait> waitsForWork(Onlooker onlooker) throws Exception {
+        List<Answer.Wait> found = new ArrayList<>();
+        for (Answer.Wait wait :
+                onlooker.look(new Question.Waits(0), Answer.Waiting.class).get().waits()) {
+            int type = wait.wanted().get(0).type();
+            if (onlooker.typesOf(List.of(type)).get().get(type).className().equals(Work.class.getName())) {
+                found.add(wait);
+            }
+        }
+        return found;
     }
 
     @Test

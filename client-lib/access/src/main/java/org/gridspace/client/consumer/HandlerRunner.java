@@ -28,7 +28,7 @@ public interface HandlerRunner<T> {
         /** Accepts the verdict. Called once. */
         void accept(Verdict verdict);
 
-        /** Returns whether the entry is no longer claimed, so that its handler would run in vain. */
+        /** Returns whether the entry is no longer claimed, so that its results could not be committed. */
         boolean isLost();
     }
 

@@ -2,6 +2,7 @@ package org.gridspace.server.engine;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.SessionId;
@@ -19,13 +20,13 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.work.SharedHeapTable;
 import org.gridspace.server.engine.work.SpaceState;
-import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports how much data a space stores and whether a request would increase that amount. Admission control uses this
@@ -33,6 +34,10 @@ import org.gridspace.wire.Request;
  * request.
  */
 public final class SpaceUsage {
+    /** The entries that a consumer's job writes before it has claimed anything. */
+    private static final Set<String> STARTS_JOB =
+            Set.of("org.gridspace.job.JobSpecEntry", "org.gridspace.job.CodeEntry", "org.gridspace.job.ControlEntry");
+
     private final EntryStore store;
     private final TypeTree types;
     private final SessionTable sessions;
@@ -134,31 +139,29 @@ public final class SpaceUsage {
     }
 
     /**
-     * Returns whether a write belongs to the handling of a taken entry. That is the case if its transaction has taken an entry, and
-     * for the tasks of a session whose latest transaction is a claim, because its consumer could not drain a full space otherwise.
+     * Returns whether a write serves to drain the space, and may therefore exceed a limit a little. That is the case if its
+     * transaction has taken an entry, and for the entries that a consumer needs in order to run handlers as tasks.
      */
-    public boolean followsTake(Command command, long transaction) {
+    public boolean helpsToDrain(Command command, long transaction) {
         Session session = sessions.get(command.session());
         if (session == null) {
             return false;
         } else if (transaction == 0) {
-            Map.Entry<Long, Transaction> latest = session.transactions().lastEntry();
-            return latest != null && latest.getValue().claim() != null && writesJobEntries(command);
+            return command instanceof Command.OfSession asked
+                    && asked.request() instanceof Request.Write write
+                    && isNeededByConsumer(types.node(write.entry().typeId()), session);
         }
         Transaction found = transactions.get(session, transaction);
         return found != null && !found.taken().isEmpty();
     }
 
-    private boolean writesJobEntries(Command command) {
-        Operation request = command instanceof Command.OfSession asked ? asked.request() : null;
-        return request instanceof Request.Write write && isJobEntry(write.entry())
-                || request instanceof Request.WriteBatch batch
-                        && batch.entries().stream().allMatch(this::isJobEntry);
-    }
-
-    private boolean isJobEntry(NewEntry entry) {
-        TypeNode type = types.node(entry.typeId());
-        return type != null && type.isJobEntry();
+    private static boolean isNeededByConsumer(@Nullable TypeNode type, Session session) {
+        if (type == null || !type.isJobEntry()) {
+            return false;
+        }
+        Map.Entry<Long, Transaction> latest = session.transactions().lastEntry();
+        return latest != null && latest.getValue().claim() != null
+                || STARTS_JOB.contains(type.type().className());
     }
 
     /**

@@ -119,6 +119,6 @@ final class MemoryAdmissionControl {
      * result into a full space.
      */
     private static boolean follows(Command command, MemoryEstimate more, SpaceUsage space) {
-        return space.followsTake(command, more.transaction);
+        return space.helpsToDrain(command, more.transaction);
     }
 }

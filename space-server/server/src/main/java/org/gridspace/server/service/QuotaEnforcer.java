@@ -191,7 +191,7 @@ final class QuotaEnforcer {
             if (kind == null) {
                 return null;
             }
-            boolean givesBack = kind == ResourceLimit.ENTRIES && space.followsTake(command, weight.transaction);
+            boolean givesBack = kind == ResourceLimit.ENTRIES && space.helpsToDrain(command, weight.transaction);
             for (QuotaAccount account : List.of(own, all)) {
                 boolean hasCount = account.hasCapacity(kind, more.count, givesBack);
                 if (!hasCount || more.bytes > 0 && !account.hasCapacity(ResourceLimit.BYTES, more.bytes, givesBack)) {

@@ -269,7 +269,7 @@ public sealed interface RecordedRequest extends Serializable {
         /** The number of attempts that every claim allows. */
         public static final int ATTEMPTS = 3;
 
-        /** What the request does. */
+        /** The kind of request. */
         public enum Kind {
             /** Writes an entry. */
             WRITE,
