@@ -10,6 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.gridspace.client.session.Session;
@@ -46,6 +48,8 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     private final long leaseMillis;
     private final long outageNanos = Timeout.SPACE_OUTAGE.nanos();
     private final TokenBucket warnings = new TokenBucket(1, 10L * WARNING_COST, System.nanoTime());
+    private final AtomicInteger omittedWarnings = new AtomicInteger();
+    private final AtomicBoolean hasAnnouncedLimit = new AtomicBoolean();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -295,7 +299,18 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     /** Logs a warning, unless there have been many recently. */
     private void warn(String what) {
         if (warnings.tryTake(WARNING_COST, System.nanoTime())) {
-            LOG.log(Level.WARNING, "{0} {1}", this, what);
+            int omitted = omittedWarnings.getAndSet(0);
+            LOG.log(
+                    Level.WARNING,
+                    "{0} {1}{2}",
+                    this,
+                    what,
+                    omitted == 0 ? "" : " (" + omitted + " earlier warnings were omitted)");
+        } else if (omittedWarnings.incrementAndGet() == 1 && !hasAnnouncedLimit.getAndSet(true)) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0} omits warnings while there are many; `gridspace dead` lists all dead entries",
+                    this);
         }
     }
 

@@ -233,7 +233,7 @@ class ConsumerFailoverIT {
     }
 
     @Test
-    void poolConsumer_workerRunsThePreviousRelease_waitsForTheUpgradeWithoutUsingAttempts() throws Exception {
+    void poolConsumer_workerRunsThePreviousRelease_handlesEntries() throws Exception {
         host("shop", "").awaitReady();
         Files.writeString(folder.resolve("tasks.policy"), POLICY);
         join("attic", Role.WORKER, "ada");
@@ -252,12 +252,6 @@ class ConsumerFailoverIT {
         TypedSpace space = connect();
         space.write(Work.of(1, "solve"), TypedSpace.FOREVER);
         Launched program = consumer("pool");
-
-        await().atMost(LONG)
-                .until(() -> program.err().stream().anyMatch(line -> line.contains("upgrade the grid's services")));
-        old.signal("TERM");
-        old.awaitExit(LONG);
-        start("attic", "worker --policy tasks.policy --slots 1");
 
         assertThat(space.take(DONE, LONG)).isPresent();
         assertThat(program.err()).noneMatch(line -> line.contains("failed attempt"));

@@ -170,14 +170,13 @@ public final class JobTasks {
         return neverStarted;
     }
 
-    /** Cancels those of the chosen tasks that no worker has started, after passing each to the listener. Blocks. */
+    /** Retracts those of the chosen tasks that no worker has started, after passing each to the listener. Blocks. */
     public void withdrawUnstarted(IntPredicate isChosen, Consumer<TaskFuture<?>> listener) {
         Set<Integer> unstarted = dispatcher.withdrawUnstarted(isChosen);
         for (SubmittedTask task : lifecycle.unfinished()) {
             if (unstarted.contains(task.number())) {
                 listener.accept(task.future());
-                task.future().cancel(false);
-                lifecycle.drop(task);
+                lifecycle.retract(task);
             }
         }
     }

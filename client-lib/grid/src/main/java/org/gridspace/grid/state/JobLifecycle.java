@@ -239,6 +239,15 @@ public final class JobLifecycle {
         }
     }
 
+    /** Like {@link #drop}, for a task that has never run and that no longer counts as submitted. Cancels its future. */
+    public void retract(SubmittedTask submitted) {
+        if (unfinished.remove(submitted.number(), submitted)) {
+            counters.retracted();
+            submitted.future().cancel(false);
+            end(submitted);
+        }
+    }
+
     /** Releases a task that was removed by {@link #finish}, once its future is done. */
     public void end(SubmittedTask submitted) {
         submitted.end();

@@ -36,6 +36,10 @@ public final class TaskCounters {
         submitted.updateAndGet(JobLifecycle::following);
     }
 
+    void retracted() {
+        submitted.updateAndGet(count -> Math.max(0, count - 1));
+    }
+
     public void failed() {
         failed.incrementAndGet();
     }

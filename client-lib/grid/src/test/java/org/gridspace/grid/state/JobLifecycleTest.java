@@ -43,6 +43,17 @@ class JobLifecycleTest {
     }
 
     @Test
+    void retract_always_leavesNoTraceInTheCounts() {
+        submit();
+        SubmittedTask task = submit();
+
+        life.retract(task);
+
+        assertThat(task.future().isCancelled()).isTrue();
+        assertThat(life.counts()).isEqualTo(new TaskCounters.Counts(1, 0, 0, 0, null));
+    }
+
+    @Test
     void shutdown_repeated_leavesOnce() {
         life.shutdown();
         life.shutdown();

@@ -208,8 +208,8 @@ public final class EntryBrowser {
         String type = typed.type().isEmpty() ? declared(typed.field(), types) : typed.type();
         if (typed.type().isEmpty() && FieldValueTextConverter.mayBeEnum(type)) {
             if (comparison != Filter.Comparison.IS && comparison != Filter.Comparison.IS_NOT) {
-                throw new IllegalArgumentException(
-                        typed.field() + " is of type " + type + "; compare it with 'is' or 'is not'");
+                throw new IllegalArgumentException(typed.field() + " is of type " + type
+                        + "; here it can only be tested for equality or inequality");
             }
             return new Filter.Test(
                     typed.field(), comparison, FieldValueTextConverter.constant(type, typed.value(), spaceVersion));

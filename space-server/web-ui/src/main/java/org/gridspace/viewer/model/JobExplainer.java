@@ -92,7 +92,7 @@ final class JobExplainer {
         if (behind != null) {
             return behind;
         }
-        return isStalled ? unexplained(job, status, reason) : running(status);
+        return isStalled ? unexplained(job, spec, status, reason) : running(status);
     }
 
     private static JobVerdict unreported(JobFindings job, @Nullable TaskWaitReason reason) {
@@ -110,14 +110,19 @@ final class JobExplainer {
                 "Check whether the program that submitted the job is still running.");
     }
 
-    private static JobVerdict unexplained(JobFindings job, JobStatus status, TaskWaitReason reason) {
+    private static JobVerdict unexplained(JobFindings job, JobSpec spec, JobStatus status, TaskWaitReason reason) {
         boolean isLong = job.stalledMillis() >= UNEXPLAINED_MILLIS;
+        boolean trustsNone =
+                !reason.available().isEmpty() && reason.available().stream().noneMatch(spec.requirements(0)::trusts);
         return new JobVerdict(
                 JobVerdict.WAITING,
                 isLong ? WARN : OK,
                 "The job has " + count(status.unfinished(), "unfinished task", "unfinished tasks")
                         + ", and no worker is running any.",
-                "The grid has " + count(reason.slots(), "slot", "slots") + " for this job.",
+                "The grid has " + count(reason.slots(), "slot", "slots") + " for this job."
+                        + (trustsNone
+                                ? " None of them is on a worker that the job trusts. A consumer needs such a worker for last attempts, and for all entries unless it names its result classes."
+                                : ""),
                 isLong
                         ? "Run “gridspace workers”, read the workers' logs, and check that the job's program is not suspended."
                         : "");

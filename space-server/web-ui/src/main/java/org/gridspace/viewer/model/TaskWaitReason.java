@@ -42,9 +42,10 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
 
         /** Returns whether the job lets a worker run its tasks. In a secured grid, an owner's key is its name. */
         private boolean admits(GridWorker worker) {
-            if (!isForTrustedWorkersOnly()) {
-                return true;
-            }
+            return !isForTrustedWorkersOnly() || trusts(worker);
+        }
+
+        boolean trusts(GridWorker worker) {
             String key = Owner.of(worker.attributes().get(Owner.ATTRIBUTE)).key();
             return key.equals(owner) || key.equals(spec.user) || spec.trusts(key);
         }

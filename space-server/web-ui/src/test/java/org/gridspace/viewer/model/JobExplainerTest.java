@@ -102,6 +102,21 @@ class JobExplainerTest {
     }
 
     @Test
+    void stalledJob_withOnlyUntrustedWorkers_mentionsTrust() {
+        JobFindings job = job("render", "ada", 0, 0, LONG);
+        job.spec().fields().user = "ada";
+
+        assertThat(first(List.of(worker(Owner.ATTRIBUTE, "lab lab")), job)
+                        .verdict()
+                        .evidence())
+                .contains("that the job trusts");
+        assertThat(first(List.of(worker(Owner.ATTRIBUTE, "ada ada")), job)
+                        .verdict()
+                        .evidence())
+                .doesNotContain("trusts");
+    }
+
+    @Test
     void jobBetweenTwoShortTasks_isRunning() {
         assertThat(verdict(job("render", "ada", 0, 0, 500)).cause()).isEqualTo(JobVerdict.RUNNING);
     }
