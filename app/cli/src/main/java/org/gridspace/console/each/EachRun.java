@@ -115,7 +115,7 @@ public final class EachRun {
 
     /** Ends the commands that this process has started, because it is exiting. */
     public static void stopChildren() {
-        ShellCommand.stop(ProcessHandle.current().descendants().toList(), null);
+        CommandProcess.stop(ProcessHandle.current().descendants().toList(), null);
     }
 
     /** Prints the commands instead of running them, and returns the exit code. */

@@ -2,17 +2,12 @@ package org.gridspace.console.each;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +26,6 @@ record ShellCommand(
         @Nullable Folder folder,
         Settings settings) implements Serializable {
     private static final long serialVersionUID = 1L;
-    private static final long GRACE_MILLIS = 300;
     private static final int MAX_UNDECLARED = 5;
 
     /** The exit code of a command that has run out of time. */
@@ -79,17 +73,9 @@ record ShellCommand(
 
     private @Nullable Result attempt(boolean isLast) throws Exception {
         Path streams = GridFile.tempFolder();
-        var builder = new ProcessBuilder("bash", "-c", line)
-                .redirectOutput(streams.resolve("out").toFile())
-                .redirectError(streams.resolve("err").toFile());
-        Map<String, String> environment = builder.environment();
-        settings.variables()
-                .forEach((name, value) -> environment.compute(name, (same, old) -> value.isEmpty() ? null : value));
-        environment.put("PARALLEL_SEQ", Long.toString(number));
         Path directory = folder == null || !folder.isOwn() ? null : prepare(folder);
-        builder.directory(directory == null ? null : directory.toFile());
         long startMillis = System.currentTimeMillis();
-        int exitCode = execute(builder);
+        int exitCode = CommandProcess.run(this, directory, streams);
         long ranMillis = System.currentTimeMillis() - startMillis;
         if (exitCode != 0 && !isLast) {
             return null;
@@ -137,79 +123,5 @@ record ShellCommand(
                     .map(path -> directory.relativize(path).toString())
                     .toList();
         }
-    }
-
-    private int execute(ProcessBuilder builder) throws Exception {
-        try (InputStream input = part == null ? null : part.open()) {
-            Process process = builder.redirectInput(
-                            input == null
-                                    ? ProcessBuilder.Redirect.from(new File("/dev/null"))
-                                    : ProcessBuilder.Redirect.PIPE)
-                    .start();
-            try {
-                FutureTask<Long> feeding = input == null ? null : feed(input, process);
-                if (!process.waitFor(
-                        settings.timeoutMillis() == 0 ? Integer.MAX_VALUE * 1_000L : settings.timeoutMillis(),
-                        TimeUnit.MILLISECONDS)) {
-                    return TIMED_OUT;
-                } else if (feeding != null && feeding.isDone()) {
-                    feeding.get();
-                }
-                return process.exitValue();
-            } finally {
-                if (process.isAlive()) {
-                    stop(process.descendants().toList(), process.toHandle());
-                }
-            }
-        }
-    }
-
-    /** Fails if the input cannot be read, but not if the command stops reading it. */
-    private static FutureTask<Long> feed(InputStream input, Process process) {
-        var feeding =
-                new FutureTask<Long>(() -> {
-                    byte[] buffer = new byte[1 << 16];
-                    long bytes = 0;
-                    for (int count = input.read(buffer);
-                            count >= 0 && write(buffer, count, process);
-                            count = input.read(buffer)) {
-                        bytes += count;
-                    }
-                    return bytes;
-                }) {
-                    @Override
-                    protected void done() { // only now does the command see the end of its input
-                        write(null, 0, process);
-                    }
-                };
-        new Thread(feeding, "gridspace-each-input").start(); // It ends with the command.
-        return feeding;
-    }
-
-    /** @param bytes null to close the stream */
-    private static boolean write(byte @Nullable [] bytes, int count, Process process) {
-        try {
-            OutputStream out = process.getOutputStream();
-            if (bytes == null) {
-                out.close();
-            } else {
-                out.write(bytes, 0, count);
-            }
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
-    /** Asks processes to end, and kills those that do not. */
-    static void stop(List<ProcessHandle> descendants, @Nullable ProcessHandle first) {
-        List<ProcessHandle> all =
-                Stream.concat(Stream.ofNullable(first), descendants.stream()).toList();
-        all.forEach(ProcessHandle::destroy);
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GRACE_MILLIS);
-        while (all.stream().anyMatch(ProcessHandle::isAlive) && deadline - System.nanoTime() > 0) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
-        all.forEach(ProcessHandle::destroyForcibly);
     }
 }

@@ -1,0 +1,112 @@
+package org.gridspace.console.each;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.gridspace.task.GridFile;
+import org.jspecify.annotations.Nullable;
+
+/** Starts and ends the processes of commands. Thread-safe. */
+final class CommandProcess {
+    private static final long GRACE_MILLIS = 300;
+
+    private CommandProcess() {}
+
+    /**
+     * Runs a command, and returns its exit code.
+     *
+     * @param directory its working directory, or null for that of this process
+     * @param streams the folder that gets the files {@code out} and {@code err}
+     */
+    static int run(ShellCommand command, @Nullable Path directory, Path streams) throws Exception {
+        ShellCommand.Settings settings = command.settings();
+        GridFile part = command.part();
+        var builder = new ProcessBuilder("bash", "-c", command.line())
+                .redirectOutput(streams.resolve("out").toFile())
+                .redirectError(streams.resolve("err").toFile());
+        Map<String, String> environment = builder.environment();
+        settings.variables()
+                .forEach((name, value) -> environment.compute(name, (same, old) -> value.isEmpty() ? null : value));
+        environment.put("PARALLEL_SEQ", Long.toString(command.number()));
+        builder.directory(directory == null ? null : directory.toFile());
+        try (InputStream input = part == null ? null : part.open()) {
+            Process process = builder.redirectInput(
+                            input == null
+                                    ? ProcessBuilder.Redirect.from(new File("/dev/null"))
+                                    : ProcessBuilder.Redirect.PIPE)
+                    .start();
+            try {
+                FutureTask<Long> feeding = input == null ? null : feed(input, process);
+                if (!process.waitFor(
+                        settings.timeoutMillis() == 0 ? Integer.MAX_VALUE * 1_000L : settings.timeoutMillis(),
+                        TimeUnit.MILLISECONDS)) {
+                    return ShellCommand.TIMED_OUT;
+                } else if (feeding != null && feeding.isDone()) {
+                    feeding.get();
+                }
+                return process.exitValue();
+            } finally {
+                if (process.isAlive()) {
+                    stop(process.descendants().toList(), process.toHandle());
+                }
+            }
+        }
+    }
+
+    /** Fails if the input cannot be read, but not if the command stops reading it. */
+    private static FutureTask<Long> feed(InputStream input, Process process) {
+        var feeding =
+                new FutureTask<Long>(() -> {
+                    byte[] buffer = new byte[1 << 16];
+                    long bytes = 0;
+                    for (int count = input.read(buffer);
+                            count >= 0 && write(buffer, count, process);
+                            count = input.read(buffer)) {
+                        bytes += count;
+                    }
+                    return bytes;
+                }) {
+                    @Override
+                    protected void done() { // only now does the command see the end of its input
+                        write(null, 0, process);
+                    }
+                };
+        new Thread(feeding, "gridspace-each-input").start(); // It ends with the command.
+        return feeding;
+    }
+
+    /** @param bytes null to close the stream */
+    private static boolean write(byte @Nullable [] bytes, int count, Process process) {
+        try {
+            OutputStream out = process.getOutputStream();
+            if (bytes == null) {
+                out.close();
+            } else {
+                out.write(bytes, 0, count);
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Asks processes to end, and kills those that do not. */
+    static void stop(List<ProcessHandle> descendants, @Nullable ProcessHandle first) {
+        List<ProcessHandle> all =
+                Stream.concat(Stream.ofNullable(first), descendants.stream()).toList();
+        all.forEach(ProcessHandle::destroy);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GRACE_MILLIS);
+        while (all.stream().anyMatch(ProcessHandle::isAlive) && deadline - System.nanoTime() > 0) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+        all.forEach(ProcessHandle::destroyForcibly);
+    }
+}
