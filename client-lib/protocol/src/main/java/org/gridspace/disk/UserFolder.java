@@ -89,7 +89,10 @@ public final class UserFolder {
     }
 
     private static @Nullable String configuredPath() {
-        String configuredPath = System.getProperty("gridspace.home", System.getenv("GRIDSPACE_DIR"));
+        // The policy files of the services use gridspace.home for the installation, so the launcher then sets the first
+        // property.
+        String configuredPath = System.getProperty(
+                "gridspace.directory", System.getProperty("gridspace.home", System.getenv("GRIDSPACE_DIR")));
         return configuredPath == null || configuredPath.isEmpty() ? null : configuredPath;
     }
 

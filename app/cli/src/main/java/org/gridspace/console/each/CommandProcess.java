@@ -5,18 +5,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
+import org.gridspace.disk.ProcessTree;
 import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and ends the processes of commands. Thread-safe. */
+/** Runs the process of a command. Stateless. */
 final class CommandProcess {
-    private static final long GRACE_MILLIS = 300;
 
     private CommandProcess() {}
 
@@ -29,7 +26,7 @@ final class CommandProcess {
     static int run(ShellCommand command, @Nullable Path directory, Path streams) throws Exception {
         ShellCommand.Settings settings = command.settings();
         GridFile part = command.part();
-        var builder = new ProcessBuilder("bash", "-c", command.line())
+        var builder = new ProcessBuilder()
                 .redirectOutput(streams.resolve("out").toFile())
                 .redirectError(streams.resolve("err").toFile());
         Map<String, String> environment = builder.environment();
@@ -37,27 +34,20 @@ final class CommandProcess {
                 .forEach((name, value) -> environment.compute(name, (same, old) -> value.isEmpty() ? null : value));
         environment.put("PARALLEL_SEQ", Long.toString(command.number()));
         builder.directory(directory == null ? null : directory.toFile());
-        try (InputStream input = part == null ? null : part.open()) {
-            Process process = builder.redirectInput(
-                            input == null
-                                    ? ProcessBuilder.Redirect.from(new File("/dev/null"))
-                                    : ProcessBuilder.Redirect.PIPE)
-                    .start();
-            try {
-                FutureTask<Long> feeding = input == null ? null : feed(input, process);
-                if (!process.waitFor(
-                        settings.timeoutMillis() == 0 ? Integer.MAX_VALUE * 1_000L : settings.timeoutMillis(),
-                        TimeUnit.MILLISECONDS)) {
-                    return ShellCommand.TIMED_OUT;
-                } else if (feeding != null && feeding.isDone()) {
-                    feeding.get();
-                }
-                return process.exitValue();
-            } finally {
-                if (process.isAlive()) {
-                    stop(process.descendants().toList(), process.toHandle());
-                }
+        builder.redirectInput(
+                part == null ? ProcessBuilder.Redirect.from(new File("/dev/null")) : ProcessBuilder.Redirect.PIPE);
+        try (InputStream input = part == null ? null : part.open();
+                ProcessTree tree = ProcessTree.start(builder, command.line())) {
+            Process process = tree.shell();
+            FutureTask<Long> feeding = input == null ? null : feed(input, process);
+            if (!process.waitFor(
+                    settings.timeoutMillis() == 0 ? Integer.MAX_VALUE * 1_000L : settings.timeoutMillis(),
+                    TimeUnit.MILLISECONDS)) {
+                return ShellCommand.TIMED_OUT;
+            } else if (feeding != null && feeding.isDone()) {
+                feeding.get();
             }
+            return process.exitValue();
         }
     }
 
@@ -96,17 +86,5 @@ final class CommandProcess {
         } catch (IOException e) {
             return false;
         }
-    }
-
-    /** Asks processes to end, and kills those that do not. */
-    static void stop(List<ProcessHandle> descendants, @Nullable ProcessHandle first) {
-        List<ProcessHandle> all =
-                Stream.concat(Stream.ofNullable(first), descendants.stream()).toList();
-        all.forEach(ProcessHandle::destroy);
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GRACE_MILLIS);
-        while (all.stream().anyMatch(ProcessHandle::isAlive) && deadline - System.nanoTime() > 0) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
-        }
-        all.forEach(ProcessHandle::destroyForcibly);
     }
 }

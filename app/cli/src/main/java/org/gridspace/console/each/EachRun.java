@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.gridspace.cache.CacheSettings;
 import org.gridspace.common.SelfContained;
+import org.gridspace.disk.ProcessTree;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
@@ -115,7 +116,7 @@ public final class EachRun {
 
     /** Ends the commands that this process has started, because it is exiting. */
     public static void stopChildren() {
-        CommandProcess.stop(ProcessHandle.current().descendants().toList(), null);
+        ProcessTree.stopAll();
     }
 
     /** Prints the commands instead of running them, and returns the exit code. */

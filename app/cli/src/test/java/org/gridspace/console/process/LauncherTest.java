@@ -1,13 +1,18 @@
 package org.gridspace.console.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.gridspace.disk.Os;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.worker.JitOptions;
@@ -128,5 +133,71 @@ class LauncherTest {
         assertThat(launch(java(21), Map.of("JAVA_HOME", java(25).toString(), "GRIDSPACE_SECURITY", "1")))
                 .startsWith("Java 21:")
                 .contains("-Djava.security.manager");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/bin/sh", "/bin/bash", "/usr/bin/busybox sh"})
+    void environment_withEveryNameOfTheLauncher_reachesJavaUnchanged(String shell) throws IOException {
+        assumeTrue(Os.isLinux() && Files.isExecutable(Path.of(shell.split(" ", -1)[0])));
+        Path home = java(17);
+        script(home.resolve("bin/java"), "/bin/cat /proc/$$/environ; :");
+        var builder =
+                new ProcessBuilder(Stream.concat(Stream.of(shell.split(" ")), Stream.of(launcher.toString(), "run"))
+                        .toList());
+        Map<String, String> exported = new TreeMap<>(EnvironmentIT.variables());
+        exported.putAll(Map.of("PATH", home + "/bin:" + System.getenv("PATH"), "HOME", folder.toString()));
+        builder.environment().clear();
+        builder.environment().putAll(exported);
+
+        String printed = new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        Map<String, String> received = EnvironmentIT.parse(printed);
+        received.keySet().removeAll(List.of("PWD", "SHLVL", "_")); // every shell sets these
+        assertThat(received).isEqualTo(exported);
+    }
+
+    @Test
+    void securityManager_withAGridspaceDirectory_usesItsCredentialsAndSecret() throws IOException {
+        Path own = folder.toRealPath().resolve("it's mine");
+
+        assertThat(launch(
+                        "worker",
+                        java(17),
+                        Map.of("GRIDSPACE_SECURITY", "1", "GRIDSPACE_DIR", own.toString(), "GRIDSPACE_KEYS", "")))
+                .contains("-Dgridspace.directory=" + own + " ", "-Dgridspace.keys=" + own + "/keys ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gridspace", "gridspace/launcher"})
+    void classArchive_behindALink_isNeitherUsedNorEvicted(String link) throws IOException {
+        Files.writeString(launcher.resolveSibling("share-classes.sh"), "");
+        Path old = oldArchive(link.equals("gridspace") ? "work/launcher/1234567-890" : "work/1234567-890");
+        Files.createDirectories(folder.resolve("cache/" + link).getParent());
+        Files.createSymbolicLink(folder.resolve("cache/" + link), folder.resolve("work"));
+
+        assertThat(launch("run", java(17), Map.of("XDG_CACHE_HOME", folder + "/cache")))
+                .startsWith("Java 17:")
+                .doesNotContain("SharedArchiveFile");
+        assertThat(old).exists();
+        assertThat(old.getParent().getParent().toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void classArchive_old_isEvictedWithoutTheUsersFiles() throws IOException {
+        Files.writeString(launcher.resolveSibling("share-classes.sh"), "");
+        Path ours = oldArchive("cache/gridspace/launcher/1234567-890");
+        Path users = oldArchive("cache/gridspace/launcher/thesis");
+
+        launch("run", java(17), Map.of("XDG_CACHE_HOME", folder + "/cache"));
+
+        assertThat(ours.getParent()).doesNotExist();
+        assertThat(users).exists();
+    }
+
+    private Path oldArchive(String directory) throws IOException {
+        Path archive = Files.createFile(
+                Files.createDirectories(folder.resolve(directory)).resolve("classes.jsa"));
+        Files.setLastModifiedTime(archive.getParent(), FileTime.fromMillis(0));
+        return archive;
     }
 }

@@ -60,6 +60,7 @@ final class Unpacked {
                 "-Djava.security.manager",
                 "-Djava.security.policy==" + policy(role + ".policy"),
                 "-Dgridspace.home=" + home,
+                "-Dgridspace.directory=" + home.resolve("own"),
                 option);
         return Launched.gridspaceOn(home.resolve("lib") + "/*", options, args);
     }

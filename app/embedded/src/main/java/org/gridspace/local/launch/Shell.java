@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * whose lines start with a random marker, because shells also print greetings. One thread sends and reads; any thread may call the rest.
  */
 final class Shell {
+    /** The Java that the launcher has chosen. Commands that pass on their environment, such as srun, then use it too. */
+    private static final String JAVA_HOME = "gridspace.launch.java-home";
+
     private static final Logger LOG = System.getLogger(Shell.class.getName());
     private static final int MAX_LINE_BYTES = 4_096;
     private static final int KEPT_ERRORS = 2;
@@ -42,7 +45,9 @@ final class Shell {
     Shell(List<String> command, Predicate<String> takesError) throws IOException {
         LOG.log(Level.DEBUG, () -> "Starting " + command);
         try {
-            process = new ProcessBuilder(command).start();
+            var builder = new ProcessBuilder(command);
+            builder.environment().compute("JAVA_HOME", (name, given) -> System.getProperty(JAVA_HOME, given));
+            process = builder.start();
         } catch (IOException e) {
             throw new IOException(
                     "cannot run " + command.get(0) + " on this machine ("
