@@ -164,7 +164,7 @@ public record SandboxProfile(
         return limit(Resource.PROCESSES) > 0 && !isUnconfined();
     }
 
-    /** Returns whether the temporary folders of tasks are in a directory of their own on disk. */
+    /** Returns whether the temporary folders of tasks are in a directory of limited size on disk. */
     public boolean hasDisk() {
         return limit(Resource.DISK) > 0 && !isUnconfined();
     }

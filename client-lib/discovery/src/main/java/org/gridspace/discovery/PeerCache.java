@@ -8,19 +8,17 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.disk.OwnFolders;
 import org.gridspace.disk.PrivateFiles;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.MemberCredentials;
@@ -168,6 +166,7 @@ final class PeerCache {
 
     private static void write(Path file, List<String> lines) {
         try {
+            Path folder = OwnFolders.create(file.resolveSibling(""));
             if (lines.isEmpty()) {
                 Files.deleteIfExists(file);
                 return;
@@ -175,27 +174,18 @@ final class PeerCache {
             boolean isNew = !Files.exists(file);
             PrivateFiles.replace(file, (String.join("\n", lines) + "\n").getBytes(UTF_8));
             if (isNew) {
-                prune(file.resolveSibling(""));
+                OwnFolders.keepNewest(
+                        OwnFolders.find(folder, "[0-9a-f]{8}").stream()
+                                .filter(each -> read(each).stream().limit(1).anyMatch(PeerCache::isAddress))
+                                .toList(),
+                        MAX_FILES);
             }
         } catch (IOException | SecurityException e) {
             LOG.log(Level.DEBUG, "Cannot write the peer cache " + file, e);
         }
     }
 
-    private static void prune(Path folder) throws IOException {
-        Map<Path, FileTime> changed = new HashMap<>();
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path file : files.filter(
-                            each -> String.valueOf(each.getFileName()).matches("\\p{XDigit}{8}"))
-                    .toList()) {
-                changed.put(file, Files.getLastModifiedTime(file));
-            }
-        }
-        for (Map.Entry<Path, FileTime> old : changed.entrySet().stream()
-                .sorted(Map.Entry.<Path, FileTime>comparingByValue().reversed())
-                .skip(MAX_FILES)
-                .toList()) {
-            Files.deleteIfExists(old.getKey());
-        }
+    private static boolean isAddress(String line) {
+        return line.startsWith(TRACKER) || GossipEndpoint.parse(line).isPresent();
     }
 }

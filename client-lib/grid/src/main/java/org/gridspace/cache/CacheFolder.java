@@ -5,21 +5,22 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.regex.Pattern;
 import org.gridspace.code.digest.Digest;
+import org.gridspace.disk.OwnFolders;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.disk.UserFolder;
-import org.gridspace.task.file.FileSaver;
 
 /** The folder of one named cache. It has a folder for each run that has stored results. Immutable. */
 public record CacheFolder(Path path) {
     private static final String DIRECTORY = "gridspace.cache.directory";
     private static final String ACCEPT = "accept";
     private static final int MAX_NAME = 150;
-    private static final Pattern RUN = Pattern.compile("run-\\d{13}-[0-9a-f]{8}");
+    private static final String RUN = "run-\\d{13}-[0-9a-f]{8}/";
 
     /** Returns the folder that holds all caches of this user. */
     public static Path root() {
@@ -53,7 +54,11 @@ public record CacheFolder(Path path) {
 
     /** Returns whether a program has used this cache. */
     public boolean exists() {
-        return Files.exists(history()) || !runs().isEmpty();
+        return OwnFolders.isOwn(path) && (hasHistory() || !runs().isEmpty());
+    }
+
+    private boolean hasHistory() {
+        return Files.isRegularFile(history(), LinkOption.NOFOLLOW_LINKS);
     }
 
     Path history() {
@@ -62,8 +67,8 @@ public record CacheFolder(Path path) {
 
     /** Returns the folders of the runs, oldest first. */
     List<Path> runs() {
-        return KeptFolders.in(path).stream()
-                .filter(each -> RUN.matcher(String.valueOf(each.getFileName())).matches())
+        return OwnFolders.find(path, RUN).stream()
+                .filter(each -> OwnFolders.holdsOnly(each, ResultLog.FILE + "|\\d+"))
                 .toList();
     }
 
@@ -77,8 +82,13 @@ public record CacheFolder(Path path) {
 
     /** Deletes all results. A running program only gets misses. */
     public void clear() throws IOException {
-        runs().forEach(FileSaver::delete);
-        Files.deleteIfExists(history());
+        if (!exists()) {
+            return;
+        }
+        runs().forEach(TreeDeleter::tryDelete);
+        if (hasHistory()) {
+            Files.deleteIfExists(history());
+        }
         takeAcceptance();
         if (exists()) {
             throw new IOException("cannot delete everything in " + path + "; check its permissions");
@@ -88,10 +98,14 @@ public record CacheFolder(Path path) {
 
     /** Lets the next run adopt the results of the previous code. */
     public void accept() throws IOException {
-        Files.write(path.resolve(ACCEPT), new byte[0]);
+        takeAcceptance();
+        Files.createFile(path.resolve(ACCEPT));
     }
 
     boolean takeAcceptance() {
-        return path.resolve(ACCEPT).toFile().delete();
+        Path mark = path.resolve(ACCEPT);
+        return Files.isRegularFile(mark, LinkOption.NOFOLLOW_LINKS)
+                && mark.toFile().length() == 0
+                && mark.toFile().delete();
     }
 }

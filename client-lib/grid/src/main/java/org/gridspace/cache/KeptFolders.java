@@ -12,9 +12,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gridspace.disk.Os;
-import org.gridspace.disk.PrivateFiles;
-import org.gridspace.disk.UserFolder;
-import org.gridspace.task.file.FileSaver;
+import org.gridspace.disk.OwnFolders;
+import org.gridspace.disk.TreeDeleter;
 
 /** Creates, measures and deletes the folders in which results, failures and compiled programs are kept. Other programs may do so at the same time. Stateless. */
 public final class KeptFolders {
@@ -25,15 +24,12 @@ public final class KeptFolders {
 
     /** Creates a private folder. Refuses one that others can write to, because its content is deserialized and run. */
     public static Path createPrivate(Path folder) throws IOException {
-        return requirePrivate(PrivateFiles.createDirectory(folder));
+        return requirePrivate(OwnFolders.create(folder));
     }
 
     static Path requirePrivate(Path folder) throws IOException {
-        if (!Os.hasAtMostPermissions(folder, "rwxr-xr-x")
-                || Os.isLinux()
-                        && !String.valueOf(Files.getAttribute(folder, "unix:uid"))
-                                .equals(UserFolder.user())) {
-            throw new IOException(
+        if (!Os.hasAtMostPermissions(folder, "rwxr-xr-x")) {
+            throw new OwnFolders.UnsafeFolderException(
                     "other users can write to " + folder + "; use a folder of your own, and run chmod 700 on it");
         }
         return folder;
@@ -73,7 +69,7 @@ public final class KeptFolders {
         long bytes = all.stream().mapToLong(Usage::bytes).sum();
         for (Usage each : all) {
             if (bytes > maxBytes && !isSpared.test(each.folder)) {
-                FileSaver.delete(each.folder);
+                TreeDeleter.tryDelete(each.folder);
                 bytes -= each.bytes;
             }
         }

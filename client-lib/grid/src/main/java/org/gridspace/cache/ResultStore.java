@@ -2,6 +2,7 @@ package org.gridspace.cache;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.code.digest.Digest;
+import org.gridspace.disk.OwnFolders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +29,10 @@ public final class ResultStore {
     private @Nullable RandomAccessFile openLog;
 
     private ResultStore(CacheFolder folder) throws IOException {
-        KeptFolders.createPrivate(folder.path().resolveSibling(""));
-        KeptFolders.createPrivate(folder.path());
+        KeptFolders.requirePrivate(KeptFolders.createPrivate(folder.path()).resolveSibling(""));
+        if (Files.isSymbolicLink(folder.history())) {
+            throw new OwnFolders.UnsafeFolderException(folder.history() + " is a link; move it away");
+        }
         writer = new RunWriter(folder, usedRuns::contains);
         history = new KeyHistory(folder);
         index = new ResultIndex(folder.runs(), Runtime.getRuntime().maxMemory() / 8);

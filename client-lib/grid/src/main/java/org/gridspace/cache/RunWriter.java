@@ -17,6 +17,7 @@ import java.util.zip.CheckedOutputStream;
 import org.gridspace.common.ByteSizes;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFolders;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,14 +65,7 @@ public final class RunWriter {
         if (failure != null) {
             throw failure;
         } else if (bytes >= roomBytes) {
-            List<Path> runs = KeptFolders.in(root).stream()
-                    .flatMap(cache -> new CacheFolder(cache).runs().stream())
-                    .toList();
-            long freeBytes = maxBytes
-                    - KeptFolders.trim(
-                            runs,
-                            maxBytes - maxBytes / HEADROOM_DIVISOR - Math.min(bytes, maxBytes / 2),
-                            each -> each.equals(run) || isUsed.test(each));
+            long freeBytes = makeRoom(bytes);
             if (bytes > freeBytes) {
                 throw fail(
                         new IOException("the cache has reached its size of " + maxBytes + " bytes; raise " + MAX_SIZE));
@@ -80,6 +74,21 @@ public final class RunWriter {
             Files.createDirectories(run, Os.mode(run, "rwx------"));
         }
         roomBytes -= bytes;
+    }
+
+    /** Returns the number of free bytes. Deletes nothing if that cannot make enough room. */
+    private long makeRoom(long bytes) {
+        List<Path> runs = OwnFolders.find(root, ".+/").stream()
+                .flatMap(cache -> new CacheFolder(cache).runs().stream())
+                .toList();
+        Predicate<Path> isSpared = isUsed.or(run::equals);
+        long sparedBytes = runs.stream()
+                .filter(isSpared)
+                .mapToLong(each -> KeptFolders.usageOf(each).bytes())
+                .sum();
+        return bytes > maxBytes - sparedBytes
+                ? 0
+                : maxBytes - KeptFolders.trim(runs, maxBytes - maxBytes / HEADROOM_DIVISOR - bytes, isSpared);
     }
 
     private synchronized IOException fail(IOException cause) {

@@ -11,14 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gridspace.code.digest.Digest;
 import org.gridspace.code.digest.FileDigests;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFolders;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.disk.PrivateFiles;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.disk.UserFolder;
-import org.gridspace.task.file.FileSaver;
 import org.gridspace.travel.ProgramEnvironment;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,8 @@ public record SavedFailure(Path folder) {
 
     private static final long MAX_BYTES_OF_ALL = 1 << 30;
     private static final Duration RETENTION = Duration.ofDays(7);
-    private static final Pattern ID = Pattern.compile("[0-9a-f]{4}/\\d{1,9}");
     private static final String DESCRIPTION = "description";
+    private static final String FILES = "task|task\\.jar|outline|description|copy-\\d+|\\." + OwnFolders.UUID;
 
     /** The names in a description. Those of the last two are followed by a space and a position or a name. */
     public enum Key {
@@ -99,15 +100,8 @@ public record SavedFailure(Path folder) {
 
     /** Creates an empty folder for a failure of a job, and deletes old ones. */
     public static SavedFailure create(UUID job) throws IOException {
-        KeptFolders.createPrivate(root());
-        Instant oldest = Instant.now().minus(RETENTION);
-        for (Path each : KeptFolders.in(root())) {
-            if (KeptFolders.usageOf(each).used().isBefore(oldest)) {
-                FileSaver.delete(each);
-            }
-        }
-        KeptFolders.trim(KeptFolders.in(root()), MAX_BYTES_OF_ALL - MAX_BYTES, each -> false);
-        Path parent = Files.createDirectories(root().resolve(job.toString().substring(0, 4)));
+        deleteOld();
+        Path parent = OwnFolders.create(root().resolve(job.toString().substring(0, 4)));
         for (int number = 1; ; number++) {
             try {
                 return new SavedFailure(
@@ -118,14 +112,30 @@ public record SavedFailure(Path folder) {
         }
     }
 
+    private static void deleteOld() throws IOException {
+        Instant oldest = Instant.now().minus(RETENTION);
+        List<Path> all = folders()
+                .filter(each -> OwnFolders.holdsOnly(each, FILES))
+                .toList();
+        all.stream()
+                .filter(each -> KeptFolders.usageOf(each).used().isBefore(oldest))
+                .forEach(TreeDeleter::tryDelete);
+        KeptFolders.trim(all, MAX_BYTES_OF_ALL - MAX_BYTES, each -> false);
+        all.forEach(each -> each.resolveSibling("").toFile().delete()); // succeeds only for an empty folder
+    }
+
+    private static Stream<Path> folders() throws IOException {
+        return OwnFolders.find(KeptFolders.createPrivate(root()), "[0-9a-f]{4}/").stream()
+                .flatMap(job -> OwnFolders.find(job, "\\d{1,9}/").stream())
+                .filter(each -> Files.exists(new SavedFailure(each).jar()));
+    }
+
     /** Returns the complete failures, oldest first. */
     public static List<SavedFailure> all() throws IOException {
         return Files.isDirectory(root())
-                ? KeptFolders.in(KeptFolders.requirePrivate(root())).stream()
-                        .flatMap(job -> KeptFolders.in(job).stream())
+                ? folders()
+                        .filter(each -> Files.exists(each.resolve(DESCRIPTION)))
                         .map(SavedFailure::new)
-                        .filter(each ->
-                                ID.matcher(each.id()).matches() && Files.exists(each.folder.resolve(DESCRIPTION)))
                         .sorted(Comparator.comparing(SavedFailure::time))
                         .toList()
                 : List.of();

@@ -1,17 +1,16 @@
 package org.gridspace.job;
 
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.gridspace.annotation.Internal;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFolders;
 import org.gridspace.disk.PrivateFiles;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.disk.UserFolder;
 import org.jspecify.annotations.Nullable;
 
@@ -92,14 +91,13 @@ public final class ResultFolder {
                     && !PrivateFiles.isSharedByAnotherUser(UserFolder.gridspaceDirectory())) {
                 create(root(), key.resultFolder());
             }
-        } catch (IOException | DirectoryIteratorException | SecurityException e) {
+        } catch (IOException | SecurityException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot prepare a directory for results; they go through the space", e);
         }
     }
 
     private void create(Path root, String name) throws IOException {
-        Files.createDirectories(root, Os.mode(root, "rwx------"));
-        deleteAbandoned(root);
+        OwnFolders.find(OwnFolders.create(root), "[0-9a-f]{32}/").forEach(ResultFolder::deleteIfAbandoned);
         Path folder = root.resolve(name);
         ExclusiveFileLock lock = ExclusiveFileLock.tryAcquire(lockOf(folder)).orElse(null);
         if (lock != null) {
@@ -112,29 +110,22 @@ public final class ResultFolder {
         return folder.resolveSibling(folder.getFileName() + LOCK_SUFFIX);
     }
 
-    private static void deleteAbandoned(Path root) throws IOException {
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(root)) {
-            for (Path entry : entries) {
-                try {
-                    if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
-                            && !ExclusiveFileLock.isLocked(lockOf(entry))) {
-                        deleteWithContent(entry);
-                        Files.deleteIfExists(lockOf(entry));
-                    }
-                } catch (IOException | DirectoryIteratorException e) { // another master may be deleting it too
-                    LOG.log(System.Logger.Level.DEBUG, "Cannot delete the results of an earlier job", e);
-                }
+    private static void deleteIfAbandoned(Path folder) {
+        try {
+            if (OwnFolders.isOwn(lockOf(folder))
+                    && OwnFolders.holdsOnly(folder, OwnFolders.UUID + "|task-[0-9a-f]+")
+                    && !ExclusiveFileLock.isLocked(lockOf(folder))) {
+                delete(folder);
             }
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot delete the results of an earlier job", e);
         }
     }
 
-    private static void deleteWithContent(Path folder) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-            for (Path file : files) {
-                Files.deleteIfExists(file);
-            }
-        }
-        Files.deleteIfExists(folder);
+    /** Deletes the lock file last, because it marks the directory as that of a job. */
+    private static void delete(Path folder) throws IOException {
+        TreeDeleter.delete(folder);
+        Files.deleteIfExists(lockOf(folder));
     }
 
     /** Deletes the directory with all results that have not been read. */
@@ -147,9 +138,8 @@ public final class ResultFolder {
         }
         try {
             held.lock().close();
-            Files.deleteIfExists(lockOf(held.folder()));
-            deleteWithContent(held.folder());
-        } catch (IOException | DirectoryIteratorException e) {
+            delete(held.folder());
+        } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot delete the directory for results; the next job deletes it", e);
         }
     }

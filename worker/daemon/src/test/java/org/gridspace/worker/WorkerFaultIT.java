@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.failure.WorkerLost;
 import org.gridspace.grid.Grid;
@@ -49,7 +50,6 @@ import org.gridspace.worker.result.CrashJournal;
 import org.gridspace.worker.result.FaultReporter;
 import org.gridspace.worker.runner.JobProcessPool;
 import org.gridspace.worker.runner.TaskRunnerProvider;
-import org.gridspace.worker.sandbox.DirectoryTreeDeleter;
 import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.share.UsageLedger;
@@ -277,7 +277,7 @@ class WorkerFaultIT {
             // the worker may be adding a file
             await().pollDelay(Duration.ZERO)
                     .ignoreException(DirectoryNotEmptyException.class)
-                    .untilAsserted(() -> DirectoryTreeDeleter.delete(each.toPath()));
+                    .untilAsserted(() -> TreeDeleter.delete(each.toPath()));
         }
     }
 

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import org.gridspace.console.output.Json;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFolders;
 import org.gridspace.job.OwnerSecret;
 import org.jspecify.annotations.Nullable;
 
@@ -91,26 +91,19 @@ final class BackgroundRunRegistry {
         }
     }
 
-    /** Returns the output file for a run. Creates the directory and deletes expired files first. */
+    /** Creates the private output file for a run, after deleting the files of expired runs. */
     Path outputOf(UUID id) throws IOException {
-        Files.createDirectories(folder, Os.mode(folder, "rwx------"));
-        Os.setMode(folder, "rwx------"); // earlier releases left it open
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path old : files.toList()) {
-                FileTime changed = Files.getLastModifiedTime(old);
-                if (changed.toInstant().isBefore(Instant.now().minus(RETENTION)) && !belongsToLiveRun(old)) {
-                    Files.deleteIfExists(old);
+        OwnFolders.create(folder);
+        long oldestMillis = Instant.now().minus(RETENTION).toEpochMilli();
+        for (Run run : all()) {
+            if (run.output().toFile().lastModified() < oldestMillis
+                    && run.alive().isEmpty()) {
+                for (String suffix : List.of(".log", TRACKER_FILE_SUFFIX, RUN_FILE_SUFFIX)) {
+                    Files.deleteIfExists(folder.resolve(run.id() + suffix));
                 }
             }
         }
-        return folder.resolve(id + ".log");
-    }
-
-    private boolean belongsToLiveRun(Path file) {
-        String name = file.getFileName().toString();
-        return all().stream()
-                .anyMatch(run ->
-                        name.startsWith(run.id().toString()) && run.alive().isPresent());
+        return Files.createFile(folder.resolve(id + ".log"), Os.mode(folder, "rw-------"));
     }
 
     /**

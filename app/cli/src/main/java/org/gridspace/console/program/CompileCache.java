@@ -7,7 +7,6 @@ import java.io.DataOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import org.gridspace.cache.KeptFolders;
 import org.gridspace.code.ManifestClassPathCache;
 import org.gridspace.code.digest.Digest;
 import org.gridspace.console.program.SourceCompiler.Compiled;
+import org.gridspace.disk.OwnFolders;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.disk.PrivateFiles;
 import org.gridspace.disk.UserFolder;
@@ -61,29 +61,28 @@ record CompileCache(Path folder, long maxBytes) {
         try {
             KeptFolders.createPrivate(folder);
             key = key(source, libraries);
-            Compiled kept = Files.exists(its) ? read(its, key, source) : null;
+            Compiled kept = OwnFolders.isOwn(its) ? read(its, key, source) : null;
             if (kept != null) {
                 its.toFile().setLastModified(System.currentTimeMillis());
                 return kept;
             }
         } catch (IOException | IllegalArgumentException e) {
-            log("Cannot use the kept classes of " + source.file() + "; compiling it", e);
+            OwnFolders.reportUnusable(e);
         }
         SiblingSources neighbours = SiblingSources.of(source);
         Compiled compiled = compiler.apply(neighbours);
         try {
             if (key != null && neighbours.seen().isCurrent(source)) {
                 write(its, key, neighbours.seen(), compiled);
-                KeptFolders.trim(KeptFolders.in(folder), maxBytes, each -> false);
+                List<Path> entries = OwnFolders.find(folder, "[0-9a-f]{32}/").stream()
+                        .filter(each -> OwnFolders.holdsOnly(each, ENTRY + "|\\." + OwnFolders.UUID))
+                        .toList();
+                KeptFolders.trim(entries, maxBytes, each -> false);
             }
         } catch (IOException | UncheckedIOException e) {
-            log("Cannot keep the classes of " + source.file() + "; the next run compiles it again", e);
+            OwnFolders.reportUnusable(e);
         }
         return compiled;
-    }
-
-    private static void log(String message, Exception cause) {
-        System.getLogger(CompileCache.class.getName()).log(Level.DEBUG, message, cause);
     }
 
     private static Digest key(SourceFile source, List<Path> libraries) throws IOException {
@@ -152,7 +151,7 @@ record CompileCache(Path folder, long maxBytes) {
         return seen.isCurrent(source) ? new Compiled(classes, readNames(in), in.readBoolean()) : null;
     }
 
-    private static void write(Path its, Digest key, SiblingSources.Seen seen, Compiled compiled) throws IOException {
+    private void write(Path its, Digest key, SiblingSources.Seen seen, Compiled compiled) throws IOException {
         var content = new ByteArrayOutputStream();
         var out = new DataOutputStream(content);
         writeNames(out, seen.packages());
@@ -169,7 +168,9 @@ record CompileCache(Path folder, long maxBytes) {
         var entry = new ByteArrayOutputStream();
         entry.write(checksum(key, content.toByteArray()));
         content.writeTo(entry);
-        PrivateFiles.replace(its.resolve(ENTRY), entry.toByteArray());
+        if (entry.size() <= maxBytes) {
+            PrivateFiles.replace(OwnFolders.create(its).resolve(ENTRY), entry.toByteArray());
+        }
     }
 
     private static List<String> readNames(DataInputStream in) throws IOException {

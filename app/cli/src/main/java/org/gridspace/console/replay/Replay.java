@@ -21,7 +21,7 @@ import org.gridspace.code.TaskRebuilder;
 import org.gridspace.code.digest.FileDigests;
 import org.gridspace.common.JvmArguments;
 import org.gridspace.disk.Os;
-import org.gridspace.task.file.FileSaver;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.travel.JvmOptionListCodec;
 import org.jspecify.annotations.Nullable;
 
@@ -146,6 +146,6 @@ public final class Replay implements AutoCloseable {
 
     @Override
     public void close() {
-        FileSaver.delete(scratch);
+        TreeDeleter.tryDelete(scratch);
     }
 }

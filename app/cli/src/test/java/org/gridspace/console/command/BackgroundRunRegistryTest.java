@@ -8,10 +8,12 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import org.gridspace.disk.Os;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,14 +68,28 @@ class BackgroundRunRegistryTest {
     @Test
     void outputOf_nextProgram_removesWhatIsAWeekOldAndOver() throws Exception {
         BackgroundRunRegistry runs = begun();
-        Path old = Files.writeString(folder.resolve("runs").resolve(UUID.randomUUID() + ".log"), "old");
+        UUID ended = UUID.randomUUID();
+        Path old = runs.outputOf(ended);
+        Path record = Files.writeString(old.resolveSibling(ended + ".run"), "process=1\nbegun=1\n");
+        Path ofTheUser = Files.writeString(old.resolveSibling(UUID.randomUUID() + ".log"), "mine");
         Path ofThis = folder.resolve("runs").resolve(ID + ".log");
-        for (Path file : List.of(old, ofThis)) {
+        for (Path file : List.of(old, ofThis, ofTheUser)) {
             Files.setLastModifiedTime(file, FileTime.from(Instant.now().minus(Duration.ofDays(8))));
         }
         runs.outputOf(UUID.randomUUID());
         assertThat(old).doesNotExist();
+        assertThat(record).doesNotExist();
         assertThat(ofThis).exists();
+        assertThat(ofTheUser).hasContent("mine");
+    }
+
+    @Test
+    void outputOf_folderThatOthersCanRead_staysSoAndGetsAPrivateFile() throws Exception {
+        Path open = Os.setMode(Files.createDirectory(folder.resolve("runs")), "rwxr-xr-x");
+        Path output = new BackgroundRunRegistry(open).outputOf(ID);
+
+        assertThat(Files.getPosixFilePermissions(open)).isEqualTo(PosixFilePermissions.fromString("rwxr-xr-x"));
+        assertThat(Files.getPosixFilePermissions(output)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

@@ -185,6 +185,18 @@ class CompileCacheTest {
         assertThat(KeptFolders.in(cache.folder())).hasSize(1);
     }
 
+    @Test
+    void get_entryLargerThanTheCache_evictsNothing() throws IOException {
+        get();
+        cache = new CompileCache(
+                cache.folder(), KeptFolders.usageOf(cache.folder()).bytes());
+        write("Other.java", "class Other { class A {} class B {} class C {} class D {} }");
+        get("Other.java");
+        get();
+
+        assertThat(compilations).isEqualTo(2);
+    }
+
     private Compiled get() throws IOException {
         return get("Main.java");
     }

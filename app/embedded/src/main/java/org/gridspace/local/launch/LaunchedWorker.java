@@ -107,7 +107,12 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
             started.answer();
             advance(Step.ALLOCATION, started);
         }
-        launch.installer().install(started, settings, () -> advance(Step.INSTALLATION, started));
+        launch.installer()
+                .install(
+                        started,
+                        settings,
+                        () -> advance(Step.INSTALLATION, started),
+                        notice -> launch.warnOnce(machine, notice));
         String first = launch.secrets().apply(settings).encode();
         Tunnel opened = Tunnel.open(started.output(), started.input());
         opened.sendLine(first);

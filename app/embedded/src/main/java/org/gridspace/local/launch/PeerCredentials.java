@@ -7,13 +7,13 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.keys.CredentialsDirectory;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.tracker.authority.CertificateAuthority;
-import org.gridspace.worker.sandbox.DirectoryTreeDeleter;
 
 /**
  * The temporary credentials with which the workers of one launch exchange large data directly. All workers have the same key, and the key of
@@ -37,7 +37,7 @@ final class PeerCredentials {
             }
             return texts;
         } finally {
-            DirectoryTreeDeleter.delete(folder.path());
+            TreeDeleter.delete(folder.path());
         }
     }
 
@@ -51,7 +51,7 @@ final class PeerCredentials {
             }
             return Identity.of(MemberCredentials.in(folder, Clock.systemUTC()));
         } finally {
-            DirectoryTreeDeleter.delete(path);
+            TreeDeleter.delete(path);
         }
     }
 }

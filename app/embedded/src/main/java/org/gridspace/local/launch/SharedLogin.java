@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.gridspace.disk.Os;
-import org.gridspace.worker.sandbox.DirectoryTreeDeleter;
+import org.gridspace.disk.TreeDeleter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +111,7 @@ final class SharedLogin implements AutoCloseable {
         Path folder = sockets;
         try {
             if (folder != null) {
-                DirectoryTreeDeleter.delete(folder);
+                TreeDeleter.delete(folder);
             }
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Cannot delete " + folder, e);

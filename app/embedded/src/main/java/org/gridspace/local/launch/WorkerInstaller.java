@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -29,6 +30,7 @@ final class WorkerInstaller {
     static final String TUNNEL = "TUNNEL";
 
     private static final String FAILED = "FAILED ";
+    private static final String NOTICE = "NOTICE ";
     private static final String JAR = "JAR ";
     private static final int HASH_BYTES = 16;
 
@@ -47,11 +49,23 @@ final class WorkerInstaller {
               *'version "1'[7-9]* | *'version "'[2-9][0-9]*) ;;
               *) fail "$gs_java is too old or does not run ($(printf '%s\\n' "$gs_version" | head -n 1)). $gs_remedy" ;;
             esac
-            usable() { gs_dir=$1/gridspace/launch/$gs_hash; (umask 077; mkdir -p "$gs_dir") 2> /dev/null && [ -O "$gs_dir" ] && touch "$gs_dir" 2> /dev/null; }
-            if ! usable "${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}"; then
+            own() { [ ! -h "$1" ] && [ -d "$1" ] && [ -O "$1" ]; }
+            private() { mkdir -m 700 "$1"; own "$1"; }
+            usable() {
+              gs_dir=$1/gridspace/launch/$gs_hash
+              (umask 077; mkdir -p "$1/gridspace") && [ -O "$1/gridspace" ] &&
+                { [ ! -h "$1/gridspace" ] || [ -n "$(find "$1/gridspace" -prune -user "$(id -u)")" ]; } &&
+                private "${gs_dir%/*}" && private "$gs_dir" && touch "$gs_dir" "$gs_dir/gridspace-launch"
+            }
+            expired() {
+              own "$1" && expr "/${1##*/}" : '/[0-9a-f]\\{32\\}$' && ls "$1"/gridspace-* && [ -n "$(find "$1" -prune -mtime +30)" ] &&
+                [ -z "$(find "$1/." ! -name . \\( ! -type f -o ! -name '*.jar*' ! -name gridspace-launch \\))" ]
+            }
+            if ! usable "${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}" 2> /dev/null; then
+              [ ! -e "${gs_dir%/*/*}" ] ||
+                say "NOTICE Using the temporary folder, because ${gs_dir%/*} is read-only, a link or another user's"
               export XDG_CACHE_HOME="${TMPDIR:-/tmp}/gridspace-cache-$(id -u)"
-              mkdir -m 700 "$XDG_CACHE_HOME" 2> /dev/null
-              [ ! -h "$XDG_CACHE_HOME" ] && [ -O "$XDG_CACHE_HOME" ] && usable "$XDG_CACHE_HOME" ||
+              { private "$XDG_CACHE_HOME" && usable "$XDG_CACHE_HOME"; } 2> /dev/null ||
                 fail 'neither the home folder nor the temporary folder is writable. Set XDG_CACHE_HOME with the option setup'
             fi
             whole() { [ -f "$1" ] && [ $(wc -c < "$1") = "$gs_size" ]; }
@@ -60,7 +74,7 @@ final class WorkerInstaller {
               gs_size=${gs_jar%%:*} gs_file=$gs_dir/${gs_jar#*:}
               gs_path=${gs_path:+$gs_path:}$gs_file
               whole "$gs_file" && continue
-              [ "$gs_path" != "$gs_file" ] || find "${gs_dir%/*}"/* -prune -mtime +30 -exec rm -rf {} + 2> /dev/null
+              [ "$gs_path" != "$gs_file" ] || for gs_old in "${gs_dir%/*}"/*; do expired "$gs_old" && rm -rf "$gs_old"; done > /dev/null 2>&1
               gs_part=$gs_file.${gs_marker% }
               say "JAR ${gs_jar#*:}"
               head -c "$gs_size" > "$gs_part" && whole "$gs_part" &&
@@ -123,8 +137,9 @@ final class WorkerInstaller {
      * Starts the worker, and returns when its tunnel begins.
      *
      * @param onAnswer runs as soon as the shell has answered
+     * @param onNotice gets each warning for the user
      */
-    void install(Shell shell, LaunchSettings settings, Runnable onAnswer) throws IOException {
+    void install(Shell shell, LaunchSettings settings, Runnable onAnswer, Consumer<String> onNotice) throws IOException {
         if (settings.has(Key.SETUP)) { // commands such as module exist only in a login shell
             shell.run("say LOGIN\ncommand -v bash > /dev/null && exec bash -l\nexec sh -l");
             shell.answer();
@@ -139,6 +154,8 @@ final class WorkerInstaller {
             } else if (answer.startsWith(FAILED)) {
                 throw new Failure(answer.substring(FAILED.length())
                         .replace("has failed.", "has failed (" + shell.whyEnded() + ")."));
+            } else if (answer.startsWith(NOTICE)) {
+                onNotice.accept(answer.substring(NOTICE.length()));
             } else if (answer.startsWith(JAR)) {
                 shell.send(jars.getOrDefault(answer.substring(JAR.length()), new byte[0]));
             }

@@ -6,19 +6,17 @@ import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.gridspace.disk.OwnFolders;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.disk.UserFolder;
 
 /**
@@ -36,7 +34,6 @@ public record WorkerClassArchive(Path file, boolean exists) {
     /** The number of archives to keep in the cache. Each has about 10 MB. */
     static final int KEPT = 8;
 
-    private static final Logger LOG = System.getLogger(WorkerClassArchive.class.getName());
     private static final String PREFIX = "worker-";
 
     /** Returns the archive for a class path, or empty if this Java installation cannot use or store one. */
@@ -54,37 +51,33 @@ public record WorkerClassArchive(Path file, boolean exists) {
         }
         String name = name(classPath);
         Path jars = classPath.get(0).toAbsolutePath().resolveSibling("");
-        for (Path folder : List.of(jars.resolveSibling(FOLDER), cache)) {
-            for (File file : archivesIn(folder)) {
-                if (file.getName().startsWith(name) && isComplete(file)) {
-                    if (folder.equals(cache)) {
-                        file.setLastModified(System.currentTimeMillis());
-                    }
-                    return Optional.of(new WorkerClassArchive(file.toPath(), true));
-                }
-            }
-        }
-        return toRecord(cache, name);
+        File[] shipped = jars.resolveSibling(FOLDER).toFile().listFiles();
+        return find(Stream.of(shipped == null ? new File[0] : shipped), name).or(() -> inCache(cache, name));
+    }
+
+    private static Optional<WorkerClassArchive> find(Stream<File> files, String name) {
+        return files.filter(file -> file.getName().startsWith(name) && isComplete(file))
+                .findFirst()
+                .map(file -> new WorkerClassArchive(file.toPath(), true));
     }
 
     /** Gives each recording its own file, because several programs may record at the same time. */
-    private static Optional<WorkerClassArchive> toRecord(Path cache, String name) {
-        File folder = cache.toFile();
-        folder.mkdirs();
-        if (!folder.isDirectory() || !folder.canWrite()) {
+    private static Optional<WorkerClassArchive> inCache(Path cache, String name) {
+        List<Path> archives;
+        try {
+            archives = OwnFolders.find(OwnFolders.create(cache), PREFIX + "[0-9a-f]{1,8}-[0-9a-f]{9,16}\\.jsa");
+        } catch (IOException e) {
+            OwnFolders.reportUnusable(e);
             return Optional.empty();
         }
-        Stream.of(archivesIn(cache)).collect(Collectors.toMap(File::toPath, File::lastModified)).entrySet().stream()
-                .sorted(Map.Entry.<Path, Long>comparingByValue().reversed())
-                .skip(KEPT - 1)
-                .forEach(old -> delete(old.getKey()));
-        String unique = Long.toHexString(ThreadLocalRandom.current().nextLong());
+        Optional<WorkerClassArchive> found = find(archives.stream().map(Path::toFile), name);
+        found.ifPresent(archive -> archive.file.toFile().setLastModified(System.currentTimeMillis()));
+        if (found.isPresent() || !Files.isWritable(cache)) {
+            return found;
+        }
+        OwnFolders.keepNewest(archives, KEPT - 1);
+        String unique = Long.toHexString(ThreadLocalRandom.current().nextLong() | Long.MIN_VALUE);
         return Optional.of(new WorkerClassArchive(cache.resolve(name + unique + ".jsa"), false));
-    }
-
-    private static File[] archivesIn(Path folder) {
-        File[] files = folder.toFile().listFiles((parent, name) -> name.startsWith(PREFIX));
-        return files == null ? new File[0] : files;
     }
 
     /** Returns the start of the file name. A collision is harmless, because the JVM ignores an archive of other jars. */
@@ -118,15 +111,6 @@ public record WorkerClassArchive(Path file, boolean exists) {
 
     /** Deletes an archive that may be damaged, so that a later start records it again. */
     void discard() {
-        delete(file);
-    }
-
-    private static void delete(Path archive) {
-        try {
-            archive.toFile().setWritable(true); // Windows does not delete a read-only file
-            Files.deleteIfExists(archive);
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "Cannot delete the class archive " + archive, e);
-        }
+        TreeDeleter.tryDelete(file);
     }
 }

@@ -358,6 +358,28 @@ class ResultReuseTest {
     }
 
     @Test
+    @SetSystemProperty(key = "gridspace.cache.max-size", value = "100k")
+    void resultLargerThanTheCache_evictsNothing() throws Exception {
+        CacheRuns.Program<byte[]> small = pool -> pool.submit(() -> bytes(60_000)).get();
+        runs.run(grid, small);
+
+        assertThat(runs.run(grid, pool -> pool.submit(() -> bytes(200_000)).get())
+                        .printed())
+                .contains("raise gridspace.cache.max-size");
+        assertThat(runs.run(grid, small).reused()).isOne();
+    }
+
+    @Test
+    @SetSystemProperty(key = "gridspace.cache.max-size", value = "100k")
+    void resultOfMostOfTheCache_evictsEnoughToBeStored() throws Exception {
+        CacheRuns.Program<byte[]> large = pool -> pool.submit(() -> bytes(80_000)).get();
+        runs.run(grid, pool -> pool.submit(() -> bytes(30_000)).get());
+        runs.run(grid, large);
+
+        assertThat(runs.run(grid, large).reused()).isOne();
+    }
+
+    @Test
     void tasksThatReachOtherData_areCachedOnlyIfTheJobVouchesForIt() throws Exception {
         String name = Files.writeString(folder.resolve("data"), "old").toString();
         Program<String> reading =

@@ -19,8 +19,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.tools.ToolProvider;
 import org.gridspace.cache.CacheFolder;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.local.cache.CacheRuns.Run;
-import org.gridspace.task.file.FileSaver;
 import org.gridspace.testkit.SmallClassPath;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -88,7 +88,7 @@ class StaleResultTest {
 
     /** Builds and runs the program, and returns its answer. The arguments are pairs of a text and its replacement. */
     private String runWith(String... edits) throws Exception {
-        FileSaver.delete(folder.resolve("classes"));
+        TreeDeleter.tryDelete(folder.resolve("classes"));
         for (Map.Entry<String, String> file : files.entrySet()) {
             String text = file.getValue();
             for (int i = 0; i < edits.length; i += 2) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,26 @@ class WorkerClassArchiveTest {
             record();
         }
         assertThat(cache.toFile().list()).hasSize(WorkerClassArchive.KEPT);
+    }
+
+    @Test
+    void of_changedJars_keepsTheFilesOfTheUser() throws IOException {
+        Path notes = Files.writeString(Files.createDirectory(cache).resolve("worker-1-2.jsa"), "mine");
+        Files.setLastModifiedTime(notes, FileTime.fromMillis(0));
+        for (int i = 0; i <= WorkerClassArchive.KEPT; i++) {
+            Files.write(jar, new byte[i]);
+            record();
+        }
+
+        assertThat(notes).hasContent("mine");
+    }
+
+    @Test
+    void of_cacheIsALink_isEmpty() throws IOException {
+        record();
+        Files.createSymbolicLink(cache, Files.move(cache, root.resolve("elsewhere")));
+
+        assertThat(WorkerClassArchive.of(List.of(jar), cache)).isEmpty();
     }
 
     @Test

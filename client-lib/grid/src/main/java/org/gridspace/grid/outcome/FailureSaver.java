@@ -29,6 +29,7 @@ import org.gridspace.code.ReproducibleJarWriter;
 import org.gridspace.code.digest.Digest;
 import org.gridspace.code.digest.FileDigests;
 import org.gridspace.disk.PathFingerprint;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.WorkerLost;
 import org.gridspace.grid.result.MapBatchResult;
@@ -44,7 +45,6 @@ import org.gridspace.grid.upload.JarContent;
 import org.gridspace.grid.upload.JobInputStore;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.task.file.FileContent;
-import org.gridspace.task.file.FileSaver;
 import org.gridspace.task.file.LocalFile;
 import org.gridspace.travel.ProgramEnvironment;
 import org.gridspace.travel.SecretDetector;
@@ -140,7 +140,7 @@ public final class FailureSaver {
             job.print(headline + ". To reproduce: gridspace replay " + saved.id());
         } catch (IOException | RuntimeException e) {
             if (saved != null) {
-                FileSaver.delete(saved.folder());
+                TreeDeleter.tryDelete(saved.folder());
             }
             job.print(headline + ", and cannot be saved for a replay: " + e.getMessage());
         }

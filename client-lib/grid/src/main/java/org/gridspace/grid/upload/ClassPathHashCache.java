@@ -6,15 +6,13 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.util.Comparator;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.gridspace.code.ClassPathResolver;
 import org.gridspace.disk.AtomicFiles;
+import org.gridspace.disk.OwnFolders;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.vocabulary.ChunkHash;
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * use by threads and processes.
  */
 public final class ClassPathHashCache {
-    private static final System.Logger LOG = System.getLogger(ClassPathHashCache.class.getName());
     private static final int MAX_ENTRIES = 5_000;
 
     /** Matches the URL of something inside a jar, in the forms that Spring Boot uses. */
@@ -104,7 +101,8 @@ public final class ClassPathHashCache {
             return null;
         }
         try {
-            String[] cached = Files.readString(folder.resolve(place.name())).split("\n", 2);
+            String[] cached = Files.readString(OwnFolders.create(folder).resolve(place.name()))
+                    .split("\n", 2);
             return cached.length == 2 && cached[0].equals(place.state())
                     ? UploadedClassPathEntry.parse(cached[1])
                     : null;
@@ -119,41 +117,16 @@ public final class ClassPathHashCache {
             return;
         }
         try {
-            Files.createDirectories(folder);
+            OwnFolders.create(folder);
             AtomicFiles.write(
                     Files.createTempFile(folder, ".new-", ""),
                     folder.resolve(place.name()),
                     temporary -> Files.writeString(temporary, place.state() + "\n" + stored.encode()));
-            trim();
-        } catch (IOException e) {
-            LOG.log(
-                    System.Logger.Level.DEBUG,
-                    "Cannot cache the hash of a class path entry; it will be read again for the next job",
-                    e);
-        }
-    }
-
-    private void trim() throws IOException {
-        List<Path> all;
-        try (Stream<Path> files = Files.list(folder)) {
-            all = files.toList();
-        }
-        if (all.size() > MAX_ENTRIES) {
-            List<Path> oldest = all.stream()
-                    .sorted(Comparator.comparing(ClassPathHashCache::time))
-                    .limit(MAX_ENTRIES / 2)
-                    .toList();
-            for (Path each : oldest) {
-                Files.deleteIfExists(each);
+            if (Objects.requireNonNullElse(folder.toFile().list(), new String[0]).length > MAX_ENTRIES) {
+                OwnFolders.keepNewest(OwnFolders.find(folder, "[0-9a-f]{64}|\\.new-\\d+"), MAX_ENTRIES / 2);
             }
-        }
-    }
-
-    private static FileTime time(Path file) {
-        try {
-            return Files.getLastModifiedTime(file);
         } catch (IOException e) {
-            return FileTime.fromMillis(0);
+            OwnFolders.reportUnusable(e);
         }
     }
 }

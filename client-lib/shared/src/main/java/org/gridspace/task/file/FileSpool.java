@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.ref.Cleaner;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicLong;
 import org.gridspace.disk.ExclusiveFileLock;
+import org.gridspace.disk.OwnFolders;
+import org.gridspace.disk.TreeDeleter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,9 +44,7 @@ public final class FileSpool {
         budget = Math.max(1, folder.toFile().getUsableSpace() / BUDGET_DIVISOR);
         Files.createFile(folder.resolve("0")); // tells others that the lock has been taken
         Runtime.getRuntime().addShutdownHook(new Thread(() -> close(lock), "gridspace-files"));
-        try (DirectoryStream<Path> others = Files.newDirectoryStream(parent, PREFIX + "*")) {
-            others.forEach(this::deleteIfAbandoned);
-        }
+        OwnFolders.find(parent, PREFIX + "\\d+/").forEach(this::deleteIfAbandoned);
     }
 
     /** Returns the spool of this process. */
@@ -60,10 +58,11 @@ public final class FileSpool {
     private void deleteIfAbandoned(Path other) {
         try {
             if (!other.equals(folder)
-                    && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(folder))
                     && Files.exists(other.resolve("0"))
+                    && Files.exists(other.resolve(LOCK))
+                    && OwnFolders.holdsOnly(other, LOCK + "|\\d+/?")
                     && !ExclusiveFileLock.isLocked(other.resolve(LOCK))) {
-                FileSaver.delete(other);
+                TreeDeleter.tryDelete(other);
             }
         } catch (IOException e) {
             return; // another program is deleting it
@@ -72,7 +71,7 @@ public final class FileSpool {
 
     private void close(@Nullable ExclusiveFileLock lock) {
         try (lock) {
-            FileSaver.delete(folder);
+            TreeDeleter.tryDelete(folder);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -149,7 +148,7 @@ public final class FileSpool {
                 stream.close();
             } finally {
                 if (!isComplete) {
-                    FileSaver.delete(path);
+                    TreeDeleter.tryDelete(path);
                 }
             }
         }
@@ -160,8 +159,8 @@ public final class FileSpool {
         var file = new LocalFile(path, FileContent.FILE, 0, length, length, null);
         Collection<Path> copies = file.copies().values();
         file.deleteBy(cleaner, () -> {
-            FileSaver.delete(path);
-            copies.forEach(copy -> FileSaver.delete(copy.resolveSibling("")));
+            TreeDeleter.tryDelete(path);
+            copies.forEach(copy -> TreeDeleter.tryDelete(copy.resolveSibling("")));
             growth.updateAndGet(bytes -> Math.max(0, bytes - length));
             onDeleted.run();
         });

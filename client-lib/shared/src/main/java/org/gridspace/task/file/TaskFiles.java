@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.gridspace.disk.AtomicFiles;
+import org.gridspace.disk.TreeDeleter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -209,7 +210,7 @@ public final class TaskFiles {
 
     /** Deletes the temporary folders, because the task or one of its elements has ended. */
     public synchronized void deleteFolders() {
-        folders.forEach(FileSaver::delete);
+        folders.forEach(TreeDeleter::tryDelete);
         folders.clear();
         copies.clear();
     }

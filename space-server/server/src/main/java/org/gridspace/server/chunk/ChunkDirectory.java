@@ -4,16 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFolders;
+import org.gridspace.disk.TreeDeleter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +45,7 @@ public final class ChunkDirectory implements AutoCloseable {
             return new ChunkDirectory(Files.createDirectories(kept), null);
         }
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-        sweep(temporary);
+        OwnFolders.find(temporary, PREFIX + "\\d+/").forEach(ChunkDirectory::sweep);
         Path made = Files.createTempDirectory(temporary, PREFIX);
         TEMPORARY.add(made);
         return new ChunkDirectory(
@@ -59,7 +57,7 @@ public final class ChunkDirectory implements AutoCloseable {
         for (Path folder : TEMPORARY) {
             try {
                 delete(folder);
-            } catch (IOException | UncheckedIOException e) {
+            } catch (IOException e) {
                 LOG.log(Level.WARNING, "cannot delete " + folder + "; the next host that starts will delete it: " + e);
             }
         }
@@ -78,25 +76,19 @@ public final class ChunkDirectory implements AutoCloseable {
         }
     }
 
-    private static void sweep(Path temporary) throws IOException {
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(temporary, PREFIX + "*")) {
-            for (Path folder : folders) {
-                sweepOne(folder);
-            }
-        }
-    }
-
     /**
      * Deletes a temporary directory whose process has exited. Failures, such as another host deleting it at the same
      * time, are ignored, because they must not prevent this host from storing chunks.
      */
-    private static void sweepOne(Path folder) {
+    private static void sweep(Path folder) {
         Path lock = folder.resolve(LOCK);
         try {
-            if (Files.isWritable(folder) && Files.exists(lock) && !ExclusiveFileLock.isLocked(lock)) {
+            if (Files.exists(lock)
+                    && OwnFolders.holdsOnly(folder, LOCK + "|[0-9a-f]{2}/|\\d+\\.new")
+                    && !ExclusiveFileLock.isLocked(lock)) {
                 delete(folder);
             }
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             LOG.log(Level.DEBUG, "cannot delete the temporary chunks of an earlier host process: " + e.toString());
         }
     }
@@ -106,19 +98,8 @@ public final class ChunkDirectory implements AutoCloseable {
         if (!Files.exists(folder)) {
             return;
         }
-        Path lock = folder.resolve(LOCK);
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(folder)) {
-            files = all.skip(1)
-                    .filter(file -> !file.equals(lock))
-                    .sorted(Comparator.reverseOrder())
-                    .toList();
-        }
-        for (Path file : files) {
-            Files.deleteIfExists(file);
-        }
-        Files.deleteIfExists(lock);
-        Files.deleteIfExists(folder);
+        TreeDeleter.empty(folder, folder.resolve(LOCK));
+        TreeDeleter.delete(folder);
         TEMPORARY.remove(folder);
     }
 

@@ -3,6 +3,7 @@ package org.gridspace.server.chunk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -97,7 +98,8 @@ public final class ChunkStore {
         this.nanoTime = nanoTime;
         this.freeBytes = freeBytes;
         try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file : files.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS))
+                    .toList()) {
                 find(file);
             }
         }
@@ -105,9 +107,9 @@ public final class ChunkStore {
 
     private void find(Path file) throws IOException {
         String name = String.valueOf(file.getFileName());
-        if (name.endsWith(UNFINISHED)) {
+        if (name.matches("\\d+\\" + UNFINISHED) && file.equals(folder.resolve(name))) {
             Files.delete(file);
-        } else if (CHUNK_FILE_NAME.matcher(name).matches()) {
+        } else if (CHUNK_FILE_NAME.matcher(name).matches() && file.equals(file(ChunkHash.parse(name)))) {
             long length = Files.size(file);
             if (length == 0 || length > WireLimits.CHUNK_BYTES) {
                 Files.delete(file);

@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.gridspace.disk.Os;
-import org.gridspace.worker.sandbox.DirectoryTreeDeleter;
+import org.gridspace.disk.TreeDeleter;
 import org.jspecify.annotations.Nullable;
 
 /** Examines, publishes and deletes the file or directory tree of one cached input. Stateless. */
@@ -111,7 +111,7 @@ final class CachedFiles {
     static void delete(@Nullable Path tree) {
         try {
             if (tree != null) {
-                DirectoryTreeDeleter.delete(tree);
+                TreeDeleter.delete(tree);
             }
         } catch (IOException e) {
             LOG.log(Level.WARNING, "Cannot delete an unused input from the disk: " + e.toString());

@@ -5,7 +5,6 @@ import java.io.RandomAccessFile;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -20,7 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.ExclusiveFileLock;
-import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFolders;
 import org.gridspace.worker.job.WorkerLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +104,7 @@ public final class CrashJournal implements AutoCloseable {
                 return;
             }
             delete();
-            Files.createDirectories(folder, Os.mode(folder, "rwx------"));
+            OwnFolders.create(folder);
             lock = ExclusiveFileLock.tryAcquire(sibling(running, LOCK))
                     .orElseThrow(() -> new IOException("another process has locked " + running));
             file = new RandomAccessFile(running.toFile(), "rw");
@@ -156,12 +155,12 @@ public final class CrashJournal implements AutoCloseable {
     List<Crash> findCrashes() {
         createIfMissing();
         List<Crash> found = new ArrayList<>();
-        if (folder == null) {
-            return found;
-        }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-            files.forEach(each -> examine(each, found));
-        } catch (IOException | RuntimeException e) {
+        try {
+            if (folder != null && OwnFolders.isOwn(folder)) {
+                OwnFolders.find(folder, "(" + prefix + ".+|[0-9a-f]{1,8}-" + OwnFolders.UUID + ")\\.(lock|running|crashed)")
+                        .forEach(each -> examine(each, found));
+            }
+        } catch (RuntimeException e) {
             LOG.log(Level.DEBUG, "Cannot look for crashed workers", e);
         }
         return found;

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFolders;
+import org.gridspace.disk.TreeDeleter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,14 +53,11 @@ record PersistentInputs(SandboxDirectory folder) implements AutoCloseable {
         }
     }
 
-    private static List<Path> newestFirst(Path parent) throws IOException {
-        try (Stream<Path> all = Files.list(parent)) {
-            return all.filter(
-                            each -> each.getFileName().toString().startsWith(PREFIX) && SandboxDirectory.isOwned(each))
-                    .sorted(Comparator.comparingLong(
-                            each -> -indexOf(each).toFile().lastModified()))
-                    .toList();
-        }
+    private static List<Path> newestFirst(Path parent) {
+        return OwnFolders.find(parent, PREFIX + OwnFolders.UUID + "/").stream()
+                .filter(each -> Files.exists(each.resolve("lock")) && OwnFolders.holdsOnly(each, "lock|inputs/|index/"))
+                .sorted(Comparator.comparingLong(each -> -indexOf(each).toFile().lastModified()))
+                .toList();
     }
 
     private static @Nullable PersistentInputs tryClaim(Path path) {
@@ -95,7 +94,7 @@ record PersistentInputs(SandboxDirectory folder) implements AutoCloseable {
             for (Path input : inputs.toList()) {
                 File record = index().resolve(input.getFileName()).toFile();
                 if (record.lastModified() < oldest) { // 0 if the file is missing
-                    DirectoryTreeDeleter.delete(input);
+                    TreeDeleter.delete(input);
                     Files.deleteIfExists(record.toPath());
                 } else {
                     hasInputs = true;

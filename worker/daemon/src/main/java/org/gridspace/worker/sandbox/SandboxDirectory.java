@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFolders;
+import org.gridspace.disk.TreeDeleter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SandboxDirectory implements AutoCloseable {
     private static final String PREFIX = "gridspace-sandbox-";
-    private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{1,18})-(\\d+)-.*");
+    private static final Pattern NAME = Pattern.compile(PREFIX + "(\\d{1,18})-(\\d+)-\\d+");
     /** Index of the start time among the fields of {@code /proc/PID/stat} that follow the command name. */
     private static final int START_TIME = 22 - 3;
 
@@ -286,36 +288,24 @@ final class SandboxDirectory implements AutoCloseable {
      * file system that other machines may share, because neither locks nor process IDs identify their workers.
      */
     static void removeAbandoned(Path temporary, FileSystemProbe probe) throws IOException {
-        List<Path> entries;
-        try (Stream<Path> all = Files.list(temporary)) {
-            entries = all.filter(p -> p.getFileName().toString().startsWith(PREFIX))
-                    .toList();
-        }
+        List<Path> entries = OwnFolders.find(temporary, NAME + "/");
         if (entries.isEmpty() || Os.isLinux() && !probe.isLocal(temporary)) {
             return;
         }
         for (Path entry : entries) {
             Matcher name = NAME.matcher(entry.getFileName().toString());
-            if (name.matches() && isOwned(entry) && !isUsed(entry, name)) {
+            if (name.matches() && isRecognized(entry) && !isUsed(entry, name)) {
                 CleanupProcess.of(entry).close();
                 delete(entry);
             }
         }
     }
 
-    /**
-     * Returns whether the directory belongs to this user. On systems other than Linux, each user has a private
-     * temporary directory.
-     */
-    static boolean isOwned(Path entry) {
-        try {
-            return !Files.isSymbolicLink(entry)
-                    && (!Os.isLinux()
-                            || Files.getAttribute(entry, "unix:uid")
-                                    .equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid")));
-        } catch (IOException e) {
-            return false;
-        }
+    /** An interrupted deletion may have left only the directories of tasks. */
+    private static boolean isRecognized(Path entry) {
+        return OwnFolders.isOwn(entry.resolve(LOCK))
+                || OwnFolders.isOwn(entry.resolve(INPUTS))
+                || OwnFolders.holdsOnly(entry, SCRATCH_PREFIX + "\\d+(-disk)?/");
     }
 
     private static boolean isUsed(Path entry, Matcher name) {
@@ -351,25 +341,9 @@ final class SandboxDirectory implements AutoCloseable {
         return stat.substring(stat.lastIndexOf(')') + 2).split(" ")[START_TIME];
     }
 
-    /** Makes the input directory listable, so that it can be deleted. */
-    private static void unlock(Path inputs) {
-        try {
-            if (Files.exists(inputs)) {
-                Os.setMode(inputs, "rwx------");
-            }
-        } catch (IOException e) {
-            System.getLogger(SandboxDirectory.class.getName())
-                    .log(System.Logger.Level.DEBUG, "Cannot make " + inputs + " listable: " + e);
-        }
-    }
-
     private static void delete(Path tree) {
-        if (!Files.exists(tree)) {
-            return; // the cleanup process has already deleted it
-        }
-        unlock(tree.resolve(INPUTS));
         try {
-            DirectoryTreeDeleter.delete(tree);
+            TreeDeleter.delete(tree);
         } catch (IOException e) {
             System.getLogger(SandboxDirectory.class.getName())
                     .log(System.Logger.Level.WARNING, "Cannot delete " + tree + ": " + e);

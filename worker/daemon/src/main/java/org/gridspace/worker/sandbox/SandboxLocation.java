@@ -7,6 +7,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.function.Predicate;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.OwnFolders;
 import org.gridspace.disk.UserFolder;
 
 /**
@@ -78,8 +79,10 @@ public final class SandboxLocation {
     private static boolean canCreate(Path cache) {
         try {
             create(cache);
+            OwnFolders.requireBase(cache);
             return Files.isWritable(cache);
         } catch (IOException | SecurityException e) {
+            OwnFolders.reportUnusable(e);
             return false;
         }
     }

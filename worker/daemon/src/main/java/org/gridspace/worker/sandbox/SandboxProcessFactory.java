@@ -14,6 +14,7 @@ import org.apache.commons.pool2.BasePooledObjectFactory;
 import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.TreeDeleter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,8 +88,9 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         long number = cleanupProcess.nextChild();
         int user = plan.nextUser();
         Path scratch = scratch(number, user);
-        Path disk =
-                context.profile().hasDisk() ? createFor(user, resources.folder().disk(number)) : null;
+        Path disk = context.profile().hasDisk() || context.profile().isUnconfined()
+                ? createFor(user, resources.folder().disk(number))
+                : null;
         // Only under bubblewrap do programs end with the process that has started them.
         boolean marksPrograms = !plan.level().isolated()
                 && (context.profile().runsPrograms() || context.profile().isUnconfined());
@@ -162,7 +164,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
 
     private static void delete(Path scratch) {
         try {
-            DirectoryTreeDeleter.delete(scratch);
+            TreeDeleter.delete(scratch);
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Cannot delete " + scratch + "; it stays until the sandbox is closed", e);
         }

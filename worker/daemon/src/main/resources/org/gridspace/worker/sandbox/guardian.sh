@@ -47,7 +47,9 @@ while read -r word number; do
     end) looks_at_the_end=2 && break ;;
   esac
 done
-chmod 700 "$folder/inputs" "$unfinished/inputs" 2> /dev/null # make it listable, so that it can be deleted
+for inputs in "$folder/inputs" "$unfinished/inputs"; do
+  [ -h "${inputs%/*}" ] || [ -h "$inputs" ] || chmod 700 "$inputs" 2> /dev/null # make it listable, so that it can be deleted
+done
 rm -rf "$folder" "$unfinished" # without the directory, no process that is still starting can launch its JVM
 sweep "$mark" "$looks_at_the_end"
 rm -rf "$folder"

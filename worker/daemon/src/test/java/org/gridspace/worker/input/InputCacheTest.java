@@ -30,6 +30,7 @@ import org.gridspace.client.piece.BlobOutputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.Pieces;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -38,7 +39,6 @@ import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.worker.input.InputCache.InputKey;
 import org.gridspace.worker.input.InputCache.Loan;
-import org.gridspace.worker.sandbox.DirectoryTreeDeleter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -443,7 +443,7 @@ class InputCacheTest {
     void borrow_afterTheCacheWasDeleted_fetchesAgain() throws Exception {
         InputKey wanted = stored(1);
         get(cache.borrow(wanted, UUID.randomUUID(), pieces));
-        DirectoryTreeDeleter.delete(folder);
+        TreeDeleter.delete(folder);
         assertThat(get(cache.borrow(wanted, UUID.randomUUID(), pieces))).hasSize(SIZE);
     }
 

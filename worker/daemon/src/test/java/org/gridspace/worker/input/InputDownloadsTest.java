@@ -23,6 +23,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobOutputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.task.file.FolderArchiver;
 import org.gridspace.vocabulary.ChunkHash;
@@ -33,7 +34,6 @@ import org.gridspace.worker.input.InputCache.Loan;
 import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.peer.ChunkStorage;
 import org.gridspace.worker.peer.PeerSettings;
-import org.gridspace.worker.sandbox.DirectoryTreeDeleter;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -254,7 +254,7 @@ class InputDownloadsTest {
         InputDownloads worker = worker(disk);
         Loan loan = worker.cache().borrow(List.of(input), job, network).get(0);
         network.deliver(input, 1);
-        DirectoryTreeDeleter.delete(disk.folder());
+        TreeDeleter.delete(disk.folder());
 
         network.end.complete((IOException) catchThrowable(() -> network.deliver(input, 2)));
 

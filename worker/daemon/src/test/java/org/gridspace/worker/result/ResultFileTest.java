@@ -136,7 +136,8 @@ class ResultFileTest {
     void openFolder_nextJob_deletesOnlyTheFoldersOfKilledMasters() throws IOException {
         Path abandoned = pathOf(newKey());
         Path draft = Files.createDirectory(path.resolve("draft")); // other processes also delete abandoned folders
-        Files.write(draft.resolve("result"), bytes);
+        Files.write(draft.resolve("task-1"), bytes);
+        Files.createFile(Path.of(abandoned + ".lock"));
         Files.move(draft, abandoned);
 
         var next = new ResultFolder(newKey());

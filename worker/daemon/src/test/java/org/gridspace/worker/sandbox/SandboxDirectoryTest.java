@@ -42,7 +42,7 @@ class SandboxDirectoryTest {
     void sweep_processThatIsGone_removesItsFolder() throws Exception {
         Process other = new ProcessBuilder("sleep", "60").start();
         Path folder = folder(other.pid(), ticks(other.pid()));
-        Files.writeString(folder.resolve("left"), "over");
+        Files.writeString(Files.createDirectory(folder.resolve("inputs")).resolve("left"), "over");
         other.destroyForcibly().waitFor();
         SandboxDirectory.removeAbandoned(temporary, real);
         assertThat(folder).doesNotExist();
@@ -146,6 +146,23 @@ class SandboxDirectoryTest {
         Files.writeString(folder.resolve("lock"), "");
         SandboxDirectory.removeAbandoned(temporary, real);
         assertThat(folder).doesNotExist();
+    }
+
+    @Test
+    void sweep_folderOfTheUserWithSuchAName_leavesIt() throws Exception {
+        Path notes = Files.writeString(folder(4_194_999, "1").resolve("notes"), "mine");
+        SandboxDirectory.removeAbandoned(temporary, real);
+        assertThat(notes).hasContent("mine");
+    }
+
+    @Test
+    void claim_foldersOfTheUserWithSuchNames_leavesThem() throws Exception {
+        for (String name : List.of("backup", "1000", "3f2a91c0-0000-4000-8000-000000000001")) {
+            Path inputs = Files.createDirectories(temporary.resolve("gridspace-cache-" + name + "/inputs"));
+            Path notes = Files.writeString(inputs.resolve("notes"), "mine");
+            PersistentInputs.claim(temporary, real).close();
+            assertThat(notes).hasContent("mine");
+        }
     }
 
     /** The lock of a worker on another machine may be invisible here. */

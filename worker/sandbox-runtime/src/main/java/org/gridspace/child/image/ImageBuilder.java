@@ -10,15 +10,14 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.gridspace.child.ChildMain;
 import org.gridspace.child.grid.SandboxArchiveTraining;
 import org.gridspace.child.protocol.FrameOutput;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.disk.AtomicFiles;
+import org.gridspace.disk.TreeDeleter;
 
 /**
  * Builds runtime images, which consist of the sandbox runtime's jars and a class data sharing archive for one local
@@ -38,7 +37,7 @@ public final class ImageBuilder {
         SandboxRuntimeClasses classes = SandboxRuntimeClasses.collect();
         Jdk jdk = Jdk.running();
         if (!isCurrent(home, jdk, classes)) {
-            delete(home);
+            TreeDeleter.delete(home);
             build(jdk, home, classes);
         }
     }
@@ -79,7 +78,7 @@ public final class ImageBuilder {
             Files.writeString(image.resolve(STAMP), stamp(jdk, classes));
             publish(image, home, jdk, classes);
         } finally {
-            delete(work);
+            TreeDeleter.delete(work);
         }
     }
 
@@ -191,17 +190,6 @@ public final class ImageBuilder {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while waiting for " + command.get(0), e);
-        }
-    }
-
-    static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(tree)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.gridspace.disk.OwnFolders;
 import org.gridspace.disk.UserFolder;
 
 /**
@@ -34,14 +35,15 @@ final class ImageCache {
         }
     }
 
-    private static Path directory(boolean worldReadable) {
+    private static Path directory(boolean worldReadable) throws IOException {
         if (worldReadable && Files.isWritable(Path.of("/var/cache"))) {
-            return Path.of("/var/cache/gridspace/images");
+            return UserFolder.systemCache().resolve("images");
         }
-        String cache = System.getenv("XDG_CACHE_HOME");
-        Path base = cache != null && cache.startsWith("/")
-                ? Path.of(cache)
-                : UserFolder.base().resolve(".cache");
-        return base.toAbsolutePath().resolve("gridspace").resolve("images");
+        try {
+            return OwnFolders.create(UserFolder.cache().resolve("images").toAbsolutePath());
+        } catch (IOException e) {
+            OwnFolders.reportUnusable(e);
+            throw new IOException("cannot store a runtime image: " + e.getMessage(), e);
+        }
     }
 }

@@ -55,6 +55,7 @@ final class SandboxRuntimeClasses {
             "org/gridspace/common/",
             "org/gridspace/disk/AtomicFiles",
             "org/gridspace/disk/Os.",
+            "org/gridspace/disk/TreeDeleter",
             "org/gridspace/entry/",
             "org/gridspace/vocabulary/",
             "org/gridspace/weaving/",
