@@ -186,6 +186,26 @@ class FilesOnGridIT {
         }
     }
 
+    private record EmptyFolders(int count) implements GridCallable<GridFile> {
+        @Override
+        public GridFile call() throws IOException {
+            Path top = GridFile.tempFolder();
+            for (int i = 0; i < count; i++) {
+                Files.createDirectory(top.resolve("d" + i));
+            }
+            return GridFile.of(top);
+        }
+    }
+
+    @Test
+    void folder_whoseEntriesTakeMoreThanTheJobAccepts_isRefused() throws Exception {
+        try (GridExecutor pool = grid.executor(
+                "entries", JobOptions.builder().acceptResultSize("100k").build())) {
+            assertThat(pool.submit(new EmptyFolders(20)).get().isFolder()).isTrue();
+            assertThatThrownBy(pool.submit(new EmptyFolders(30))::get).hasMessageContaining("acceptResultSize");
+        }
+    }
+
     @Test
     void forgedFile_thatNamesALocalOneOrAFalseSize_failsItsTask() throws IOException {
         String secret = Files.writeString(folder.resolve("secret"), "text").toString();

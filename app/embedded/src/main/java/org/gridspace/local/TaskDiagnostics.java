@@ -3,14 +3,18 @@ package org.gridspace.local;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gridspace.common.JvmArguments;
 import org.gridspace.grid.LocalOptions;
+import org.gridspace.task.GridFile;
+import org.gridspace.task.file.FileSaver;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts the options of a grid to a debugger or a flight recording in its {@code jvmOptions}. Confined to one thread at a time. */
@@ -20,6 +24,9 @@ final class TaskDiagnostics implements AutoCloseable {
 
     /** The folder that tasks record into, so that they cannot change the other files in its parent. */
     private @Nullable Path recordings;
+
+    /** Matches the names of the recordings, which tasks cannot choose. */
+    private String names = "";
 
     /** Returns options with one slot for a debugger, and with the right to write the folder of a recording. */
     LocalOptions prepare(LocalOptions options) throws IOException {
@@ -39,6 +46,7 @@ final class TaskDiagnostics implements AutoCloseable {
                     recordings =
                             Files.createTempDirectory(Files.createDirectories(file.resolveSibling("")), "recording-");
                     write.add(recordings);
+                    names = patternOf(String.valueOf(file.getFileName()));
                     file = recordings.resolve(file.getFileName());
                 }
                 option = name.replaceFirst(Matcher.quoteReplacement(file.toString()));
@@ -66,7 +74,14 @@ final class TaskDiagnostics implements AutoCloseable {
                 options.programs());
     }
 
-    /** Moves the recordings to the place that the option names. */
+    /** Each further process adds a number, and newer JDKs replace {@code %p} and {@code %t}. */
+    private static String patternOf(String name) {
+        String stem = name.replaceFirst("\\.jfr$", "");
+        return Stream.of(stem.split("%[pt]", -1)).map(Pattern::quote).collect(Collectors.joining("(%[pt]|[\\d_]+)"))
+                + "(-\\d+)?" + Pattern.quote(name.substring(stem.length()));
+    }
+
+    /** Saves the recordings in the place that the option names, and discards whatever else tasks have written. */
     @Override
     public void close() throws IOException {
         Path folder = recordings;
@@ -74,10 +89,13 @@ final class TaskDiagnostics implements AutoCloseable {
         if (folder != null) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
                 for (Path file : files) {
-                    Files.move(file, folder.resolveSibling(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+                    String name = String.valueOf(file.getFileName());
+                    if (name.matches(names) && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                        FileSaver.saveAs(GridFile.of(file).content(), name, folder.resolveSibling(name));
+                    }
                 }
             }
-            Files.delete(folder);
+            FileSaver.delete(folder);
         }
     }
 }

@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.gridspace.disk.Os;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
@@ -168,6 +169,30 @@ class GridFileIT {
             assertThat(saved.resolve("data/a.txt")).hasBinaryContent(noise(20));
             assertThat(returned.path().resolve("new.txt")).hasContent("new");
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void privateFiles_ofATask_stayPrivate(String kind) throws Exception {
+        try (GridExecutor pool = executor(kind)) {
+            pool.submit(() -> {
+                        Path made = GridFile.tempFolder();
+                        Files.createFile(made.resolve("open"));
+                        Path key = Files.createFile(made.resolve("key"), Os.mode(made, "rw-------"));
+                        return List.of(GridFile.of(made).named("all"), GridFile.of(key));
+                    })
+                    .get()
+                    .forEach(file -> file.saveIn(folder));
+        }
+
+        assertThat(Os.hasAtMostPermissions(folder.resolve("key"), "rw-------")).isTrue();
+        assertThat(Os.hasAtMostPermissions(folder.resolve("all/key"), "rw-------"))
+                .isTrue();
+        Path usual = write("usual/file", noise(1));
+        assertThat(Files.getPosixFilePermissions(folder.resolve("all/open")))
+                .isEqualTo(Files.getPosixFilePermissions(usual));
+        assertThat(Files.getPosixFilePermissions(folder.resolve("all")))
+                .isEqualTo(Files.getPosixFilePermissions(usual.getParent()));
     }
 
     @ParameterizedTest

@@ -90,6 +90,26 @@ class TaskDiagnosticsIT {
     }
 
     @Test
+    void close_withOtherFilesAmongTheRecordings_savesOnlyTheRecordings() throws Exception {
+        Path mine = Files.writeString(folder.resolve("thesis.txt"), "mine");
+        try (var diagnostics = new TaskDiagnostics()) {
+            Path writable = diagnostics
+                    .prepare(LocalOptions.builder()
+                            .jvmOptions("-XX:StartFlightRecording=filename=" + folder.resolve("task.jfr"))
+                            .build())
+                    .write()
+                    .get(0);
+            Files.writeString(writable.resolve("thesis.txt"), "the task's");
+            Files.writeString(writable.resolve("task-2.jfr"), "recording");
+            Files.createSymbolicLink(writable.resolve("task-3.jfr"), mine);
+            Files.createDirectory(writable.resolve("task-4.jfr"));
+        }
+
+        assertThat(mine).hasContent("mine");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("thesis.txt", "task-2.jfr");
+    }
+
+    @Test
     void jvmOptions_debugger_canConnectToTheJobsProcess() throws Exception {
         int port;
         try (var free = new ServerSocket(0)) {

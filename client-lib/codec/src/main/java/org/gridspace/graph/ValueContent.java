@@ -106,11 +106,16 @@ final class ValueContent {
                     ? slot.isNamedLikeHashCode()
                     : usesHooks && slot.isLazyHashCode(object);
             if (!slot.isPrimitive()) {
-                parts.add(isCache ? null : slot.get(object));
+                parts.add(isCache || isFileModes(slot) ? null : slot.get(object));
             } else {
                 data.writeLong(isCache ? 0 : withOneNaN(slot.type(), slot.numberOf(object)));
             }
         }
+    }
+
+    /** Workers differ in their umask, and those of earlier releases send no permissions. */
+    private static boolean isFileModes(SerializedField slot) {
+        return slot.name().equals("modes") && slot.owner().getName().equals("org.gridspace.task.file.FileContent");
     }
 
     /** Processors differ in the bits of the NaN that they compute. */

@@ -26,6 +26,11 @@ public record CacheSettings(String name, @Nullable String dataVersion, Rules rul
             return true;
         }
 
+        /** Returns whether the result of an earlier run may be delivered for an element, which otherwise runs again. */
+        default boolean canReuse(@Nullable Object element, @Nullable Object result) {
+            return true;
+        }
+
         /** Returns what to deliver for a result of an earlier run. */
         default @Nullable Object reused(@Nullable Object result) {
             return result;

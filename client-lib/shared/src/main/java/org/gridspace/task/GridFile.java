@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * pool.map(GridFile.list(Path.of("photos"), "**.jpg"), photo -> GridFile.write(photo.name(), out -> shrink(photo.open(), out)))
  *         .stream()
- *         .forEach(thumbnail -> thumbnail.saveIn(Path.of("thumbnails")));
+ *         .forEach(thumbnail -> thumbnail.replaceIn(Path.of("thumbnails")));
  * }</pre>
  *
  * <p>Methods report problems with files as {@link UncheckedIOException}. Immutable and thread-safe.
@@ -153,15 +153,30 @@ public final class GridFile implements Serializable {
 
     /**
      * Saves the content under its name in a folder, and returns its path. It appears whole or not at all. Missing folders
-     * are created. Saving the same content again does nothing.
+     * are created. Saving the same content again does nothing. A private file stays private.
      *
-     * @throws UncheckedIOException if the name leads out of the folder or through a link, or if other content has that name
+     * @throws UncheckedIOException if the name leads out of the folder or through a link, if it has a control character, or
+     *     if other content has that name
      */
     public Path saveIn(Path folder) {
         return unchecked(() -> FileSaver.saveIn(content, name, folder));
     }
 
-    /** Saves the content at a path, and returns that. It appears whole or not at all, and replaces what is there, but never a folder with a file. */
+    /**
+     * Like {@link #saveIn}, but replaces a file that has other content, and keeps its permissions. The files of a folder are
+     * added to an existing folder one by one, and its other files stay.
+     *
+     * @throws UncheckedIOException if {@code saveIn} refuses the name, or if a link, a folder, or a file in the place of a
+     *     folder would have to be replaced
+     */
+    public Path replaceIn(Path folder) {
+        return unchecked(() -> FileSaver.replaceIn(content, name, folder));
+    }
+
+    /**
+     * Saves the content at a path, and returns that. It appears whole or not at all, and replaces what is there, but never a
+     * folder with a file. A replaced file keeps its permissions.
+     */
     public Path saveAs(Path path) {
         return unchecked(() -> FileSaver.saveAs(content, name, path));
     }
@@ -185,7 +200,10 @@ public final class GridFile implements Serializable {
             return access.run();
         } catch (IOException e) {
             boolean namesOnlyPath = e instanceof FileSystemException file && file.getReason() == null;
-            throw new UncheckedIOException(e + (namesOnlyPath ? "; check the path and its permissions" : ""), e);
+            String text = e.toString().replaceAll("\\p{Cc}", "?"); // a worker may have chosen the names in it
+            throw new UncheckedIOException(
+                    text + (namesOnlyPath ? "; check the path and its permissions" : ""),
+                    text.equals(e.toString()) ? e : new IOException(text));
         }
     }
 

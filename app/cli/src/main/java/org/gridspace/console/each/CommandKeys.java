@@ -1,5 +1,6 @@
 package org.gridspace.console.each;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -11,21 +12,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.cache.CacheSettings;
-import org.gridspace.disk.UserFolder;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the result cache what a command depends on, and which of its results to keep. Thread-safe. */
 final class CommandKeys implements CacheSettings.Rules {
-    /** A word of the shell, as far as it can be told without running one. */
-    private static final Pattern WORD =
-            Pattern.compile("(?:'[^']*+'|\"[^\"]*+\"|\\\\.|[^\\s'\"\\\\;|&<>()`])++", Pattern.DOTALL);
+    /** Must change whenever stored results must not be reused. Earlier ones held files that their commands had not made. */
+    private static final int FORMAT = 2;
 
-    private static final Pattern QUOTED = Pattern.compile("'([^']*+)'|\"([^\"]*+)\"|\\\\(.)", Pattern.DOTALL);
-    private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*+)}?");
     private static final Pattern NOT_DATA = Pattern.compile("/(dev|proc|sys)(/.*)?");
 
     private final Transfers transfers;
@@ -42,9 +38,7 @@ final class CommandKeys implements CacheSettings.Rules {
     public Object keyOf(@Nullable Object element) {
         var command = (ShellCommand) Objects.requireNonNull(element);
         Map<String, String> variables = new TreeMap<>(command.settings().variables());
-        VARIABLE.matcher(command.line())
-                .results()
-                .map(found -> found.group(1))
+        ShellWords.variablesIn(command.line())
                 .forEach(name -> variables.putIfAbsent(
                         name,
                         name.equals("PARALLEL_SEQ")
@@ -52,6 +46,7 @@ final class CommandKeys implements CacheSettings.Rules {
                                 : Optional.ofNullable(System.getenv(name)).toString()));
         String directory = transfers.isHere() ? Path.of("").toAbsolutePath().toString() : "";
         return new @Nullable Object[] {
+            FORMAT,
             command.line(),
             command.part(),
             command.folder(),
@@ -61,7 +56,10 @@ final class CommandKeys implements CacheSettings.Rules {
         };
     }
 
-    /** A word does not count if it is a folder such as {@code .} or {@code /}, or holds the declared output. */
+    /**
+     * A word does not count if it is a folder such as {@code .} or {@code /}, or holds the declared output. Nor does
+     * a file inside that output, which {@link #canReuse} checks.
+     */
     private List<Path> filesOf(ShellCommand command) {
         List<String> given = arguments.apply(command.number());
         List<Path> declared = transfers.declared(given, command.number()).stream()
@@ -74,8 +72,9 @@ final class CommandKeys implements CacheSettings.Rules {
         Stream.concat(given.stream(), transfers.inputsHere(given, command.number()).stream())
                 .flatMap(CommandKeys::pathOf)
                 .forEach(files::add);
-        wordsOf(command.line())
-                .flatMap(CommandKeys::pathOf)
+        pathsIn(command.line())
+                .filter(path -> Files.isDirectory(path)
+                        || declared.stream().map(CommandKeys::absolute).noneMatch(absolute(path)::startsWith))
                 .filter(path -> inner.stream().noneMatch(each -> each.startsWith(absolute(path))))
                 .forEach(files::add);
         declared.forEach(files::remove);
@@ -86,20 +85,9 @@ final class CommandKeys implements CacheSettings.Rules {
         return path.toAbsolutePath().normalize();
     }
 
-    /** Returns the words, also with their variables replaced, and the values in those that look like {@code --input=FILE}. */
-    private static Stream<String> wordsOf(String line) {
-        return WORD.matcher(line)
-                .results()
-                .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2$3"))
-                .flatMap(word ->
-                        Stream.of(word, word.substring(word.indexOf('=') + 1)).distinct())
-                .flatMap(word -> Stream.of(
-                                word,
-                                VARIABLE.matcher(word)
-                                        .replaceAll(found -> Matcher.quoteReplacement(
-                                                String.valueOf(System.getenv(found.group(1))))))
-                        .distinct())
-                .map(word -> word.startsWith("~/") ? UserFolder.base() + word.substring(1) : word);
+    /** Returns the paths that the text of a command may name. */
+    static Stream<Path> pathsIn(String line) {
+        return ShellWords.of(line).flatMap(CommandKeys::pathOf);
     }
 
     private static Stream<Path> pathOf(String name) {
@@ -120,13 +108,38 @@ final class CommandKeys implements CacheSettings.Rules {
     public boolean keeps(@Nullable Object result) {
         return result instanceof ShellCommand.Result done
                 && done.exitCode() == 0
-                && done.files().stream().allMatch(Objects::nonNull);
+                && done.outputs().stream().allMatch(output -> output != null && output.isReusable());
+    }
+
+    /** A command runs again rather than have a stored file replace another one. */
+    @Override
+    public boolean canReuse(@Nullable Object element, @Nullable Object result) {
+        long number = ((ShellCommand) Objects.requireNonNull(element)).number();
+        var done = (ShellCommand.Result) Objects.requireNonNull(result);
+        List<String> given = arguments.apply(number);
+        List<String> names = transfers.returned(given, number);
+        try {
+            for (int i = 0; i < done.outputs().size(); i++) {
+                Path target = Path.of(names.get(i));
+                OutputWatch.Output output = Objects.requireNonNull(done.outputs().get(i));
+                boolean isSharedFile = transfers.isHere()
+                        && number > 1
+                        && transfers.isReturnedByAll(i)
+                        && !Objects.requireNonNull(output.files().get("")).digest().equals(OutputWatch.FOLDER);
+                if (isSharedFile || !OutputSaver.canRestore(output, target, transfers.sent(given, number))) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException | InvalidPathException e) {
+            return false;
+        }
     }
 
     @Override
     public Object reused(@Nullable Object result) {
         var done = (ShellCommand.Result) Objects.requireNonNull(result);
         return new ShellCommand.Result(
-                done.exitCode(), done.startMillis(), done.ranMillis(), done.out(), null, done.files(), List.of());
+                done.exitCode(), done.startMillis(), done.ranMillis(), done.out(), null, done.outputs(), List.of(), true);
     }
 }

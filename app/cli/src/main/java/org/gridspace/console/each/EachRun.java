@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.gridspace.cache.CacheSettings;
@@ -24,6 +25,7 @@ import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.Mapping;
 import org.gridspace.grid.Outcome;
 import org.gridspace.task.GridFile;
+import org.gridspace.task.GridFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the commands of one command line. The mapping's own thread reads the inputs; all else is confined to one thread. */
@@ -44,6 +46,7 @@ public final class EachRun {
     private final Plan plan;
     private final Inputs inputs;
     private final Report report;
+    private final OutputSaver saver;
     private final Map<Long, Started> running = new ConcurrentHashMap<>();
     private final TreeMap<Long, Finished> unprinted = new TreeMap<>();
     private long started; // guarded by this, as are the next two fields
@@ -98,6 +101,7 @@ public final class EachRun {
         this.plan = plan;
         this.inputs = inputs;
         this.report = report;
+        this.saver = new OutputSaver(plan.transfers());
     }
 
     /** Returns the settings with which the job of this run reuses the results of earlier ones. */
@@ -143,7 +147,7 @@ public final class EachRun {
      */
     public int run(GridExecutor pool, boolean isOwn, boolean showsProgress) throws IOException {
         hasOwnSlots = isOwn;
-        Mapping<ShellCommand.Result> mapping = pool.map(StreamSupport.stream(new Commands(), false), ShellCommand::run)
+        Mapping<ShellCommand.Result> mapping = pool.map(StreamSupport.stream(new Commands(), false), runner(pool))
                 .unordered();
         mapping = plan.jobs() > 0 || !plan.halt().counted().isEmpty() ? mapping.batch(1) : mapping;
         try (Stream<Outcome<ShellCommand.Result>> all =
@@ -158,6 +162,14 @@ public final class EachRun {
             return BROKEN_PIPE;
         }
         return exitCode();
+    }
+
+    private GridFunction<ShellCommand, ShellCommand.Result> runner(GridExecutor pool) {
+        if (!plan.transfers().returnsHere()) {
+            return ShellCommand::run;
+        }
+        Supplier<OutputWatch.Running> watches = pool.perProcess(OutputWatch.Running::new);
+        return command -> command.run(watches.get());
     }
 
     private synchronized int exitCode() {
@@ -190,8 +202,9 @@ public final class EachRun {
             Inputs.Input input = inputs.all().next();
             long number = nextNumber();
             try {
-                ShellCommand.Folder folder = plan.transfers().folderOf(input.arguments(), number);
-                return new ShellCommand(number, admit(describe(input, number, null)), input.part(), folder, settings);
+                Started command = describe(input, number, null);
+                ShellCommand.Folder folder = plan.transfers().folderOf(input.arguments(), number, command.line());
+                return new ShellCommand(number, admit(command), input.part(), folder, settings);
             } catch (UncheckedIOException
                     | IllegalArgumentException e) { // like a command that misses its file, it fails alone
                 String problem = e instanceof UncheckedIOException
@@ -234,14 +247,16 @@ public final class EachRun {
         String problem = command.problem();
         if (result == null) {
             problem = describe(outcome.failure());
-            result = new ShellCommand.Result(ERROR, System.currentTimeMillis(), 0, null, null, List.of(), List.of());
+            result = new ShellCommand.Result(
+                    ERROR, System.currentTimeMillis(), 0, null, null, List.of(), List.of(), false);
         } else if (result.exitCode() == ShellCommand.TIMED_OUT) {
             problem = "it was killed because it timed out";
         } else if (result.exitCode() == 0) {
             problem = save(command, result);
         }
-        boolean halts = count(command, problem != null && result.exitCode() == 0 ? 1 : result.exitCode());
-        report.log(command, result);
+        int code = problem != null && result.exitCode() == 0 ? 1 : result.exitCode();
+        boolean halts = count(command, code);
+        report.log(command, result, code);
         var finished = new Finished(command, result);
         unprinted.put(command.number(), finished);
         long added = finished.bytes();
@@ -257,7 +272,7 @@ public final class EachRun {
         }
         if (halts) {
             Report.say((plan.halt().isNow() ? "ending all" : "starting no more")
-                    + " commands after this one, whose exit code is " + result.exitCode() + ": " + command.line());
+                    + " commands after this one, whose exit code is " + code + ": " + command.line());
         }
     }
 
@@ -292,8 +307,8 @@ public final class EachRun {
                     + "; to get such files, name them with --return");
         }
         try {
-            List<String> missing = plan.transfers().save(result, command.arguments(), command.number());
-            return missing.isEmpty() ? null : "it has not made " + String.join(", ", missing);
+            List<String> problems = saver.save(result, command.arguments(), command.number());
+            return problems.isEmpty() ? null : String.join("; ", problems);
         } catch (IOException | UncheckedIOException | InvalidPathException e) {
             return "cannot save its files: " + (e instanceof UncheckedIOException ? e.getCause() : e);
         }

@@ -90,12 +90,11 @@ public final class Report implements AutoCloseable {
         }
     }
 
-    /** As a shell does, Java reports a signal as 128 plus its number. */
-    void log(EachRun.Started command, ShellCommand.Result result) throws IOException {
+    /** @param code the exit code with which the command counts, which for a signal is 128 plus its number */
+    void log(EachRun.Started command, ShellCommand.Result result, int code) throws IOException {
         if (log == null && !logsToOutput) {
             return;
         }
-        int code = result.exitCode();
         boolean isSignal = code > SIGNAL_BASE && code <= SIGNAL_BASE + MAX_SIGNAL;
         writeLog(String.format(
                 Locale.ROOT,

@@ -42,15 +42,18 @@ record ShellCommand(
     /**
      * The files that a command needs and makes, under names that are relative to its working directory.
      *
+     * @param named the paths in its text, if it runs among the user's files
      * @param isOwn whether the command gets a new directory, rather than that of the process
      */
-    record Folder(List<GridFile> sent, List<String> returned, boolean isOwn) implements Serializable {}
+    record Folder(List<GridFile> sent, List<String> returned, List<String> named, boolean isOwn)
+            implements Serializable {}
 
     /**
      * The outcome of a command.
      *
-     * @param files for each name that it is to return, the file or null; empty if it has failed
+     * @param outputs for each name that it is to return, what it has left there or null; empty if it has failed
      * @param undeclared some of the other files that it has made
+     * @param isReused whether it comes from the cache
      */
     record Result(
             int exitCode,
@@ -58,34 +61,67 @@ record ShellCommand(
             long ranMillis,
             @Nullable GridFile out,
             @Nullable GridFile err,
-            List<@Nullable GridFile> files,
-            List<String> undeclared)
+            List<OutputWatch.@Nullable Output> outputs,
+            List<String> undeclared,
+            boolean isReused)
             implements Serializable {}
 
     /** Runs the command until it succeeds or has used its attempts. */
     Result run() throws Exception {
-        Result result = attempt(settings.attempts() == 1);
+        return runWith(List.of());
+    }
+
+    /** Like {@link #run()}, for a command whose outputs are among the user's files. */
+    Result run(OutputWatch.Running running) throws Exception {
+        List<OutputWatch> watches = watchesIn(Path.of(""));
+        running.add(watches);
+        try {
+            begin(watches);
+            return runWith(watches);
+        } finally {
+            running.remove(watches);
+        }
+    }
+
+    private Result runWith(List<OutputWatch> watches) throws Exception {
+        Result result = attempt(settings.attempts() == 1, watches);
         for (int done = 1; result == null; done++) {
-            result = attempt(settings.attempts() == done + 1);
+            result = attempt(settings.attempts() == done + 1, watches);
         }
         return result;
     }
 
-    private @Nullable Result attempt(boolean isLast) throws Exception {
+    private List<OutputWatch> watchesIn(Path directory) {
+        return folder == null
+                ? List.of()
+                : folder.returned().stream()
+                        .map(name -> new OutputWatch(directory.resolve(name), folder.named(), folder.isOwn()))
+                        .toList();
+    }
+
+    private static List<OutputWatch> begin(List<OutputWatch> watches) throws IOException {
+        for (OutputWatch watch : watches) {
+            watch.begin();
+        }
+        return watches;
+    }
+
+    private @Nullable Result attempt(boolean isLast, List<OutputWatch> here) throws Exception {
         Path streams = GridFile.tempFolder();
         Path directory = folder == null || !folder.isOwn() ? null : prepare(folder);
+        List<OutputWatch> watches = directory == null ? here : begin(watchesIn(directory));
         long startMillis = System.currentTimeMillis();
         int exitCode = CommandProcess.run(this, directory, streams);
         long ranMillis = System.currentTimeMillis() - startMillis;
         if (exitCode != 0 && !isLast) {
             return null;
         }
-        List<@Nullable GridFile> files = new ArrayList<>();
+        List<OutputWatch.@Nullable Output> outputs = new ArrayList<>();
         List<String> undeclared = new ArrayList<>();
         if (exitCode == 0 && folder != null) {
-            folder.returned().stream()
-                    .map(name -> directory == null ? Path.of(name) : directory.resolve(name))
-                    .forEach(path -> files.add(Files.exists(path) ? GridFile.of(path) : null));
+            for (OutputWatch watch : watches) {
+                outputs.add(watch.end());
+            }
             undeclared.addAll(directory == null ? List.of() : undeclaredIn(directory, folder));
         }
         return new Result(
@@ -94,8 +130,9 @@ record ShellCommand(
                 ranMillis,
                 unlessEmpty(streams, "out"),
                 unlessEmpty(streams, "err"),
-                files,
-                undeclared);
+                outputs,
+                undeclared,
+                false);
     }
 
     private static @Nullable GridFile unlessEmpty(Path streams, String name) {

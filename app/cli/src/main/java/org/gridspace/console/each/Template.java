@@ -13,6 +13,9 @@ public final class Template {
     private static final Pattern REPLACEMENT = Pattern.compile("\\{(?:#|(-?\\d{1,9})?(\\.|/|//|/\\.)?)}");
     private static final Pattern UNSUPPORTED = Pattern.compile("\\{%}|\\{-?\\d*=.*?=}", Pattern.DOTALL);
 
+    /** Matches the name of the program, which may be empty, at the start of a command. */
+    private static final Pattern PROGRAM = Pattern.compile("\\(*+[^\\s=<>|;&()`]*+");
+
     /** Separates the arguments that one replacement string stands for. No argument can contain it. */
     private static final String SEPARATOR = "\0";
 
@@ -54,16 +57,32 @@ public final class Template {
     String expand(List<String> arguments, long number) {
         List<String> expanded = new ArrayList<>();
         for (String word : words) {
-            int programEnd = expanded.isEmpty() ? word.split("[ \t\n=]", 2)[0].length() : 0;
+            int programEnd = expanded.isEmpty() ? programEnd(word) : 0;
             String text = REPLACEMENT
                     .matcher(word)
-                    .replaceAll(found -> Matcher.quoteReplacement(
-                            replace(found, arguments, number, quotesArguments && found.start() >= programEnd)));
+                    .replaceAll(found -> {
+                        boolean quotes = quotesArguments && found.start() >= programEnd;
+                        String value = replace(found, arguments, number, quotes);
+                        boolean redirects = word.startsWith("<", found.end()) || word.startsWith(">", found.end());
+                        // The shell takes a number before < or > as a file descriptor.
+                        boolean isDescriptor = quotes && redirects && value.matches("(?s)(.*\0)?\\d+");
+                        return Matcher.quoteReplacement(isDescriptor ? value + "''" : value);
+                    });
             for (String part : text.split(SEPARATOR, -1)) {
                 expanded.add(quotesWords ? ShellText.quote(part) : part);
             }
         }
         return String.join(" ", expanded);
+    }
+
+    private static int programEnd(String word) {
+        Matcher program = PROGRAM.matcher(word);
+        return program.lookingAt() ? program.end() : 0;
+    }
+
+    /** Returns whether the text is the same for all commands. */
+    boolean isConstant() {
+        return words.stream().noneMatch(word -> REPLACEMENT.matcher(word).find());
     }
 
     private static String replace(MatchResult found, List<String> arguments, long number, boolean quotes) {

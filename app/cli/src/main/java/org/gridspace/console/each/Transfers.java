@@ -1,8 +1,5 @@
 package org.gridspace.console.each;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,15 +112,42 @@ public final class Transfers {
                 .toList();
     }
 
+    /** Returns the names under which the outputs of a command are saved. */
+    List<String> returned(List<String> arguments, long number) {
+        return returned.stream().map(name -> name.expand(arguments, number)).toList();
+    }
+
+    /** Returns whether all commands have the same name for one of their outputs. */
+    boolean isReturnedByAll(int index) {
+        return returned.get(index).isConstant();
+    }
+
+    /** Returns whether commands have outputs among this machine's files, which the cache needs to know. */
+    boolean returnsHere() {
+        return isHere && !returned.isEmpty();
+    }
+
+    /** Returns the absolute paths of the files that are sent with a command. */
+    List<Path> sent(List<String> arguments, long number) {
+        return isHere
+                ? List.of()
+                : inputs(arguments, number).stream()
+                        .map(name -> Path.of(name).toAbsolutePath().normalize())
+                        .toList();
+    }
+
     /** Returns the files of one command, or null if it has none. */
-    ShellCommand.@Nullable Folder folderOf(List<String> arguments, long number) {
-        if (isHere && !returned.isEmpty()) {
-            return new ShellCommand.Folder(
-                    List.of(),
-                    returned.stream()
-                            .map(name -> name.expand(arguments, number))
-                            .toList(),
-                    false);
+    ShellCommand.@Nullable Folder folderOf(List<String> arguments, long number, String line) {
+        if (returnsHere()) {
+            List<String> outputs = returned(arguments, number);
+            List<Path> roots = outputs.stream()
+                    .map(name -> Path.of(name).toAbsolutePath().normalize())
+                    .toList();
+            List<String> named = CommandKeys.pathsIn(line)
+                    .filter(path -> roots.stream().anyMatch(path.toAbsolutePath().normalize()::startsWith))
+                    .map(Path::toString)
+                    .toList();
+            return new ShellCommand.Folder(List.of(), outputs, named, false);
         }
         List<String> renamed = rename(arguments);
         return isEmpty() || isHere
@@ -138,50 +162,7 @@ public final class Transfers {
                         returned.stream()
                                 .map(name -> inside(name.expand(renamed, number)))
                                 .toList(),
+                        List.of(),
                         true);
-    }
-
-    /** Saves the files of a command that has succeeded, under the declared names. Returns those that it has not made. */
-    List<String> save(ShellCommand.Result result, List<String> arguments, long number) throws IOException {
-        List<String> missing = new ArrayList<>();
-        for (int i = 0; i < returned.size(); i++) {
-            String name = returned.get(i).expand(arguments, number);
-            GridFile file = i < result.files().size() ? result.files().get(i) : null;
-            if (file == null) {
-                missing.add(name);
-            } else {
-                save(file, Path.of(name), isHere);
-                file.release();
-            }
-        }
-        return missing;
-    }
-
-    /**
-     * Several commands may return the same folder, so its files are added.
-     *
-     * @param keepsEqual whether a target with the same content keeps its time
-     */
-    private static void save(GridFile file, Path target, boolean keepsEqual) throws IOException {
-        if (keepsEqual && Files.exists(target) && GridFile.of(target).content().hasContentOf(file.content())) {
-            return;
-        } else if (!file.isFolder()) {
-            file.saveAs(target);
-            return;
-        }
-        Path folder = file.path();
-        if (!Files.isDirectory(target)) {
-            Files.createDirectories(target);
-        }
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.toList()) {
-                Path place = target.resolve(folder.relativize(each));
-                if (!Files.isDirectory(each)) {
-                    GridFile.of(each).saveAs(place);
-                } else if (!each.equals(folder) && !Files.isDirectory(place, LinkOption.NOFOLLOW_LINKS)) {
-                    Files.createDirectory(place); // fails for a link, which might lead anywhere
-                }
-            }
-        }
     }
 }

@@ -211,7 +211,7 @@ public final class MapCache {
                 var values = new PackedValues.Builder();
                 int from = i;
                 long before = bytes;
-                while (i < slice.count() && bytes < MAX_BYTES_AT_ONCE && addResult(keys.at(i), values)) {
+                while (i < slice.count() && bytes < MAX_BYTES_AT_ONCE && addResult(i, values)) {
                     i++;
                 }
                 if (i > from) {
@@ -221,7 +221,8 @@ public final class MapCache {
             return end(slice.count());
         }
 
-        private boolean addResult(Digest key, PackedValues.Builder to) {
+        private boolean addResult(int position, PackedValues.Builder to) {
+            Digest key = keys.at(position);
             for (StoredResult.Element each = cache.store().take(key);
                     each != null;
                     each = cache.store().take(key)) {
@@ -229,7 +230,8 @@ public final class MapCache {
                 if (--batch.unused == 0 && restored.remove(each.result()) != null) {
                     restoredBytes -= batch.bytes;
                 }
-                if (batch.values != null) {
+                if (batch.values != null
+                        && cache.rules().canReuse(slice.values().get(position), batch.values.get(each.position()))) {
                     to.add(cache.rules().reused(batch.values.get(each.position())));
                     bytes += batch.bytes / each.result().count();
                     return true;

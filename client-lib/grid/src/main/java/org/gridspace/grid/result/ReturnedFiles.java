@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.gridspace.client.piece.BlobInputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.failure.TaskFailed;
@@ -81,10 +82,12 @@ public final class ReturnedFiles {
             if (!missing.isEmpty()) {
                 requireRoom(bytes, isTrusted, spool);
             }
+            long unpacked = 0;
             for (Map.Entry<FileContent, BlobReference> each :
                     Map.copyOf(missing).entrySet()) {
                 each.getKey().placeAt(download(each.getValue(), worker, isTrusted, future, spool));
                 missing.remove(each.getKey());
+                unpacked += isTrusted ? 0 : requireUnpackable(each.getKey(), (long) bytes + unpacked);
             }
             return shareOf(bytes, spool);
         } catch (IOException e) {
@@ -95,6 +98,18 @@ public final class ReturnedFiles {
         } finally {
             missing.values().forEach(blob -> fetcher.drop(blob, worker, isTrusted));
         }
+    }
+
+    /** Returns the space that the entries of a folder take beyond its archive, if that is still within the limit. */
+    private long requireUnpackable(FileContent file, long usedBytes) throws IOException {
+        long bytes = file.kind() == FileContent.FOLDER
+                ? MIN_FILE_BYTES * Objects.requireNonNull(file.local()).countArchived()
+                : 0;
+        if (usedBytes + bytes > maxUntrustedBytes) {
+            file.release();
+            throw ResultReader.tooLarge(usedBytes + bytes, maxUntrustedBytes).toFailure();
+        }
+        return bytes;
     }
 
     public static long shareOf(double bytes, FileSpool spool) {

@@ -51,28 +51,35 @@ public final class FileContent implements Serializable {
     /** Identifies the file from which the program has stored the blob; null if a task has stored it. */
     private final @Nullable UUID sentFrom;
 
-    /** @param id identifies a file of the program; null for one that a task has made */
-    FileContent(@Nullable UUID id, char kind, long size, byte @Nullable [] bytes, @Nullable String blob) {
-        this(id, kind, size, bytes, blob, null);
+    /** The {@linkplain FileModes#ofPrivate modes of private files}; null if there are none, or if they are not known. */
+    private final @Nullable Map<String, String> modes;
+
+    /** Creates content that a task has made. */
+    FileContent(char kind, long size, byte @Nullable [] bytes, @Nullable String blob, @Nullable Map<String, String> modes) {
+        this(null, kind, size, bytes, blob, null, modes);
     }
 
+    /** @param id identifies a file of the program; null for one that a task has made */
     private FileContent(
             @Nullable UUID id,
             char kind,
             long size,
             byte @Nullable [] bytes,
             @Nullable String blob,
-            @Nullable UUID sentFrom) {
+            @Nullable UUID sentFrom,
+            @Nullable Map<String, String> modes) {
         this.sentFrom = sentFrom;
         this.id = id;
         this.kind = kind;
         this.size = size;
         this.bytes = bytes;
         this.blob = blob;
+        this.modes = modes;
     }
 
-    static FileContent of(LocalFile file) {
-        var content = new FileContent(file.id(), file.kind(), file.size(), null, null);
+    /** Leaves out the modes of a folder's files, because their names must not reach workers that do not get them. */
+    static FileContent of(LocalFile file) throws IOException {
+        var content = new FileContent(file.id(), file.kind(), file.size(), null, null, null, file.modes(false));
         content.placeAt(file);
         return content;
     }
@@ -80,14 +87,28 @@ public final class FileContent implements Serializable {
     /** Returns the form in which this content of the program is sent with its bytes. */
     public FileContent withBytes() throws IOException {
         try (InputStream in = Objects.requireNonNull(local()).open()) {
-            return new FileContent(id, kind, size, in.readAllBytes(), null);
+            return new FileContent(id, kind, size, in.readAllBytes(), null, null, modes);
         }
     }
 
     /** Returns the form in which this content of the program is sent as a blob. */
     public FileContent withBlob(String name) {
         return new FileContent(
-                id, kind, size, null, name, Objects.requireNonNull(local()).id());
+                id, kind, size, null, name, Objects.requireNonNull(local()).id(), modes);
+    }
+
+    /** Returns the same content of a file, whose source has a mode such as {@code rw-------}. */
+    public FileContent withMode(String mode) {
+        var content = new FileContent(id, kind, size, bytes, blob, sentFrom, Map.of("", mode));
+        LocalFile file = local();
+        if (file != null) {
+            content.placeAt(file);
+        }
+        return content;
+    }
+
+    Map<String, ?> modes() {
+        return modes == null ? Map.of() : modes;
     }
 
     /** Sets the list to which the calling thread adds the content that it deserializes, and returns the previous one. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.gridspace.disk.AtomicFiles;
+import org.gridspace.disk.Os;
 
 /** Saves content whose name may come from an untrusted worker, so that it appears whole or not at all. Stateless. */
 public final class FileSaver {
@@ -21,20 +22,75 @@ public final class FileSaver {
 
     private FileSaver() {}
 
+    /** Moves a complete copy to its place. */
+    private interface Placement {
+        void move(Path copy) throws IOException;
+    }
+
     /** See {@link org.gridspace.task.GridFile#saveIn}. */
     public static Path saveIn(FileContent content, String name, Path folder) throws IOException {
-        Path target = inside(folder, name);
-        Path copy = hiddenBeside(target);
-        try {
-            content.copyTo(copy, name);
+        Path target = inside(folder, printable(name));
+        return save(content, name, target, copy -> {
             if (!moveIfAbsent(copy, target) && !haveSameContent(copy, target)) {
                 throw new FileAlreadyExistsException(
-                        target.toString(), null, "it has other content; saveAs replaces it");
+                        target.toString(), null, "it has other content; replaceIn replaces it");
             }
+        });
+    }
+
+    /** See {@link org.gridspace.task.GridFile#replaceIn}. */
+    public static Path replaceIn(FileContent content, String name, Path folder) throws IOException {
+        Path target = inside(folder, printable(name));
+        return save(content, name, target, copy -> {
+            requireReplaceable(copy, target);
+            merge(copy, target);
+        });
+    }
+
+    private static void requireReplaceable(Path copy, Path target) throws IOException {
+        if (Files.isDirectory(copy) && Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
+            for (Path child : childrenOf(copy)) {
+                requireReplaceable(child, target.resolve(copy.relativize(child)));
+            }
+        } else if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)
+                && (Files.isDirectory(copy) || !Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS))) {
+            throw new FileSystemException(
+                    target.toString(), null, "only a file replaces a file, and nothing replaces a link or a folder");
+        }
+    }
+
+    private static void merge(Path copy, Path target) throws IOException {
+        if (!Files.isDirectory(copy)) {
+            AtomicFiles.move(copy, target);
+        } else if (!moveIfAbsent(copy, target)) {
+            for (Path child : childrenOf(copy)) {
+                merge(child, target.resolve(copy.relativize(child)));
+            }
+        }
+    }
+
+    /** A copy that may become private is made inside a private folder, so that nobody can open it before then. */
+    private static Path save(FileContent content, String name, Path target, Placement placement) throws IOException {
+        Path hidden = hiddenBeside(target);
+        try {
+            Path copy = content.modes().isEmpty() && !Files.exists(target)
+                    ? hidden
+                    : Files.createDirectory(hidden, Os.mode(hidden, "rwx------"))
+                            .resolve("new");
+            content.copyTo(copy, name);
+            setModes(content, copy, copy, target);
+            placement.move(copy);
             return target;
         } finally {
-            delete(copy);
+            delete(hidden);
         }
+    }
+
+    private static void setModes(FileContent content, Path root, Path copy, Path target) throws IOException {
+        for (Path child : Files.isDirectory(copy) ? childrenOf(copy) : List.<Path>of()) {
+            setModes(content, root, child, target.resolve(copy.relativize(child)));
+        }
+        FileModes.apply(copy, content.modes().get(Os.relativeName(root, copy)), target);
     }
 
     private static boolean moveIfAbsent(Path from, Path to) throws IOException {
@@ -53,10 +109,10 @@ public final class FileSaver {
         boolean isFolder = content.kind() == FileContent.FOLDER;
         if (!isFolder && Files.isDirectory(target)) {
             throw new FileSystemException(target.toString(), null, "it is a folder; saveIn saves a file in a folder");
+        } else if (Files.exists(target) && !FolderArchiver.hasContent(target)) {
+            throw new FileSystemException(target.toString(), null, "it is a device, a pipe or a socket");
         }
-        Path copy = hiddenBeside(target);
-        try {
-            content.copyTo(copy, name);
+        return save(content, name, target, copy -> {
             if (isFolder && Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
                 Path old = Files.move(target, hiddenBeside(target));
                 Files.move(copy, target);
@@ -64,13 +120,18 @@ public final class FileSaver {
             } else {
                 AtomicFiles.move(copy, target);
             }
-            return target;
-        } finally {
-            delete(copy);
-        }
+        });
     }
 
-    private static Path inside(Path folder, String name) throws IOException {
+    private static String printable(String name) throws IOException {
+        if (name.chars().anyMatch(Character::isISOControl)) {
+            throw refusal(name, "it contains a control character");
+        }
+        return name;
+    }
+
+    /** Returns the path of a name in a folder, and refuses a name that leads out of it or through a link. */
+    public static Path inside(Path folder, String name) throws IOException {
         Path relative;
         try {
             relative = folder.getFileSystem().getPath(name);

@@ -1,6 +1,7 @@
 package org.gridspace.task.file;
 
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.disk.Os;
@@ -60,7 +62,7 @@ public final class FolderArchiver {
         write(folder, contentOf(folder), to);
     }
 
-    private static List<Path> contentOf(Path folder) throws IOException {
+    static List<Path> contentOf(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder, MAX_DEPTH + 1, FileVisitOption.FOLLOW_LINKS)) {
             return files.skip(1)
                     .filter(FolderArchiver::hasContent)
@@ -215,6 +217,33 @@ public final class FolderArchiver {
                             EXECUTABLE.length)) {
                 file.toFile().setExecutable(true, false);
             }
+        }
+    }
+
+    /** Returns at least the number of files and folders that {@link #read} would create, with those that names imply. */
+    static long count(InputStream from, long maxBytes) throws IOException {
+        var zip = new ZipInputStream(new BufferedInputStream(from, BUFFER));
+        byte[] buffer = new byte[BUFFER];
+        String[] previous = {};
+        long count = 0;
+        long left = maxBytes;
+        try {
+            while (left >= 0) {
+                ZipEntry entry = zip.getNextEntry();
+                if (entry == null) {
+                    break;
+                }
+                String[] parts = entry.getName().split(Os.isWindows() ? "[/\\\\]" : "/", -1);
+                int known = Arrays.mismatch(previous, parts);
+                count += known < 0 ? 0 : parts.length - known - (entry.isDirectory() ? 1 : 0);
+                previous = Arrays.asList(parts).contains("..") ? new String[0] : parts;
+                for (int read = 0; read >= 0 && left >= 0; read = zip.read(buffer)) {
+                    left -= read;
+                }
+            }
+            return count;
+        } catch (ZipException | EOFException | IllegalArgumentException e) {
+            return count; // an extraction ends here too
         }
     }
 

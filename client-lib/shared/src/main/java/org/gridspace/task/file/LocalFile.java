@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -105,6 +107,23 @@ public final class LocalFile {
     /** Returns the user's folder, or null if this is anything else. */
     public @Nullable Path folder() {
         return kind == FileContent.FOLDER ? original() : null;
+    }
+
+    /** Returns the {@linkplain FileModes#ofPrivate modes} of the user's file or folder, and if asked of all that it holds. */
+    @Nullable
+    Map<String, String> modes(boolean isDeep) throws IOException {
+        List<Path> files = new ArrayList<>(isDeep && folder() != null ? FolderArchiver.contentOf(path) : List.of());
+        if (modified != null && !TaskFiles.isTempFolder(path)) { // which is private whatever it holds
+            files.add(path);
+        }
+        return FileModes.ofPrivate(path, files);
+    }
+
+    /** Returns at least the number of files and folders that unpacking this archive would create. */
+    public long countArchived() throws IOException {
+        try (InputStream in = open()) {
+            return FolderArchiver.count(in, length);
+        }
     }
 
     /** Returns the file in the spool, or null if this is not a copy. */

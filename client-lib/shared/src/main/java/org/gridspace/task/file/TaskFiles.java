@@ -88,7 +88,9 @@ public final class TaskFiles {
     /** Returns the content of a file. A task copies it at once. */
     public static FileContent contentOf(LocalFile file) throws IOException {
         TaskFiles task = current();
-        return task == null ? FileContent.of(file) : task.store(file.kind(), file.size(), file::writeTo);
+        return task == null
+                ? FileContent.of(file)
+                : task.store(file.kind(), file.size(), file.modes(true), file::writeTo);
     }
 
     /** Returns the content that a function writes. */
@@ -96,19 +98,20 @@ public final class TaskFiles {
         TaskFiles task = current();
         return task == null
                 ? FileContent.of(FileSpool.get().write(writer, () -> {}))
-                : task.store(FileContent.FILE, 0, writer);
+                : task.store(FileContent.FILE, 0, null, writer);
     }
 
-    private FileContent store(char kind, long folderSize, Source writer) throws IOException {
+    private FileContent store(char kind, long folderSize, @Nullable Map<String, String> modes, Source writer)
+            throws IOException {
         boolean isFolder = kind == FileContent.FOLDER;
         var out = new Collector(isFolder ? -1 : Math.min(MAX_SMALL_BYTES, smallBytesLeft.get()));
         try {
             writer.writeTo(out);
             if (out.large == null) {
                 smallBytesLeft.addAndGet(-out.length);
-                return new FileContent(null, kind, out.length, out.small.toByteArray(), null);
+                return new FileContent(kind, out.length, out.small.toByteArray(), null, modes);
             }
-            return new FileContent(null, kind, isFolder ? folderSize : out.length, null, out.large.finish());
+            return new FileContent(kind, isFolder ? folderSize : out.length, null, out.large.finish(), modes);
         } finally {
             out.end();
         }
@@ -118,7 +121,7 @@ public final class TaskFiles {
     FileContent storeAsBlob(FileContent small, String name) throws IOException {
         try (Upload out = Objects.requireNonNull(destination.begin());
                 InputStream in = small.open(name)) {
-            return new FileContent(null, small.kind(), in.transferTo(out), null, out.finish());
+            return new FileContent(small.kind(), in.transferTo(out), null, out.finish(), null);
         }
     }
 
@@ -172,6 +175,16 @@ public final class TaskFiles {
             }
         }
         return folder;
+    }
+
+    static boolean isTempFolder(Path path) {
+        TaskFiles task = current();
+        if (task == null) {
+            return false;
+        }
+        synchronized (task) {
+            return task.folders.contains(path);
+        }
     }
 
     /**

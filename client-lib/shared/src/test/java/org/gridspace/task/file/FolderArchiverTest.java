@@ -97,6 +97,12 @@ class FolderArchiverTest {
     }
 
     @Test
+    void count_includesTheFoldersThatANameImplies() throws IOException {
+        assertThat(FolderArchiver.count(new ByteArrayInputStream(zip("a/b/c/d", 1)), 100))
+                .isEqualTo(4);
+    }
+
+    @Test
     void write_sameFilesElsewhere_hasTheSameBytes() throws IOException {
         byte[][] written = new byte[2][];
         for (int i = 0; i < 2; i++) {

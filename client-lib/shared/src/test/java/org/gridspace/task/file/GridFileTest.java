@@ -13,8 +13,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Random;
+import org.gridspace.disk.Os;
 import org.gridspace.task.GridFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -86,9 +88,11 @@ class GridFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"../a", "b/../../a", "/a", "", ".", "a\0b", "b/.."})
+    @ValueSource(strings = {"../a", "b/../../a", "/a", "", ".", "a\0b", "b/..", "\033[2J"})
     void saveIn_nameThatIsNotInsideTheFolder_isRefused(String name) {
         assertThatThrownBy(() -> file(name, "x").saveIn(folder.resolve("out"))).hasMessageContaining("cannot save");
+        assertThatThrownBy(() -> file(name, "x").replaceIn(folder.resolve("out")))
+                .hasMessageContaining("cannot save");
         assertThat(folder).isEmptyDirectory();
     }
 
@@ -112,6 +116,50 @@ class GridFileTest {
         assertThat(saved).hasContent("one");
         assertThat(file("b", "two").saveAs(saved)).hasContent("two");
         assertThat(folder.toFile().list()).containsExactly("a");
+    }
+
+    @Test
+    void failure_withControlCharactersInAName_doesNotRepeatThem() {
+        assertThatThrownBy(() -> file("a", "x").saveAs(folder.resolve("\033[2J" + "y".repeat(300))))
+                .satisfies(e -> assertThat(e + " " + e.getCause()).contains("yyy").doesNotContain("\033"));
+    }
+
+    @Test
+    void replaceIn_aFolder_replacesItsFilesAndKeepsTheOthers() {
+        List.of("in/d/a", "in/d/sub/b").forEach(name -> file(name, "new").saveIn(folder));
+        List.of("out/d/a", "out/d/mine").forEach(name -> file(name, "old").saveIn(folder));
+
+        Path saved = GridFile.of(folder.resolve("in/d")).replaceIn(folder.resolve("out"));
+
+        assertThat(saved.resolve("a")).hasContent("new");
+        assertThat(saved.resolve("sub/b")).hasContent("new");
+        assertThat(saved.resolve("mine")).hasContent("old");
+        assertThat(folder.resolve("out").toFile().list()).containsExactly("d");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void replaceIn_overALinkOrAnotherKind_isRefused() throws IOException {
+        GridFile made = GridFile.of(file("in/d/link", "new").saveIn(folder).getParent());
+        Path mine = file("mine", "old").saveIn(folder);
+        Files.createSymbolicLink(Files.createDirectory(folder.resolve("d")).resolve("link"), mine);
+
+        assertThat(List.of(made, made.named("mine"), file("d", "new"), file("d/link", "new")))
+                .allSatisfy(each -> assertThatThrownBy(() -> each.replaceIn(folder)).hasMessageContaining("link"));
+        assertThat(folder.resolve("d/link")).isSymbolicLink().hasContent("old");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rw-------", "r--r-----", "rwxrwxr-x"})
+    @DisabledOnOs(OS.WINDOWS)
+    void save_overAFile_keepsItsPermissions(String mode) throws IOException {
+        Path path = Os.setMode(file("a", "one").saveIn(folder), mode);
+
+        file("a", "two").replaceIn(folder);
+        assertThat(path).hasContent("two");
+        file("b", "three").saveAs(path);
+
+        assertThat(Files.getPosixFilePermissions(path)).isEqualTo(PosixFilePermissions.fromString(mode));
     }
 
     @Test
