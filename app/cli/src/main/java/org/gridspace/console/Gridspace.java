@@ -54,6 +54,7 @@ import org.gridspace.console.logging.DeferredLog4j;
 import org.gridspace.console.node.NodeAdminChannel;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.FailureReport;
+import org.gridspace.disk.Os;
 import org.gridspace.failure.DeathCertificate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -122,7 +123,13 @@ public final class Gridspace implements Runnable {
         }
         var out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-        System.exit(execute(out, err, ArgumentDecoder.restored(args)));
+        int exitCode = execute(out, err, ArgumentDecoder.restored(args));
+        if (out.checkError() && !Os.isOutputPipe()) { // a pipe fails only if its reader wants no more, as `head` does
+            err.println("gridspace: cannot write to standard output, so the command's output is incomplete;"
+                    + " check whether the disk is full");
+            exitCode = Math.max(exitCode, ExitCode.FAILED.number());
+        }
+        System.exit(exitCode);
     }
 
     /** Sets the system properties that libraries read when they are first used, unless the user has set them. */

@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.gridspace.client.session.ReplySink;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;
@@ -29,6 +30,7 @@ final class MatchCall<T> extends WaitingCall<T> {
     private final long timeoutMillis;
     private final long holdMillis;
     private final ResultMapper<T> mapper;
+    private @Nullable Executor executor;
 
     MatchCall(
             Session session,
@@ -45,6 +47,17 @@ final class MatchCall<T> extends WaitingCall<T> {
         this.timeoutMillis = timeoutMillis;
         this.holdMillis = holdMillis;
         this.mapper = mapper;
+    }
+
+    /** Runs the mapper on an executor, and leaves a take unacknowledged if it fails. Call before {@link #start}. */
+    MatchCall<T> receivedOn(Executor receiver) {
+        executor = receiver;
+        return this;
+    }
+
+    @Override
+    public @Nullable Executor executor() {
+        return executor;
     }
 
     @Override
@@ -78,7 +91,7 @@ final class MatchCall<T> extends WaitingCall<T> {
             return future.complete(Optional.of(mapper.of(session, entry, found))) || !kind.takes();
         } catch (Exception | LinkageError e) {
             future.completeExceptionally(e);
-            return true;
+            return executor == null;
         }
     }
 }

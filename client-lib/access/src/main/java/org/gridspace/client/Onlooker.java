@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.Consumer;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.client.session.Endpoint;
@@ -18,6 +20,7 @@ import org.gridspace.insight.Question;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.ClaimRequest;
@@ -135,5 +138,28 @@ public final class Onlooker {
     public CompletableFuture<SpaceLease> watchPacked(PackedEntry template, long leaseMillis, EventReceiver receiver) {
         return client.registerPacked(EventKind.VISIBLE, List.of(new PackedTemplate(template)), leaseMillis, receiver, 0)
                 .thenApply(AcceptedEventRegistration::lease);
+    }
+
+    /**
+     * Like {@link SpaceClient#takePacked}, but the take becomes final only when the receiver returns. Unlike a held take,
+     * it needs no right to transactions.
+     *
+     * @param receiver runs on another thread, and may block. If it throws an exception, the future fails with it, and
+     *     the entry returns to its position when the client is closed
+     */
+    public PendingMatch<PackedEntry> takeInto(PackedEntry template, long timeoutMillis, Consumer<PackedEntry> receiver) {
+        return new MatchCall<PackedEntry>(
+                        client.session(),
+                        MatchKind.TAKE,
+                        0,
+                        new PackedTemplate(template),
+                        JiniDurations.timeout(timeoutMillis),
+                        0,
+                        (session, entry, reply) -> {
+                            receiver.accept(entry);
+                            return entry;
+                        })
+                .receivedOn(ForkJoinPool.commonPool())
+                .start();
     }
 }

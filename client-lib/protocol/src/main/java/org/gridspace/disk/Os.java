@@ -107,4 +107,14 @@ public final class Os {
         return !supportsPosixPermissions(file)
                 || PosixFilePermissions.fromString(mode).containsAll(Files.getPosixFilePermissions(file, links));
     }
+
+    /** Returns whether standard output is a pipe or a socket, which some shells use instead. False if that is unknown. */
+    public static boolean isOutputPipe() {
+        try {
+            int type = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & 0xF000;
+            return type == 0x1000 || type == 0xC000; // S_IFIFO and S_IFSOCK
+        } catch (IOException | UnsupportedOperationException | SecurityException e) {
+            return false;
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package org.gridspace.console.command;
 
 import java.io.PrintWriter;
+import java.util.StringJoiner;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.console.output.Json;
 import org.gridspace.entry.PackedEntry;
@@ -18,9 +19,11 @@ record EntryPrinter(PackedEntry entry) {
                     Json.object("class", entry.type().className(), "fields", FieldValueTextConverter.describe(entry)));
             return;
         }
-        out.println(entry.type().className());
+        var lines = new StringJoiner(System.lineSeparator(), "", System.lineSeparator());
+        lines.add(entry.type().className());
         FieldValueTextConverter.describe(entry)
-                .forEach((name, value) -> out.println("  " + name + "=" + Json.text(value)));
+                .forEach((name, value) -> lines.add("  " + name + "=" + Json.text(value)));
+        out.print(lines); // in one write, so that a reader of the first line cannot make the rest fail
         out.flush();
     }
 }

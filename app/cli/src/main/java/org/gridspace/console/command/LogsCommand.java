@@ -108,7 +108,7 @@ public final class LogsCommand extends BaseCommand {
         try (TypedSpace.Watch watch = at.watch(queries, incoming::add)) {
             boolean over = printAll(at, queries, lines);
             boolean wasAlive = true;
-            while (!over) {
+            while (!over && !out().checkError()) {
                 Entry next = incoming.poll(POLL_SECONDS, TimeUnit.SECONDS);
                 if (next instanceof LogEntry log) {
                     print(log, lines);

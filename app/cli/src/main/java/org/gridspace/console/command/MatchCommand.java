@@ -2,8 +2,6 @@ package org.gridspace.console.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
@@ -45,8 +43,12 @@ abstract class MatchCommand extends BaseCommand {
                     + " means milliseconds. Default: ${DEFAULT-VALUE} (do not wait).")
     private long timeoutMillis;
 
-    /** Requests one matching entry from the space. */
-    abstract PendingMatch<PackedEntry> requestMatch(SpaceClient client, PackedEntry template, long timeoutMillis);
+    /** Requests one matching entry from the space and prints it. Returns whether there was one. */
+    abstract boolean printMatch(SpaceClient client, PackedEntry template, long timeoutMillis) throws Exception;
+
+    final void print(PackedEntry entry) {
+        new EntryPrinter(entry).print(out(), output.json());
+    }
 
     @Override
     public Integer call() throws Exception {
@@ -62,12 +64,9 @@ abstract class MatchCommand extends BaseCommand {
                 err().println("The space has no class " + className + " yet" + types.hint(className));
                 types = KnownEntryTypes.awaitNamed(client, className, left(deadline));
             }
-            Optional<PackedEntry> match =
-                    types.named(className).isEmpty() ? Optional.empty() : match(client, types, wanted, deadline);
-            if (match.isEmpty()) {
+            if (types.named(className).isEmpty() || !printMatch(client, template(client, types, wanted), left(deadline))) {
                 throw new CommandFailedException(ExitCode.FAILED, noMatchMessage(types));
             }
-            new EntryPrinter(match.get()).print(out(), output.json());
             return ExitCode.DONE.number();
         }
     }
@@ -83,10 +82,7 @@ abstract class MatchCommand extends BaseCommand {
         return Math.max(0, (deadline - System.nanoTime()) / 1_000_000);
     }
 
-    private Optional<PackedEntry> match(
-            SpaceClient client, KnownEntryTypes types, List<FieldArgument> wanted, long deadline) throws Exception {
-        PackedEntry template = FieldArgument.pack(types.withFields(className, wanted), wanted, client.version());
-        return FutureAwaiter.await(
-                requestMatch(client, template, left(deadline)).future());
+    private PackedEntry template(SpaceClient client, KnownEntryTypes types, List<FieldArgument> wanted) {
+        return FieldArgument.pack(types.withFields(className, wanted), wanted, client.version());
     }
 }

@@ -1,6 +1,6 @@
 package org.gridspace.console.command;
 
-import org.gridspace.client.PendingMatch;
+import java.util.Optional;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Command;
@@ -13,7 +13,10 @@ import picocli.CommandLine.Command;
         description = {"Print one matching entry and leave it in the space. The exit code is 1 if no entry matches."})
 public final class ReadCommand extends MatchCommand {
     @Override
-    PendingMatch<PackedEntry> requestMatch(SpaceClient client, PackedEntry template, long timeoutMillis) {
-        return client.readPacked(template, timeoutMillis);
+    boolean printMatch(SpaceClient client, PackedEntry template, long timeoutMillis) throws Exception {
+        Optional<PackedEntry> match =
+                FutureAwaiter.await(client.readPacked(template, timeoutMillis).future());
+        match.ifPresent(this::print);
+        return match.isPresent();
     }
 }

@@ -2,6 +2,8 @@ package org.gridspace.console.command;
 
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.console.outcome.CommandFailedException;
+import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Command;
 
@@ -14,7 +16,13 @@ import picocli.CommandLine.Command;
         })
 public final class TakeCommand extends MatchCommand {
     @Override
-    PendingMatch<PackedEntry> requestMatch(SpaceClient client, PackedEntry template, long timeoutMillis) {
-        return client.takePacked(template, timeoutMillis);
+    boolean printMatch(SpaceClient client, PackedEntry template, long timeoutMillis) throws Exception {
+        PendingMatch<PackedEntry> match = client.onlooker().takeInto(template, timeoutMillis, entry -> {
+            print(entry);
+            if (out().checkError()) {
+                throw new CommandFailedException(ExitCode.FAILED, "cannot print the entry, so it stays in the space");
+            }
+        });
+        return FutureAwaiter.await(match.future()).isPresent();
     }
 }

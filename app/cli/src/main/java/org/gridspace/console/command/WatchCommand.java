@@ -2,6 +2,7 @@ package org.gridspace.console.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import net.jini.core.lease.Lease;
 import net.jini.lease.LeaseRenewalManager;
 import org.gridspace.client.SpaceClient;
@@ -55,15 +56,22 @@ public final class WatchCommand extends BaseCommand {
                 known = KnownEntryTypes.awaitNamed(client, className, Long.MAX_VALUE);
             }
             PackedEntry template = FieldArgument.pack(known.withFields(className, wanted), wanted, client.version());
+            var outputFailure = new CompletableFuture<Boolean>();
             SpaceLease lease = FutureAwaiter.await(client.onlooker()
                     .watchPacked(template, LEASE_MILLIS, (id, number, visible, entry) -> {
                         if (entry != null) {
                             new EntryPrinter(entry).print(out(), output.json());
                         }
+                        if (out().checkError()) {
+                            outputFailure.complete(true);
+                        }
                     }));
             new LeaseRenewalManager().renewUntil(lease, Lease.FOREVER, null);
             err().println("Watching; press Ctrl-C to stop.");
-            client.sessionEnd().get();
+            CompletableFuture.anyOf(client.sessionEnd(), outputFailure).get();
+            if (outputFailure.isDone()) {
+                return ExitCode.DONE.number(); // reported as for any other command
+            }
             throw new CommandFailedException(
                     ExitCode.UNREACHABLE,
                     "lost the session with the space; run the command again to continue watching");

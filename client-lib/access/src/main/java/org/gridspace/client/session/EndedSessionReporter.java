@@ -42,6 +42,18 @@ final class EndedSessionReporter {
         }
     }
 
+    /** Returns whether nothing is outstanding but takes that no caller received, and the space can put those back. */
+    boolean canAbandon() {
+        lock.lock();
+        try {
+            return requests.hasUndeliveredTakes()
+                    && !requests.isDelivering()
+                    && new Request.AbandonSession(Session.OPENING).since() <= session.version();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /**
      * Sends the outstanding acknowledgements on a new connection, followed by a request that closes or abandons the
      * session.

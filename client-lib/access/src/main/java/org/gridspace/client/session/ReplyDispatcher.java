@@ -3,6 +3,8 @@ package org.gridspace.client.session;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import org.gridspace.entry.EntryType;
 import org.gridspace.vocabulary.AttemptedEntry;
@@ -96,7 +98,7 @@ final class ReplyDispatcher {
                     EntryType type =
                             reply instanceof Reply.Found match ? session.types().known(match.typeId()) : null;
                     boolean typesResolved = !request.sink.needsTypes()
-                            || type != null
+                            || type != null && request.sink.executor() == null
                             || knowsTypes(entries(reply)) && !(reply instanceof Reply.Found);
                     boolean first = !request.hasOutcome;
                     request.hasOutcome = true;
@@ -113,8 +115,12 @@ final class ReplyDispatcher {
 
     private void requestTypes(PendingRequest request, Reply reply) {
         if (reply instanceof Reply.Found found) {
+            Executor executor = Objects.requireNonNullElse(request.sink.executor(), Runnable::run);
             session.types()
-                    .with(found.typeId(), type -> deliver(request, reply, type), problem -> abandon(request, problem));
+                    .with(
+                            found.typeId(),
+                            type -> executor.execute(() -> deliver(request, reply, type)),
+                            problem -> abandon(request, problem));
         } else {
             session.types()
                     .withAll(
@@ -199,7 +205,7 @@ final class ReplyDispatcher {
                     requests.finished(one, i < delivered);
                 }
             }
-            late = requests.isAcknowledgingLate();
+            late = requests.isAcknowledgingLate() || session.isClosing();
             session.signalChange();
         } finally {
             lock.unlock();

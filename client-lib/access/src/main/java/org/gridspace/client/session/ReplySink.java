@@ -1,5 +1,6 @@
 package org.gridspace.client.session;
 
+import java.util.concurrent.Executor;
 import org.gridspace.entry.EntryType;
 import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,11 @@ public interface ReplySink {
     /** Returns whether the types of the entries in the reply must be resolved before {@link #answered} is called. */
     default boolean needsTypes() {
         return true;
+    }
+
+    /** Returns the executor on which {@link #answered} gets a single entry, and may then block; or null for none. */
+    default @Nullable Executor executor() {
+        return null;
     }
 
     /** Reports that the request has failed and that no reply will be delivered. */

@@ -303,10 +303,14 @@ final class SessionLoop implements Runnable {
         if (closingSinceNanos == 0) {
             closingSinceNanos = now;
         }
-        if (!closingSent && (session.isScoped || session.isQuiet())) {
+        boolean isFinished = session.isScoped || session.isQuiet();
+        if (!closingSent && (isFinished || session.unsettled().canAbandon())) {
             session.acknowledge(0);
             closingSent = true;
-            connection.add(new Request.CloseSession(Session.OPENING));
+            connection.add(
+                    isFinished
+                            ? new Request.CloseSession(Session.OPENING)
+                            : new Request.AbandonSession(Session.OPENING));
             connection.flush();
         }
         return closingDone || now - closingSinceNanos >= TimeUnit.MILLISECONDS.toNanos(CLOSING_MILLIS);
