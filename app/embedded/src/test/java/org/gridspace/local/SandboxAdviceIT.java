@@ -9,12 +9,15 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.FileWriter;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.FileHandler;
 import java.util.logging.Logger;
@@ -165,5 +168,72 @@ class SandboxAdviceIT {
         }
 
         assertThat(warnings).anyMatch(text -> text.contains("use JobSpace.current()"));
+    }
+
+    private static boolean isPresent(Path file) {
+        return Files.exists(file);
+    }
+
+    private static void useOwnScratchFile() throws IOException {
+        Files.delete(Files.writeString(Path.of("/tmp/own.bin"), "text"));
+    }
+
+    private static List<Path> filesIn(Path parent) throws IOException {
+        try (Stream<Path> files = Files.walk(parent)) {
+            return files.toList();
+        }
+    }
+
+    @Test
+    void programsFile_inAReplacedFolder_isReportedAlthoughTheTaskHasScratchFiles() throws IOException {
+        Path file = Files.writeString(folder.resolve("discount.txt"), "20");
+        Path parent = folder;
+        File old = new File("/var/tmp/discount.txt");
+        URI uri = file.toUri();
+        List<GridCallable<?>> probes = List.of(
+                () -> isPresent(file),
+                () -> isPresent(parent.resolve("computed.txt")),
+                () -> isPresent(Path.of(uri)),
+                () -> Stream.of(file).anyMatch(Files::isReadable),
+                () -> Optional.<Boolean>empty().orElseGet(old::isDirectory),
+                () -> isPresent(Path.of("/tmp/constant.txt")),
+                () -> isPresent(Path.of("/dev/shm/constant.txt")),
+                () -> isPresent(Path.of("/run/secrets/token")),
+                () -> isPresent(Path.of("/home/ada/discount.txt")));
+
+        assertThat(probes)
+                .allSatisfy(probe -> assertThat(outputOf(() -> {
+                            useOwnScratchFile();
+                            return probe.call();
+                        }))
+                        .contains(NOTICE + "hides"));
+    }
+
+    @Test
+    void listing_ofAFolderThatIsReplacedOrPartlyShown_isReported() {
+        File aboveGrant = Path.of("").toAbsolutePath().getParent().toFile();
+
+        assertThat(outputOf(() -> filesIn(Path.of("/tmp")).size())).contains("hides the files in /tmp", "--unconfined");
+        assertThat(outputOf(() -> new File("/var/tmp").list())).contains("hides the files in /var/tmp");
+        assertThat(outputOf(() -> aboveGrant.list())).contains(NOTICE + "hides " + aboveGrant);
+    }
+
+    @Test
+    void tasksOwnScratchFiles_thatItListsOrMisses_causeNoWarning() {
+        List<GridCallable<?>> tasks = List.of(
+                () -> {
+                    Path own = Files.createTempFile("own", ".txt");
+                    return isPresent(Path.of(own + ".bak"))
+                            || filesIn(own.getParent()).isEmpty();
+                },
+                () -> {
+                    Path parts = Files.createDirectory(Path.of("/tmp/parts"));
+                    boolean hasPart = isPresent(parts.resolve("1"));
+                    Files.delete(parts);
+                    return hasPart || isPresent(parts);
+                },
+                () -> isPresent(Path.of("/proc/cpuinfo")) || isPresent(Path.of("/tmp")));
+
+        assertThat(tasks).allSatisfy(task -> assertThat(outputOf(task)).isEmpty());
     }
 }

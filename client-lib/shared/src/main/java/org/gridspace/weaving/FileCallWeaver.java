@@ -1,6 +1,7 @@
 package org.gridspace.weaving;
 
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -12,19 +13,22 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
- * Makes a class report the paths of its file calls. Each path is passed to a static method {@code read}, {@code write},
- * {@code pass} or {@code temporary} of an observer class, which takes an {@code Object}. Stateless.
+ * Makes a class report the paths of its file calls. Each path is passed to a static method {@code read}, {@code list},
+ * {@code write}, {@code pass} or {@code temporary} of an observer class, which takes an {@code Object}. Stateless.
  */
 public final class FileCallWeaver {
     private static final String FILE = "java/io/File";
+    private static final String FILES = "java/nio/file/Files";
     private static final String PATH = "java/nio/file/Path";
     private static final String GRID_FILE = "org/gridspace/task/GridFile";
     private static final String READ = "read";
+    private static final String LIST = "list";
     private static final String WRITE = "write";
     private static final String TEMPORARY = "temporary";
 
@@ -40,7 +44,7 @@ public final class FileCallWeaver {
             "java/util/Formatter");
 
     private static final Set<String> READING_METHODS_OF_FILE =
-            Set.of("exists", "isFile", "isDirectory", "canRead", "length", "lastModified", "list", "listFiles");
+            Set.of("exists", "isFile", "isDirectory", "canRead", "length", "canWrite", "canExecute", "lastModified");
 
     private static final Set<String> WRITING_METHODS_OF_FILE =
             Set.of("mkdir", "mkdirs", "createNewFile", "delete", "renameTo", "setLastModified");
@@ -48,11 +52,17 @@ public final class FileCallWeaver {
     /** The starts of the names of the JDK's other methods that change a file. */
     private static final String WRITING = "(write|create|delete|move|set|newOutputStream|newBufferedWriter).*";
 
+    private static final String LISTING = "list|listFiles|walk|walkFileTree|find|newDirectoryStream";
+
     private FileCallWeaver() {}
 
-    /** Returns the woven class file, or the given array if the class has no file calls or cannot be woven. */
+    /**
+     * Returns the woven class file, or the given array if the class has no file calls or cannot be woven.
+     *
+     * @param constants receives the string constants in the code
+     */
     @SuppressWarnings("checkstyle:IllegalCatch") // ASM rejects what it cannot read or write in several ways
-    public static byte[] weave(byte[] classFile, String observer) {
+    public static byte[] weave(byte[] classFile, String observer, Consumer<String> constants) {
         try {
             var type = new ClassNode();
             new ClassReader(classFile).accept(type, 0);
@@ -62,6 +72,8 @@ public final class FileCallWeaver {
                 for (AbstractInsnNode instruction : method.instructions.toArray()) {
                     if (instruction instanceof InvokeDynamicInsnNode reference) {
                         redirect(type, reference);
+                    } else if (instruction instanceof LdcInsnNode constant && constant.cst instanceof String text) {
+                        constants.accept(text);
                     }
                     isChanged |= instruction instanceof MethodInsnNode call && weave(method, call, observer);
                 }
@@ -77,21 +89,21 @@ public final class FileCallWeaver {
         }
     }
 
-    /** Points a method reference such as {@code File::isFile} to a new method of the class that makes the call. */
+    /** Points a method reference such as {@code File::isFile} or {@code Files::isReadable} to a new method of the class that makes the call. */
     private static void redirect(ClassNode type, InvokeDynamicInsnNode reference) {
         if (!reference.bsm.getName().equals("metafactory")
                 || !(reference.bsmArgs[1] instanceof Handle target)
-                || target.getTag() != Opcodes.H_INVOKEVIRTUAL
-                || !target.getDesc().startsWith("()")
-                || !reference.desc.startsWith("()")) {
+                || !reference.desc.startsWith("()") && !reference.desc.startsWith("(L" + FILE + ";)")) {
             return;
         }
-        var call = new MethodInsnNode(Opcodes.INVOKEVIRTUAL, target.getOwner(), target.getName(), target.getDesc());
-        if (useOfReceiver(call) != null) {
+        boolean isOfPath = target.getOwner().equals(FILES) && target.getDesc().startsWith("(L" + PATH + ";)");
+        int opcode = isOfPath ? Opcodes.INVOKESTATIC : Opcodes.INVOKEVIRTUAL;
+        var call = new MethodInsnNode(opcode, target.getOwner(), target.getName(), target.getDesc());
+        if (isOfPath || call.desc.startsWith("()") && useOfReceiver(call) != null) {
             var bridge = new MethodNode(
                     Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC,
                     "file$" + type.methods.size(),
-                    "(L" + FILE + ";" + call.desc.substring(1),
+                    isOfPath ? call.desc : "(L" + FILE + ";" + call.desc.substring(1),
                     null,
                     null);
             bridge.visitVarInsn(Opcodes.ALOAD, 0);
@@ -154,6 +166,8 @@ public final class FileCallWeaver {
             return null;
         } else if (call.name.equals("deleteOnExit")) {
             return TEMPORARY;
+        } else if (call.name.matches(LISTING)) {
+            return LIST;
         }
         return WRITING_METHODS_OF_FILE.contains(call.name)
                 ? WRITE
@@ -175,9 +189,11 @@ public final class FileCallWeaver {
             return "pass";
         } else if (isName || call.owner.equals(FILE) || call.owner.equals(PATH)) {
             return null;
-        } else if (call.owner.equals("java/nio/file/Files") || call.owner.equals("javax/imageio/ImageIO")) {
+        } else if (call.owner.equals(FILES) || call.owner.equals("javax/imageio/ImageIO")) {
             if (call.name.equals("newByteChannel") || call.name.startsWith("createImage")) {
                 return "pass";
+            } else if (call.name.matches(LISTING)) {
+                return LIST;
             }
             return call.name.matches(WRITING) || call.name.equals("copy") && index == 1 ? WRITE : READ;
         }

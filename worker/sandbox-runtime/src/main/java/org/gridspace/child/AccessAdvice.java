@@ -18,6 +18,17 @@ final class AccessAdvice {
                 + " For other machines, use the job option input";
     }
 
+    static String neverShown(Path path) {
+        return START + "hides the files in " + path + " from tasks, and no policy can grant that folder as a whole."
+                + " Pass the files as GridFile values or with the job option input, or use gridspace run --unconfined";
+    }
+
+    static String missingInOwnHome(Path scratch, Path path) {
+        return START + "gives each process its own home and temporary folder, " + scratch
+                + ", so a task does not find the program's files in " + path
+                + ". Build the path in the program instead of from user.home or java.io.tmpdir";
+    }
+
     static String readOnly(Path folder, boolean isFolder) {
         return START + "does not let tasks write to " + folder + "."
                 + remedy(folder, isFolder, "write", isFolder ? "read,write,delete" : "read,write");

@@ -18,8 +18,10 @@ import java.nio.file.Path;
 import java.security.AccessControlException;
 import java.security.Permission;
 import java.security.PermissionCollection;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +48,10 @@ final class AccessAdvisor {
     /** Folders that no policy can grant as a whole. */
     private static final String TOO_GENERAL = "/|/tmp|/var|/var/tmp|/home|/home/[^/]+|/root|/Users/[^/]+";
 
-    private static final String NEVER_GRANTED = "/(dev|proc|sys|run)(/.*)?";
+    /** Folders that describe the machine, and hold none of the user's files. */
+    private static final String SYSTEM = "/(dev(?!/shm)|proc|sys)(/.*)?";
+
+    private static final String NEVER_GRANTED = "(/dev/shm|/run|/var/run)(/.*)?";
 
     /** The current directory of an isolated process whose tasks have no working directory. */
     private static final String RUNTIME_FOLDER = "/gridspace";
@@ -63,11 +68,24 @@ final class AccessAdvisor {
     private final boolean isRestricted = System.getSecurityManager() instanceof JobSecurityManager;
     private final Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
     private final String scratchName = scratch.toString();
+
+    /** All names of scratch space. */
+    private final List<Path> scratchFolders = new ArrayList<>(List.of(scratch));
+
     private final Set<String> told = ConcurrentHashMap.newKeySet();
     private final Set<Path> temporary = ConcurrentHashMap.newKeySet();
 
-    /** The paths in scratch space that the running task has used, with {@code READ} if it has only missed them. */
+    /** The paths in scratch space that the running task has written, or passed to other code. */
     private final Map<Path, Use> inScratch = new ConcurrentHashMap<>();
+
+    /** The paths in scratch space that the running task has looked at, and whether it has ever found them. */
+    private final Map<Path, Boolean> examined = new ConcurrentHashMap<>();
+
+    /** The paths in scratch space that string constants in the program's classes name. */
+    private final Set<Path> constants = ConcurrentHashMap.newKeySet();
+
+    /** Whether the running task has made a temporary file. */
+    private volatile boolean hasTemporary;
 
     /** The unused paths in scratch space that the running task held when it started. */
     private final Set<Path> captured = ConcurrentHashMap.newKeySet();
@@ -75,6 +93,7 @@ final class AccessAdvisor {
     /** The way in which a call uses a path. */
     enum Use {
         READ,
+        LIST,
         WRITE,
         UNKNOWN,
         TEMPORARY
@@ -95,7 +114,12 @@ final class AccessAdvisor {
             }
         }
         granted.remove(scratch);
-
+        if (isIsolated) {
+            scratchFolders.add(Path.of("/var/tmp"));
+        }
+        if (isIsolated && hasPrograms) {
+            scratchFolders.add(Path.of("/dev/shm"));
+        }
         hasHosts = hasSocket;
     }
 
@@ -106,28 +130,55 @@ final class AccessAdvisor {
 
     /** Handles a file call that is about to be made. */
     void onUse(Path path, Use use) {
-        if (!isInScratch(path)) {
-            warn(use == Use.READ || use == Use.WRITE ? adviceFor(path, use) : null);
+        if (use == Use.LIST && scratchFolders.contains(path)) {
+            examined.put(path, false);
+        } else if (use == Use.LIST && isIsolated && leadsToGrant(path)) {
+            warn(hiddenFolder(path));
+        } else if (!isInScratch(path)) {
+            warn(use == Use.UNKNOWN || use == Use.TEMPORARY ? null : adviceFor(path, use));
         } else if (use == Use.TEMPORARY) {
+            hasTemporary = true;
             if (temporary.size() >= MAX_PATHS) {
                 temporary.remove(temporary.iterator().next());
             }
             temporary.add(path);
-        } else if (inScratch.size() < MAX_PATHS && !isTemporary(path)) {
-            if (use != Use.READ) {
-                inScratch.put(path, use);
-            } else if (isIsolated && !Files.exists(path)) {
-                inScratch.putIfAbsent(path, use);
-            } else {
-                inScratch.remove(path, Use.READ);
+        } else if (inScratch.size() < MAX_PATHS && examined.size() < MAX_PATHS && !isTemporary(path)) {
+            if (use == Use.WRITE || use == Use.UNKNOWN) {
+                inScratch.merge(path, use, (earlier, now) -> earlier == Use.WRITE ? earlier : now);
+            }
+            if (use == Use.WRITE || Files.exists(path)) {
+                examined.put(path, true);
+            } else if (use != Use.UNKNOWN) {
+                examined.putIfAbsent(path, false);
             }
         }
     }
 
+    /** Returns whether a folder exists in the sandbox only because a granted path lies below it. */
+    private boolean leadsToGrant(Path folder) {
+        return !isGranted(folder, Use.READ) && granted.keySet().stream().anyMatch(each -> each.startsWith(folder));
+    }
+
+    /** Handles a string constant of a class that may make file calls. */
+    void onConstant(String text) {
+        Path path = scratchPathOf(text);
+        if (path != null && constants.size() < MAX_PATHS) {
+            constants.add(path);
+        }
+    }
+
+    /** Returns the path that a name or a {@code file:} URI stands for, if the sandbox replaces it by scratch space. */
+    private @Nullable Path scratchPathOf(String text) {
+        String name = text.startsWith("file:/") ? text.substring("file:".length()) : text;
+        boolean mayBeScratch = isIsolated && name.startsWith("/") && (name.contains("/tmp/") || name.contains("/shm/") || name.startsWith(scratchName));
+        Path path = mayBeScratch ? FileCalls.pathOf(name) : null;
+        return path != null && watchesCalls() && isInScratch(path) ? path : null;
+    }
+
     /** Handles a string that a task holds, alone or as the name of a {@link Path} or {@link File}. */
     void onCaptured(String text) {
-        Path path = isIsolated && text.startsWith(scratchName) ? FileCalls.pathOf(text) : null;
-        if (path != null && watchesCalls() && captured.size() < MAX_PATHS && isInScratch(path) && !hasContent(path)) {
+        Path path = scratchPathOf(text);
+        if (path != null && captured.size() < MAX_PATHS && !hasContent(path)) {
             captured.add(path);
         }
     }
@@ -147,25 +198,52 @@ final class AccessAdvisor {
 
     /** Reports the files that the last task has left in scratch space, or has failed to find there. */
     void onTaskEnd() {
+        try {
+            if (!captured.isEmpty() || !examined.isEmpty() || !inScratch.isEmpty()) {
+                reportScratch();
+            }
+        } finally {
+            captured.clear();
+            examined.clear();
+            inScratch.clear();
+            hasTemporary = false;
+        }
+    }
+
+    private void reportScratch() {
         for (Path path : captured) {
             if (hasContent(path)) {
                 inScratch.put(path, Use.UNKNOWN);
             }
         }
-        captured.clear();
-        if (inScratch.isEmpty()) {
-            return;
+        boolean hasWritten = inScratch.keySet().stream().anyMatch(this::isOwn);
+        for (Path path : examined.keySet()) {
+            if (scratchFolders.contains(path)) {
+                warn(hasWritten || hasTemporary ? null : isIsolated ? hiddenFolder(path) : adviceInScratch(path, Use.READ));
+            } else if (!isOwn(path) && (isNamedByProgram(path) || !hasWritten && !isNamedAfterTemporary(path))) {
+                warn(adviceInScratch(path, Use.READ));
+            }
         }
-        boolean hasWritten = inScratch.containsValue(Use.WRITE) || inScratch.containsValue(Use.UNKNOWN);
-        for (Map.Entry<Path, Use> each : inScratch.entrySet()) {
-            Path path = each.getKey();
-            if (each.getValue() == Use.READ && !hasWritten && !Files.exists(path)) {
-                warn(adviceFor(path, Use.READ));
-            } else if (each.getValue() != Use.READ && !isTemporary(path) && hasContent(path) && !holdsTemporary(path)) {
+        for (Path path : inScratch.keySet()) {
+            if (!isTemporary(path) && hasContent(path) && !holdsTemporary(path)) {
                 warn(AccessAdvice.leftInScratch(scratch));
             }
         }
-        inScratch.clear();
+    }
+
+    /** Returns whether a task has created a path in scratch space, even if the path is gone again. */
+    private boolean isOwn(Path path) {
+        return examined.getOrDefault(path, false) || Files.exists(path);
+    }
+
+    /** Returns whether the program has chosen a missing path, or a missing folder above it. */
+    private boolean isNamedByProgram(Path path) {
+        for (Path each = path; each != null && !isOwn(each); each = each.getParent()) {
+            if (captured.contains(each) || constants.contains(each)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean hasContent(Path path) {
@@ -263,10 +341,8 @@ final class AccessAdvisor {
     /** Returns advice if the sandbox keeps tasks from using a path in the given way. */
     private @Nullable String adviceFor(Path path, Use use) {
         if (isInScratch(path)) {
-            return isIsolated
-                    ? denied(path, use) + AccessAdvice.HOME_IS_SCRATCH
-                    : null; // The machine's own folder of that name is hidden.
-        } else if (isGranted(path, use) || path.toString().matches(NEVER_GRANTED)) {
+            return isIsolated ? adviceInScratch(path, use) : null;
+        } else if (isGranted(path, use) || path.toString().matches(SYSTEM)) {
             return null;
         }
         boolean isKept = use == Use.WRITE
@@ -275,10 +351,27 @@ final class AccessAdvisor {
         return isKept ? denied(path, use) : null;
     }
 
+    /** In an isolated process, scratch space hides the machine's own folder of that name. */
+    private String adviceInScratch(Path path, Use use) {
+        return isIsolated
+                ? denied(path, use) + AccessAdvice.HOME_IS_SCRATCH
+                : AccessAdvice.missingInOwnHome(scratch, path);
+    }
+
+    private static String hiddenFolder(Path folder) {
+        return folder.toString().matches(TOO_GENERAL + "|" + NEVER_GRANTED)
+                ? AccessAdvice.neverShown(folder)
+                : AccessAdvice.hidden(folder, true);
+    }
+
     private static String denied(Path path, Use use) {
         Path parent = path.getParent();
         if (path.startsWith(RUNTIME_FOLDER)) {
             return AccessAdvice.withoutWorkingDirectory();
+        } else if (path.toString().matches(NEVER_GRANTED)) {
+            return AccessAdvice.neverShown(Path.of(path.toString().replaceFirst(NEVER_GRANTED, "$1")));
+        } else if (use != Use.WRITE && path.toString().matches(TOO_GENERAL)) {
+            return AccessAdvice.neverShown(path);
         }
         boolean isFolder = parent != null && !parent.toString().matches(TOO_GENERAL);
         Path named = isFolder && parent != null ? parent : path;
@@ -296,9 +389,12 @@ final class AccessAdvisor {
     }
 
     private boolean isInScratch(Path path) {
-        return (path.startsWith(scratch) || isIsolated && path.startsWith("/var/tmp"))
-                && !path.equals(scratch)
-                && !isGranted(path, Use.READ);
+        for (Path folder : scratchFolders) {
+            if (path.startsWith(folder)) {
+                return !path.equals(folder) && !isGranted(path, Use.READ);
+            }
+        }
+        return false;
     }
 
     private boolean isTemporary(Path path) {
@@ -308,6 +404,10 @@ final class AccessAdvisor {
             }
         }
         return false;
+    }
+
+    private boolean isNamedAfterTemporary(Path path) {
+        return temporary.stream().anyMatch(each -> path.toString().startsWith(each.toString()));
     }
 
     private boolean holdsTemporary(Path folder) {

@@ -26,12 +26,17 @@ public final class FileCalls {
                 || text.contains("java/util/zip/ZipFile")
                 || text.contains("java/io/PrintWriter")
                 || text.contains("/tmp/");
-        return mayUseFiles ? FileCallWeaver.weave(classFile, NAME.replace('.', '/')) : classFile;
+        return mayUseFiles ? FileCallWeaver.weave(classFile, NAME.replace('.', '/'), by::onConstant) : classFile;
     }
 
     /** Reports a file that is about to be read or examined. */
     public static void read(@Nullable Object file) {
         report(file, AccessAdvisor.Use.READ);
+    }
+
+    /** Reports a folder whose files are about to be listed. */
+    public static void list(@Nullable Object file) {
+        report(file, AccessAdvisor.Use.LIST);
     }
 
     /** Reports a file that is about to be created, changed or deleted. */
