@@ -32,6 +32,14 @@ public class CacheBench {
         }
     }
 
+    private static double strings(Grid grid, JobOptions options) throws Exception {
+        return seconds(() -> {
+            try (GridExecutor pool = grid.executor("million", options)) {
+                return pool.map(IntStream.range(0, MILLION).mapToObj(n -> "item " + n), item -> item + ".").toList();
+            }
+        });
+    }
+
     public static void main(String[] args) throws Exception {
         JobOptions cached = JobOptions.builder().cache("bench").build();
         try (Grid grid = Grid.local(2)) {
@@ -46,17 +54,20 @@ public class CacheBench {
                     System.out.printf("time for tasks of 1 ms with the cache, relative to without, by %s: %.2f (%.2f to %.2f)%n",
                             maps ? "map" : "submit", ratios[ROUNDS / 2], ratios[0], ratios[ROUNDS - 1]);
                 }
+            } else if (args[0].equals("lookup")) {
+                JobOptions vouched = JobOptions.builder().cache("vouched", "1").build(); // looks for no files
+                strings(grid, cached);
+                strings(grid, vouched);
+                for (int i = 0; i < 3; i++) {
+                    System.out.printf("a million strings, reused: %.2f s; with a data version: %.2f s%n", strings(grid, cached), strings(grid, vouched));
+                }
             } else if (args[0].equals("submit")) {
                 try (GridExecutor pool = grid.executor("trivial")) {
                     Stream<GridCallable<Integer>> tasks = IntStream.range(0, MILLION).mapToObj(n -> () -> n + 1);
                     System.out.printf("a million trivial tasks by submit: %.1f s%n", seconds(() -> pool.submitAll(tasks).mapToLong(GridFuture::join).sum()));
                 }
             } else {
-                System.out.printf("a million strings, %s: %.1f s%n", args[0], seconds(() -> {
-                    try (GridExecutor pool = grid.executor("million", cached)) {
-                        return pool.map(IntStream.range(0, MILLION).mapToObj(n -> "item " + n), item -> item + ".").toList();
-                    }
-                }));
+                System.out.printf("a million strings, %s: %.1f s%n", args[0], strings(grid, cached));
             }
         }
     }

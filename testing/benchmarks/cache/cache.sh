@@ -11,3 +11,4 @@ measure cost
 measure submit
 measure computed
 measure reused
+measure lookup

@@ -13,9 +13,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.gridspace.code.digest.Digest;
+import org.gridspace.code.digest.NamedFiles;
 import org.gridspace.code.digest.NotCacheableException;
 import org.gridspace.code.digest.ProgramCode;
 import org.gridspace.graph.ObjectGraph;
@@ -35,6 +39,7 @@ final class DigestHooks implements WriteHooks {
     private static final int MAX_LARGE_VALUES = 64;
 
     private final TaskWriteHooks task;
+    private final NamedFiles namedFiles;
     private final @Nullable BiFunction<Object, TaskWriteHooks, ValueDigest> large;
     private final Map<String, String> strings = new HashMap<>();
     private final List<ProgramCode.Root> lambdas = new ArrayList<>(0);
@@ -48,8 +53,9 @@ final class DigestHooks implements WriteHooks {
      * @param task decides which fields are written
      * @param large digests a large value by itself, so that it need not be written for each task; null within such a value
      */
-    DigestHooks(TaskWriteHooks task, @Nullable BiFunction<Object, TaskWriteHooks, ValueDigest> large) {
+    DigestHooks(TaskWriteHooks task, NamedFiles namedFiles, @Nullable BiFunction<Object, TaskWriteHooks, ValueDigest> large) {
         this.task = task;
+        this.namedFiles = namedFiles;
         this.large = large;
     }
 
@@ -61,6 +67,7 @@ final class DigestHooks implements WriteHooks {
         } catch (IOException | InvalidPathException e) {
             throw new NotCacheableException("holds a value that cannot be compared: " + e.getMessage());
         }
+        addNamedFiles();
         TaskClasses classes = task.classes();
         for (ValueDigest part : parts) {
             classes = classes.and(part.classes());
@@ -78,6 +85,20 @@ final class DigestHooks implements WriteHooks {
                 task.stateHolders(),
                 task.libraryClasses(),
                 holdsAddress);
+    }
+
+    /** Leaves out the names of the graph's own paths and {@code GridFile}s, which count already. */
+    private void addNamedFiles() {
+        Set<Path> named = new TreeSet<>();
+        for (String text : strings.keySet()) {
+            if (!files.containsKey(text)) {
+                named.addAll(namedFiles.of(text));
+            }
+        }
+        if (!named.isEmpty()) {
+            Set<Path> held = paths.stream().map(Path::toAbsolutePath).collect(Collectors.toSet());
+            named.stream().filter(file -> !held.contains(file.toAbsolutePath())).forEach(paths::add);
+        }
     }
 
     /** Returns whether the digest depends on the fields that the task's code uses. */

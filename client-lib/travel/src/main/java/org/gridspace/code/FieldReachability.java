@@ -83,7 +83,7 @@ public final class FieldReachability {
     private boolean isNeeded = true;
     private boolean usesSpaceState;
     private boolean usesReflection;
-    private final Set<Member> providedCalls = new HashSet<>();
+    private final Map<Member, ClassLoader> calls = new HashMap<>();
     private final Map<String, StaticUse> statics = new LinkedHashMap<>();
     private final Set<String> instanceFields = new HashSet<>();
     private final Set<String> neededFields = new HashSet<>();
@@ -129,9 +129,14 @@ public final class FieldReachability {
         return usesSpaceState;
     }
 
-    /** Returns the methods of the JDK and of the task API that the code calls. */
-    Set<Member> providedCalls() {
-        return providedCalls;
+    /** Returns the methods that the code calls or refers to, each with the loader that finds its class. */
+    Map<Member, ClassLoader> calls() {
+        return calls;
+    }
+
+    /** Returns the program's classes that may have instances, by their internal names. */
+    Map<String, ParsedClass> instantiated() {
+        return instantiated;
     }
 
     private static ClassLoader loaderOf(Class<?> loaded) {
@@ -150,6 +155,7 @@ public final class FieldReachability {
         classes.capturingClasses().forEach(home -> loaders.add(loaderOf(home)));
         for (Member lambda : classes.lambdas()) {
             for (ClassLoader loader : loaders) {
+                calls.merge(lambda, loader, (first, next) -> ClassFile.load(lambda.owner(), first).isPresent() ? first : next);
                 pending.add(() -> call(lambda.owner(), lambda.name(), lambda.descriptor(), loader));
             }
         }
@@ -515,9 +521,8 @@ public final class FieldReachability {
                 && REFLECTION.matcher(owner + "." + name).matches();
         usesSpaceState |= SpaceStateCalls.includes(owner, name)
                 || SpaceStateCalls.passesSpace(owner, descriptor) && tree(owner, loader) == null;
-        if ((isNeeded || usesReflection || !dynamicMembers.isEmpty())
-                && ClassShippingRules.isProvidedBySandbox(owner)) {
-            providedCalls.add(new Member(owner, name, descriptor));
+        if (isNeeded || usesReflection || !dynamicMembers.isEmpty()) {
+            calls.putIfAbsent(new Member(owner, name, descriptor), loader);
         }
         if (name.equals("<init>")) {
             markInstantiated(owner, loader);

@@ -1,9 +1,20 @@
 package org.gridspace.code;
 
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.gridspace.code.ClassReferences.Member;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
 
-/** Recognizes the calls with which code reaches files or servers that none of its values names. Stateless. */
+/** Recognizes the calls with which code reaches files or servers that none of its values names. Confined to one thread. */
 final class OutsideCalls {
     private static final Pattern FILES = Pattern.compile(
             "(java/io/(File|File(Input|Output)Stream|FileReader|FileWriter|RandomAccessFile|PrintStream|PrintWriter)"
@@ -13,27 +24,74 @@ final class OutsideCalls {
     private static final Pattern CONNECTIONS = Pattern.compile(
             "(java/net/(URL|Socket|DatagramSocket)\\.(<init>|of)|java/net/URI\\.toURL|java/net/http/HttpClient\\.\\w+"
                     + "|java/nio/channels/\\w*(Socket|Datagram)Channel\\.open|javax/net/(ssl/SSL)?SocketFactory\\.createSocket"
-                    + "|java/sql/DriverManager\\.getConnection|javax/sql/DataSource\\.getConnection)\\(.*");
+                    + "|java/sql/DriverManager\\.getConnection|java/sql/Driver\\.connect"
+                    + "|javax/sql/\\w*DataSource\\.(get\\w*Connection|create\\w*ConnectionBuilder))\\(.*");
 
-    private OutsideCalls() {}
+    private final FieldReachability code;
+    private final List<Class<?>> instantiated;
+    private final Map<String, Set<String>> jdkTypes = new HashMap<>();
 
-    /** Returns whether a text is a path that leads out of the folder against which it is resolved. */
-    static boolean leavesFolder(String text) {
-        return text.equals("..") || text.startsWith("../");
+    OutsideCalls(FieldReachability code) {
+        this.code = code;
+        this.instantiated = code.instantiated().values().stream()
+                .flatMap(type -> ClassFile.load(type.name(), type.loader()).stream())
+                .toList();
     }
 
-    /** Returns what a call does, such as "opens files by name (with Path.of)", or null if it stays inside the task. */
-    static @Nullable String describe(String owner, String name, String descriptor) {
-        if (!owner.startsWith("java")) {
-            return null;
+    /** Returns what the code does, such as "opens files by name (with Path.of)", unless it stays inside the task. */
+    Optional<String> describe() {
+        if (code.strings().stream().anyMatch(text -> text.equals("..") || text.startsWith("../"))
+                && code.calls().keySet().stream()
+                        .flatMap(this::jdkTypesOf)
+                        .anyMatch(type -> type.matches("java/nio/file/Path|java/io/File"))) {
+            return Optional.of("opens files by name (with .. in a path)");
         }
-        String call = owner + "." + name + descriptor;
-        String action = FILES.matcher(call).matches()
+        return code.calls().keySet().stream()
+                .flatMap(call -> jdkTypesOf(call).flatMap(type -> Stream.ofNullable(describe(call, type))))
+                .min(Comparator.naturalOrder());
+    }
+
+    private static @Nullable String describe(Member call, String jdkType) {
+        String method = jdkType + "." + call.name() + call.descriptor();
+        String action = FILES.matcher(method).matches()
                 ? "opens files by name"
-                : CONNECTIONS.matcher(call).matches() ? "opens connections" : null;
-        String type = owner.substring(owner.lastIndexOf('/') + 1);
+                : CONNECTIONS.matcher(method).matches() ? "opens connections" : null;
+        String type = call.owner().substring(call.owner().lastIndexOf('/') + 1);
         return action == null
                 ? null
-                : action + " (with " + (name.equals("<init>") ? "new " + type : type + "." + name) + ")";
+                : action + " (with " + (call.name().equals("<init>") ? "new " + type : type + "." + call.name()) + ")";
+    }
+
+    /**
+     * Returns the JDK's types whose method a call may run or implement: the supertypes of the class that it names, and
+     * those of the program's subtypes of that class, which may inherit the method from elsewhere.
+     */
+    private Stream<String> jdkTypesOf(Member call) {
+        if (call.name().equals("<init>") && code.instantiated().containsKey(call.owner())) {
+            return Stream.empty(); // The constructor's own call of its superclass counts.
+        }
+        return jdkTypes
+                .computeIfAbsent(call.owner(), owner -> {
+                    Set<String> types = new HashSet<>();
+                    ClassFile.load(owner, Objects.requireNonNull(code.calls().get(call)))
+                            .ifPresent(named -> {
+                                addJdkTypes(named, types);
+                                instantiated.stream()
+                                        .filter(each -> named.getClassLoader() != null && named.isAssignableFrom(each))
+                                        .forEach(each -> addJdkTypes(each, types));
+                            });
+                    return types;
+                })
+                .stream();
+    }
+
+    private static void addJdkTypes(@Nullable Class<?> type, Set<String> to) {
+        if (type != null) {
+            if (type.getName().startsWith("java")) {
+                to.add(Type.getInternalName(type));
+            }
+            addJdkTypes(type.getSuperclass(), to);
+            Stream.of(type.getInterfaces()).forEach(each -> addJdkTypes(each, to));
+        }
     }
 }

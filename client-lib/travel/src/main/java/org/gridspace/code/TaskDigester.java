@@ -3,7 +3,6 @@ package org.gridspace.code;
 import java.lang.invoke.SerializedLambda;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.gridspace.code.digest.ClassCode;
 import org.gridspace.code.digest.Digest;
+import org.gridspace.code.digest.NamedFiles;
 import org.gridspace.code.digest.NotCacheableException;
 import org.gridspace.code.digest.ProgramCode;
 import org.gridspace.graph.FieldReader;
@@ -91,47 +90,44 @@ public final class TaskDigester {
 
         /** Returns whether the code asks for the number of its task. */
         public boolean usesTaskNumber() {
-            return analysis.reachability().providedCalls().stream()
-                    .anyMatch(call ->
-                            call.name().equals("taskNumber") && call.owner().startsWith("org/gridspace/"));
+            return analysis.reachability().calls().keySet().stream()
+                    .anyMatch(call -> call.name().equals("taskNumber") && call.owner().startsWith("org/gridspace/task/"));
         }
 
         /** Returns how the code reaches files or servers that none of its values names, if it does. */
         public Optional<String> outsideAccess() {
-            if (strings().stream().anyMatch(OutsideCalls::leavesFolder)
-                    && analysis.reachability().providedCalls().stream()
-                            .anyMatch(call -> call.owner().matches("java/nio/file/Path|java/io/File"))) {
-                return Optional.of("opens files by name (with .. in a path)");
-            }
-            return analysis.reachability().providedCalls().stream()
-                    .flatMap(call ->
-                            Stream.ofNullable(OutsideCalls.describe(call.owner(), call.name(), call.descriptor())))
-                    .min(Comparator.naturalOrder());
+            return new OutsideCalls(analysis.reachability()).describe();
         }
     }
 
-    /** Starts on values that do not change until the pass is dropped: those of one task, or of one batch of elements. */
-    public Pass begin(Class<?> program) {
-        return new Pass(ClassShippingRules.forTaskClass(program));
+    /**
+     * Starts on values that do not change until the pass is dropped: those of one task, or of one batch of elements.
+     *
+     * @param namedFiles finds the files that strings among the values name
+     */
+    public Pass begin(Class<?> program, NamedFiles namedFiles) {
+        return new Pass(ClassShippingRules.forTaskClass(program), namedFiles);
     }
 
     /** Digests values that belong together. Methods throw {@link NotCacheableException}. Confined to one thread. */
     public final class Pass {
         private final ClassShippingRules rules;
+        private final NamedFiles namedFiles;
         private final Map<Object, ValueDigest> large = new IdentityHashMap<>(2);
 
-        private Pass(ClassShippingRules rules) {
+        private Pass(ClassShippingRules rules, NamedFiles namedFiles) {
             this.rules = rules;
+            this.namedFiles = namedFiles;
         }
 
         /** Digests a value by itself. */
         public ValueDigest ofValue(@Nullable Object value) {
             if (value instanceof String text) {
-                return ValueDigest.plain(Digest.of(text));
+                return ValueDigest.plain(Digest.of(text), namedFiles.of(text));
             }
             var hooks = new TaskWriteHooks(TaskAnalysis.UsedFields.NONE, rules, BlobStore.NONE);
             hooks.sendAllFields();
-            return new DigestHooks(hooks, this::ofLarge).digest(value);
+            return new DigestHooks(hooks, namedFiles, this::ofLarge).digest(value);
         }
 
         /**
@@ -179,7 +175,7 @@ public final class TaskDigester {
             for (int pass = 0; pass < MAX_PASSES; pass++) {
                 var hooks = new TaskWriteHooks(analysis.usedFields(), rules, BlobStore.NONE);
                 hooks.setFunction(function);
-                ValueDigest values = new DigestHooks(hooks, this::ofLarge).digest(new Object[] {
+                ValueDigest values = new DigestHooks(hooks, namedFiles, this::ofLarge).digest(new Object[] {
                     root, fields.toArray(), attached.states().toArray()
                 });
                 if (!attached.addAll(values.stateHolders())) {
@@ -205,7 +201,7 @@ public final class TaskDigester {
             }
             GraphSnapshot snapshot = memory.wasSeen ? GraphSnapshot.of(value, GraphSnapshot.Scope.ALL) : null;
             memory.wasSeen = true;
-            var writer = new DigestHooks(hooks, null);
+            var writer = new DigestHooks(hooks, namedFiles, null);
             ValueDigest digest = writer.digest(value);
             if (!writer.holdsEnclosing()) {
                 large.put(value, digest);

@@ -12,7 +12,7 @@ import org.gridspace.code.digest.ProgramCode;
  *
  * @param digest covers the content of {@code GridFile}s, but neither that of the paths nor the code of the lambdas
  * @param lambdas in the order of their first use, by which the digest names them
- * @param paths those of the {@code Path} and {@code File} objects
+ * @param paths those of the {@code Path} and {@code File} objects, and the existing files that strings name
  * @param files the digests of the {@code GridFile}s, by name
  * @param stateHolders the objects that may have attached state
  * @param libraryClasses see {@link PackedTask#libraryClasses}
@@ -30,8 +30,12 @@ public record ValueDigest(
         boolean holdsAddress) {
     /** Returns the description of a value that refers to nothing. */
     public static ValueDigest plain(Digest digest) {
+        return plain(digest, List.of());
+    }
+
+    static ValueDigest plain(Digest digest, List<Path> paths) {
         return new ValueDigest(
-                digest, TaskClasses.NONE, List.of(), List.of(), Map.of(), List.of(), List.of(), Set.of(), false);
+                digest, TaskClasses.NONE, List.of(), paths, Map.of(), List.of(), List.of(), Set.of(), false);
     }
 
     /** Returns a value that is equal for graphs that need the same code and the same static fields. */

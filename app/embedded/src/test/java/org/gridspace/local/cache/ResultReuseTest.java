@@ -2,16 +2,24 @@ package org.gridspace.local.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.RandomAccessFile;
+import java.io.StringWriter;
+import java.net.MulticastSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -19,6 +27,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
@@ -26,6 +36,7 @@ import org.gridspace.grid.JobOptions;
 import org.gridspace.grid.Outcome;
 import org.gridspace.local.cache.CacheRuns.Program;
 import org.gridspace.local.cache.CacheRuns.Run;
+import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridFile;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.sync.GridAtomicLong;
@@ -397,6 +408,97 @@ class ResultReuseTest {
         assertThat(runs.run(grid, JobOptions.builder().cache("test", "tuesday").build(), reading)
                         .value())
                 .isEqualTo("new");
+    }
+
+    private interface Database {
+        Connection getConnection() throws SQLException;
+    }
+
+    private interface Pool extends DataSource {}
+
+    private abstract static class Both implements Database, DataSource {}
+
+    private static final class Folder extends File {
+        private static final long serialVersionUID = 1L;
+
+        Folder(File parent) {
+            super(parent, "inner");
+        }
+    }
+
+    private static final class Text extends PrintWriter {
+        Text(String start) {
+            super(new StringWriter().append(start));
+        }
+    }
+
+    /** Returns nothing, so that a task can contain a call without making it. */
+    private static <T> Optional<T> none(Class<T> type) {
+        return Optional.ofNullable(type.cast(null));
+    }
+
+    private String printedFor(GridCallable<?> task) throws Exception {
+        return runs.run(grid, pool -> pool.submit(task).get()).printed();
+    }
+
+    @Test
+    void outsideCall_throughASubtype_isNotCached() throws Exception {
+        File parent = folder.toFile();
+
+        assertThat(printedFor(() -> none(Pool.class).isPresent() && none(Pool.class).get().getConnection() == null))
+                .contains("opens connections (with ResultReuseTest$Pool.getConnection)");
+        assertThat(printedFor(() -> none(Both.class).isPresent() && none(Database.class).get().getConnection() == null))
+                .contains("opens connections (with ResultReuseTest$Database.getConnection)");
+        assertThat(printedFor(() -> new Folder(parent).getParentFile().getName()))
+                .contains("opens files by name");
+        assertThat(printedFor(() -> none(Pool.class).isPresent() && new MulticastSocket().isBound()))
+                .contains("opens connections (with new MulticastSocket)");
+        assertThat(printedFor(() -> new Text("no file").checkError())).doesNotContain("opens");
+    }
+
+    @Test
+    void outsideCall_thatIsTheFunctionItself_isNotCached() throws Exception {
+        Run<?> run = runs.run(grid, pool -> pool.map(Stream.of("a"), File::new).toList());
+
+        assertThat(run.printed()).contains("opens files by name (with new File)");
+    }
+
+    private static String rootOf(String xmlFile) throws Exception {
+        return DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(xmlFile)
+                .getDocumentElement()
+                .getTagName();
+    }
+
+    @Test
+    void fileThatALibraryOpens_countsIfAStringAmongTheValuesNamesIt() throws Exception {
+        Path file = folder.resolve("data.xml");
+        String name = file.toString();
+        String uri = file.toUri().toString();
+        var nested = Map.of("items", List.of(new Item(name, Set.of(), new int[0])));
+        List<String> many = Stream.concat(numbers(2_000).stream().map(n -> "word " + n), Stream.of(name))
+                .toList();
+        List<String> relative = many.stream()
+                .map(each -> each.replace(name, Path.of("").toAbsolutePath().relativize(file).toString()))
+                .toList();
+        Program<List<String>> reading = pool -> List.of(
+                pool.submit(() -> rootOf(name)).get(),
+                pool.submit(() -> rootOf(uri)).get(),
+                pool.submit(() -> rootOf(nested.get("items").get(0).name())).get(),
+                pool.submit(() -> rootOf(many.get(2_000))).get(),
+                pool.map(relative.stream(), each -> each.startsWith("word") ? "" : rootOf(each))
+                        .toList()
+                        .get(2_000));
+        Files.writeString(file, "<old/>");
+        runs.run(grid, reading);
+        assertThat(runs.run(grid, reading).computed()).isZero();
+        Files.writeString(file, "<newer/>");
+
+        Run<List<String>> changed = runs.run(grid, reading);
+
+        assertThat(changed.value()).containsOnly("newer");
+        assertThat(changed.reused()).isEqualTo(2_000);
     }
 
     @Test

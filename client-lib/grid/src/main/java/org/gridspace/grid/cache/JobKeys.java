@@ -1,6 +1,5 @@
 package org.gridspace.grid.cache;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.gridspace.code.TaskDigester.Kind;
 import org.gridspace.code.ValueDigest;
 import org.gridspace.code.digest.Digest;
 import org.gridspace.code.digest.FileDigests;
+import org.gridspace.code.digest.NamedFiles;
 import org.gridspace.code.digest.NotCacheableException;
 import org.gridspace.code.digest.ProgramCode;
 import org.gridspace.grid.state.JobContext;
@@ -101,7 +101,7 @@ public final class JobKeys {
      */
     <T> T with(Class<?> program, Function<Pass, T> action) {
         try {
-            return writer.quietly(() -> action.apply(new Pass(digester.begin(program))));
+            return writer.quietly(() -> action.apply(new Pass(digester.begin(program, namedFiles()))));
         } catch (IllegalArgumentException | HeapFailure e) {
             throw new NotCacheableException("holds a value that cannot be compared: " + e.getMessage());
         }
@@ -217,7 +217,7 @@ public final class JobKeys {
                     ? new Code(Digest.NONE, List.of(), false, withAdvice(access.get()))
                     : new Code(
                             identify(kind, future),
-                            settings.dataVersion() == null ? filesNamedIn(kind) : List.of(),
+                            filesNamedIn(kind),
                             kind.usesTaskNumber(),
                             null);
             codes.put(kind, code);
@@ -227,13 +227,16 @@ public final class JobKeys {
         return code;
     }
 
-    private static List<Path> filesNamedIn(Kind kind) {
+    /** A job with a data version vouches for the files that strings name. */
+    private NamedFiles namedFiles() {
+        return new NamedFiles(settings.dataVersion() == null);
+    }
+
+    private List<Path> filesNamedIn(Kind kind) {
+        NamedFiles files = namedFiles();
         return kind.strings().stream()
                 .sorted()
-                .map(File::new)
-                .filter(File::isFile)
-                .map(File::toPath)
-                .filter(file -> !file.startsWith("/proc") && !file.startsWith("/sys"))
+                .flatMap(text -> files.of(text).stream())
                 .toList();
     }
 
