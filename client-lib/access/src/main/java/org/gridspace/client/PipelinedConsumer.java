@@ -141,7 +141,8 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
             CompletableFuture<Void> ended = endIfUnusable(claim);
             if (ended == null) {
                 running.add(claim);
-                runner.start(claim.entry(), claim.isLast(), batchSize > 1 && claim.attempt() == 1, new Attempt(claim));
+                boolean isRetry = claim.attempt() > 1;
+                runner.start(claim.entry(), isRetry, claim.isLast(), batchSize > 1 && !isRetry, new Attempt(claim));
             } else {
                 ending.add(ended);
             }

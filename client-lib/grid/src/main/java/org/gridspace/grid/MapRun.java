@@ -365,7 +365,13 @@ final class MapRun implements AutoCloseable {
         }
         MapBatchResult reply = MapBatchResult.parse(
                 result, batch.slice().index(), batch.slice().count(), batch.isCombined(), isBare);
-        if (reply == null) {
+        ElementSlice slice = batch.slice();
+        // A single element that throws fails its task, so a reply that reports its failure is malformed too.
+        if (slice.count() == 1
+                && slice.failures() < target.scheduling().retries()
+                && (reply == null || reply.parts().stream().anyMatch(part -> part.failure() != null))) {
+            source.putBack(slice.afterFailures(slice.failures() + 1, batch.worker()));
+        } else if (reply == null) {
             onFailed(batch, new TaskFailed("the worker returned a malformed result for a batch of elements"));
         } else {
             onReply(batch, reply);

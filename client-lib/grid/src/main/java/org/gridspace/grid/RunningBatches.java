@@ -42,9 +42,9 @@ final class RunningBatches {
             return finishedNanos - submittedNanos;
         }
 
-        /** Returns the ID of the worker that has answered, or an empty string. */
+        /** Returns the ID of the worker that has answered. Never empty, because an empty ID marks a first attempt. */
         String worker() {
-            return future.worker().orElse("");
+            return future.worker().filter(id -> !id.isEmpty()).orElse("unknown");
         }
 
         /** Returns the machine of the worker that has answered, or an empty string. */

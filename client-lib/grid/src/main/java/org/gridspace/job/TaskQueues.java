@@ -34,6 +34,7 @@ public final class TaskQueues {
     /**
      * Returns the queue for the subtasks that workers of an untrusted owner submit in a secured grid. Only that owner's
      * workers serve it, because such a subtask may be any code, and must not get what another worker's policy grants.
+     * A master also uses the queue to keep a retry from all other owners.
      */
     public static String ofUntrustedOwner(String owner) {
         return "subtasks of ".concat(owner);

@@ -35,10 +35,11 @@ public interface HandlerRunner<T> {
     /**
      * Starts the handler. May block.
      *
+     * @param isRetry whether an earlier attempt has failed
      * @param isLast whether the entry is dead if this attempt fails
      * @param mayBatch whether the entry may be held back until {@link #flush}, and share a message with others
      */
-    void start(T entry, boolean isLast, boolean mayBatch, Receiver receiver);
+    void start(T entry, boolean isRetry, boolean isLast, boolean mayBatch, Receiver receiver);
 
     /** Sends the entries that are held back. */
     void flush();

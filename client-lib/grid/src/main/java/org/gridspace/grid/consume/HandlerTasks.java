@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the handler of one consumer as tasks of a job, and decides which workers may get an entry. An untrusted worker gets none
- * unless the program has named the classes that it may return, and never an entry's last attempt. Thread-safe.
+ * unless the program has named the classes that it may return, and never an entry's last attempt. It gets a retry only while
+ * the grid has no trusted worker. Thread-safe.
  */
 public final class HandlerTasks<T> implements HandlerRunner<T> {
     private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -109,8 +110,8 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     }
 
     @Override
-    public void start(T entry, boolean isLast, boolean mayBatch, Receiver receiver) {
-        boolean needsTrustedWorker = !areAllTrusted && (isLast || accepted.isEmpty());
+    public void start(T entry, boolean isRetry, boolean isLast, boolean mayBatch, Receiver receiver) {
+        boolean needsTrustedWorker = !areAllTrusted && (isLast || accepted.isEmpty() || isRetry && !lacksTrustedWorker);
         if (needsTrustedWorker && hasOnlyUntrustedWorkers()) {
             countIfDue();
             receiver.accept(NEEDS_TRUSTED_WORKER);

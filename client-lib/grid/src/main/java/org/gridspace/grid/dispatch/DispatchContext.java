@@ -1,7 +1,9 @@
 package org.gridspace.grid.dispatch;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.gridspace.job.Owner;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskResultEntry;
@@ -18,6 +20,12 @@ public interface DispatchContext {
     /** Returns whether only trusted workers may run the job's tasks. */
     boolean isForTrustedWorkersOnly();
 
+    /** Returns whether the grid can have workers that the program has not started. */
+    boolean isStandingGrid();
+
+    /** Returns whether owners prove who they are, so that the space can keep each owner's queue from the others. */
+    boolean isSecured();
+
     /** Returns the name of the queue that only trusted workers can use. */
     String trustedQueue();
 
@@ -26,6 +34,15 @@ public interface DispatchContext {
 
     /** Returns the owner who has signed an offer, or {@link Owner#UNPROVEN}. */
     Owner ownerOf(WorkerOfferEntry offer);
+
+    /** Returns the owner of the registered worker with the given ID, or {@link Owner#UNPROVEN}. May block. */
+    Owner ownerOf(String worker);
+
+    /**
+     * Returns the owner of each worker that could run a task now, if the owner is wanted. In a large grid, the result
+     * covers a sample of the workers. May block.
+     */
+    List<Owner> owners(DispatchedTask task, Predicate<Owner> isWanted);
 
     /**
      * Returns whether the grid has a worker that could run a task now. May block.

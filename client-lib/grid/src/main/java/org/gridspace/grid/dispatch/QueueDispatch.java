@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -28,7 +29,10 @@ final class QueueDispatch implements TaskDispatch {
     /** The interval in which a retry that avoids a worker is checked for whether another worker still exists. */
     static final long CHECK_MILLIS = 5_000;
 
-    /** The time after which a retry may run on any worker, because the other workers may be unable to reach the space. */
+    /**
+     * The time without an answer from its queue after which a retry may run on any worker, because the other workers may
+     * be unable to reach the space.
+     */
     static final long MAX_AVOIDING_MILLIS = 300_000;
 
     /** A queued batch is taken back and divided if it exceeds the current limit by this factor. */
@@ -40,6 +44,7 @@ final class QueueDispatch implements TaskDispatch {
     private final TaskChannel channel;
     private final TaskBatcher batcher;
     private final DispatchContext context;
+    private final RetryQueues retryQueues;
     private final Listener listener;
     private final Executor threads;
     private final LongSupplier clock;
@@ -52,6 +57,9 @@ final class QueueDispatch implements TaskDispatch {
 
     /** The tasks that were running when their batch was split, and that only their worker can lease. */
     private final Set<QueuedAttempt> continued = ConcurrentHashMap.newKeySet();
+
+    /** For each queue, the time of the last result of a retry that avoided a worker. */
+    private final Map<String, Long> answeredAtMillis = new ConcurrentHashMap<>();
 
     private final AtomicBoolean isDividing = new AtomicBoolean();
     private long checkedAtMillis; // confined to the thread that calls tick
@@ -71,6 +79,7 @@ final class QueueDispatch implements TaskDispatch {
         this.channel = channel;
         this.batcher = new TaskBatcher(this::send, attempts::size, afterPause);
         this.context = context;
+        this.retryQueues = new RetryQueues(context);
         this.listener = listener;
         this.threads = threads;
         this.clock = clock;
@@ -92,6 +101,10 @@ final class QueueDispatch implements TaskDispatch {
             this.first = orders.get(0);
             this.entry = entry;
             this.sent = channel.open(entry);
+        }
+
+        String queue() {
+            return String.valueOf(entry.queue);
         }
 
         boolean isBatch() {
@@ -145,8 +158,15 @@ final class QueueDispatch implements TaskDispatch {
     public void submit(TaskRunRequest order) {
         if (order.isFirst()) {
             batcher.add(order);
+            return;
+        }
+        String queue = isForTrusted(order) ? null : retryQueues.choose(order);
+        if (queue != null) {
+            sendAvoiding(order.sentTo(queue), queue);
+        } else if (!order.failedAt().isEmpty() && retryQueues.isServed(order, queueFor(order))) {
+            sendAvoiding(order, queueFor(order));
         } else {
-            send(order, !order.failedAt().isEmpty() && hasOtherWorker(order));
+            send(order);
         }
     }
 
@@ -154,27 +174,24 @@ final class QueueDispatch implements TaskDispatch {
         return order.needsTrustedWorker() || context.isForTrustedWorkersOnly();
     }
 
-    private boolean hasOtherWorker(TaskRunRequest order) {
-        return context.hasWorker(order.task(), isForTrusted(order), order.failedAt());
-    }
-
     private String queueFor(TaskRunRequest order) {
         return isForTrusted(order) ? context.trustedQueue() : TaskQueues.OPEN;
     }
 
-    private void send(TaskRunRequest order, boolean avoids) {
-        QueuedTaskEntry entry = order.task().newAttempt(queueFor(order), avoids ? order.failedAt() : "");
-        var attempt = new QueuedAttempt(List.of(order), entry);
-        if (avoids) {
-            avoiding.add(attempt);
-        }
+    private void send(TaskRunRequest order) {
+        send(new QueuedAttempt(List.of(order), order.task().newAttempt(queueFor(order), "")));
+    }
+
+    private void sendAvoiding(TaskRunRequest order, String queue) {
+        var attempt = new QueuedAttempt(List.of(order), order.task().newAttempt(queue, order.failedAt()));
+        avoiding.add(attempt);
         send(attempt);
     }
 
     private void send(List<TaskRunRequest> orders) {
         TaskRunRequest first = orders.get(0);
         if (orders.size() == 1) {
-            send(first, false);
+            send(first);
             return;
         }
         List<byte[]> tasks = new ArrayList<>(orders.size());
@@ -219,13 +236,16 @@ final class QueueDispatch implements TaskDispatch {
     }
 
     private void reconsider(QueuedAttempt attempt, long now) {
-        if (now - attempt.sinceMillis >= MAX_AVOIDING_MILLIS || !hasOtherWorker(attempt.first)) {
+        long answered = answeredAtMillis.getOrDefault(attempt.queue(), attempt.sinceMillis);
+        boolean isOverdue = now - Math.max(answered, attempt.sinceMillis) >= MAX_AVOIDING_MILLIS;
+        if (isOverdue || !retryQueues.isServed(attempt.first, attempt.queue())) {
+            Consumer<TaskRunRequest> again = isOverdue ? this::send : this::submit;
             attempt.sent
                     .recall()
                     .thenAcceptAsync(
                             isRecalled -> {
                                 if (isRecalled && attempt.end()) {
-                                    send(attempt.first, false);
+                                    again.accept(attempt.first);
                                 }
                             },
                             threads);
@@ -323,6 +343,9 @@ final class QueueDispatch implements TaskDispatch {
     @Override
     public Runnable onResult(TaskResultEntry result) {
         QueuedAttempt attempt = result.number == null ? null : attempts.get(result.number);
+        if (attempt != null && avoiding.contains(attempt)) {
+            answeredAtMillis.put(attempt.queue(), clock.getAsLong());
+        }
         if (attempt == null
                 || !Objects.equals(attempt.entry.number, result.number)
                 || !Objects.equals(attempt.entry.attempt, result.attempt)
@@ -343,7 +366,7 @@ final class QueueDispatch implements TaskDispatch {
     /** Answers an empty or malformed result. A worker can delay or fail a single task only in ways that are counted. */
     private void sendEachAlone(QueuedAttempt batch, TaskResultEntry unusable) {
         context.discard(unusable);
-        batch.orders.forEach(order -> send(order, false));
+        batch.orders.forEach(this::send);
     }
 
     private Runnable onBatchResult(QueuedAttempt batch, TaskResultEntry whole, BatchResult parts, long now) {
@@ -357,7 +380,7 @@ final class QueueDispatch implements TaskDispatch {
             if (parts.isSplit()) {
                 continueAlone(batch, rest.get(0));
                 int alone = Math.min(rest.size(), 1 + ALONE_AFTER_SPLIT);
-                rest.subList(1, alone).forEach(order -> send(order, false));
+                rest.subList(1, alone).forEach(this::send);
                 resend(rest.subList(alone, rest.size()));
             } else {
                 resend(rest);

@@ -92,6 +92,7 @@ final class TaskScheduler {
         if (order.task().isDone()) {
             end(order.number(), true);
             order.task().withdrawn();
+            return;
         } else if (task == null) {
             task = new TaskState(order, scheduling, context);
             all.put(task.number(), task);
@@ -100,6 +101,7 @@ final class TaskScheduler {
             task.restart(order);
             awaitingWorker.add(task);
         }
+        task.avoid(order.failedAt().isEmpty() ? null : selector.untrustedOwnerOf(order.failedAt()));
     }
 
     /** Returns the unfinished task with the given number, or null. */

@@ -24,6 +24,7 @@ final class TaskState {
 
     private TaskRunRequest order;
     private @Nullable OwnerReputation reputableOwner;
+    private @Nullable OwnerReputation avoidedOwner;
     private boolean hasBegun;
     private boolean isOver;
     private boolean isDecided;
@@ -132,6 +133,16 @@ final class TaskState {
     /** Returns whether a result of the worker counts for the current order. */
     boolean accepts(CandidateWorker worker) {
         return !order.needsTrustedWorker() || context.trusts(worker.reputation().owner());
+    }
+
+    /** Sets the untrusted owner whose worker has last failed the task, or null. */
+    void avoid(@Nullable OwnerReputation owner) {
+        avoidedOwner = owner;
+    }
+
+    @Nullable
+    OwnerReputation avoidedOwner() {
+        return avoidedOwner;
     }
 
     boolean hasFailedAt(CandidateWorker worker) {

@@ -166,7 +166,7 @@ final class TaskSupervisor {
 
         @Override
         public void onLost(TaskRunRequest order) {
-            if (!retry(order, order.failedAt())) {
+            if (!retry(order, "")) {
                 order.task()
                         .fail(new TaskFailed("task " + order.number() + " of job " + job
                                 + " is no longer in the space and left no result:"
@@ -188,7 +188,8 @@ final class TaskSupervisor {
         }
         int retry = order.retry() + 1;
         order.task().addHistory("running again: retry " + retry + " of " + scheduling.retries());
-        threads.execute(() -> dispatch.submit(new TaskRunRequest(order.task(), retry, failedAt, order.isRerun())));
+        var next = new TaskRunRequest(order.task(), retry, failedAt, order.isRerun(), order.queues());
+        threads.execute(() -> dispatch.submit(next));
         return true;
     }
 
@@ -208,6 +209,6 @@ final class TaskSupervisor {
         }
         task.addHistory("running again on a trusted worker");
         reruns.put(task, new Rerun(refused, clock.getAsLong()));
-        dispatch.submit(new TaskRunRequest(task, order.retry(), "", true));
+        dispatch.submit(new TaskRunRequest(task, order.retry(), "", true, order.queues()));
     }
 }

@@ -155,12 +155,33 @@ final class WorkerSelector {
     @Nullable
     Choice pick(TaskState task) {
         Predicate<CandidateWorker> elsewhere = worker -> task.isEligible(worker) && !task.hasFailedAt(worker);
-        boolean hasOther = available.best(task::isEligibleOwner, elsewhere) != null;
-        CandidateWorker best = free.best(task::isEligibleOwner, hasOther ? elsewhere : task::isEligible);
+        Predicate<OwnerReputation> allowed = ownersFor(task);
+        boolean hasOther = available.best(allowed, elsewhere) != null;
+        CandidateWorker best = free.best(allowed, hasOther ? elsewhere : task::isEligible);
         String rank = free.size() == 1
                 ? "the only one that is free"
                 : "the fastest eligible one of " + free.size() + " free workers";
         return best == null ? null : new Choice(best, rank + ": " + best.reasons(inputBytes));
+    }
+
+    /** Leaves out the untrusted owner who has failed the task, while another owner's worker can run it or is running it. */
+    private Predicate<OwnerReputation> ownersFor(TaskState task) {
+        Predicate<OwnerReputation> others = owner -> owner != task.avoidedOwner() && task.isEligibleOwner(owner);
+        int java = task.dispatchedTask().java();
+        return task.avoidedOwner() == null || available.best(others, worker -> worker.supportsJava(java)) != null
+                ? others
+                : task::isEligibleOwner;
+    }
+
+    /** Returns the owner of a worker that has made an offer, unless the job trusts that owner. */
+    @Nullable
+    OwnerReputation untrustedOwnerOf(String workerId) {
+        return workers.values().stream()
+                .filter(worker -> worker.workerId().equals(workerId))
+                .map(CandidateWorker::reputation)
+                .filter(reputation -> !context.trusts(reputation.owner()))
+                .findFirst()
+                .orElse(null);
     }
 
     boolean hasCapacity() {
@@ -169,7 +190,7 @@ final class WorkerSelector {
 
     /** Returns whether an eligible worker would start the task immediately. */
     boolean hasIdle(TaskState task) {
-        return idle.best(task::isEligibleOwner, task::isEligible) != null;
+        return idle.best(ownersFor(task), task::isEligible) != null;
     }
 
     /** Returns whether there is an eligible worker, whether or not it currently has capacity. */

@@ -74,7 +74,12 @@ public final class WorkerAvailabilityMonitor {
     }
 
     /** Returns whether the grid has a suitable worker. A negative answer is at most two seconds old. */
-    public synchronized boolean hasWorker(Predicate<MemberInfo> isSuitable) {
+    public boolean hasWorker(Predicate<MemberInfo> isSuitable) {
+        return !find(isSuitable).isEmpty();
+    }
+
+    /** Returns some or all of the suitable workers. An empty answer is at most two seconds old. */
+    public synchronized List<MemberInfo> find(Predicate<MemberInfo> isSuitable) {
         long ageNanos = System.nanoTime() - recentAtNanos;
         boolean isKnown = recent.stream().anyMatch(isSuitable)
                 ? ageNanos < Math.max(RECENT_NANOS, pauseNanos(recent))
@@ -85,7 +90,7 @@ public final class WorkerAvailabilityMonitor {
             isRecentComplete = recent.size() != WorkerDirectory.SAMPLE.limit()
                     || recent.stream().noneMatch(isSuitable);
         }
-        return recent.stream().anyMatch(isSuitable);
+        return recent.stream().filter(isSuitable).toList();
     }
 
     /** Returns the pause after fetching the given workers, which keeps the traffic level however many there are. */

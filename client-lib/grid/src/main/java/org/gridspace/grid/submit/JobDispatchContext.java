@@ -1,11 +1,13 @@
 package org.gridspace.grid.submit;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import net.jini.core.entry.Entry;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridUnavailable;
@@ -17,6 +19,7 @@ import org.gridspace.grid.state.JobContext;
 import org.gridspace.grid.state.JobSettings;
 import org.gridspace.grid.state.TrustedWorkers;
 import org.gridspace.grid.state.WorkerAvailabilityMonitor;
+import org.gridspace.grid.state.WorkerPlacement;
 import org.gridspace.grid.state.WorkerRequirement;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.Owner;
@@ -59,6 +62,16 @@ public final class JobDispatchContext implements DispatchContext {
     }
 
     @Override
+    public boolean isStandingGrid() {
+        return grid.placement() == WorkerPlacement.STANDING;
+    }
+
+    @Override
+    public boolean isSecured() {
+        return grid.client().credentials() != null;
+    }
+
+    @Override
     public String trustedQueue() {
         return Objects.requireNonNull(trusted.key()).trustedQueue();
     }
@@ -78,9 +91,35 @@ public final class JobDispatchContext implements DispatchContext {
     }
 
     @Override
+    public Owner ownerOf(String worker) {
+        List<Owner> owners = ownersOf(each -> each.id().toString().equals(worker));
+        return owners.isEmpty() ? Owner.UNPROVEN : owners.get(0);
+    }
+
+    @Override
+    public List<Owner> owners(DispatchedTask task, Predicate<Owner> isWanted) {
+        var requirement = WorkerRequirement.of(options, task.java(), grid.ownerId(), trusted);
+        return ownersOf(worker -> isSuitable(worker, requirement, false) && isWanted.test(registeredOwner(worker)));
+    }
+
+    private List<Owner> ownersOf(Predicate<MemberInfo> isChosen) {
+        WorkerAvailabilityMonitor monitor = grid.workerMonitor();
+        return monitor == null || outage.isOngoing()
+                ? List.of()
+                : monitor.find(isChosen).stream()
+                        .map(JobDispatchContext::registeredOwner)
+                        .toList();
+    }
+
+    private static Owner registeredOwner(MemberInfo worker) {
+        return Owner.of(worker.attributes().get(Owner.ATTRIBUTE));
+    }
+
+    @Override
     public boolean hasWorkerOutside(DispatchedTask task, boolean mustBeTrusted, Set<String> excluded) {
         if (outage.isOngoing()) {
-            return true; // the tracker is probably unreachable too, and no task may fail because of that
+            // The tracker is probably unreachable too, and no task may fail because of that.
+            return !mustBeTrusted || trusted.key() != null;
         }
         WorkerAvailabilityMonitor monitor = grid.workerMonitor();
         var requirement = WorkerRequirement.of(options, task.java(), grid.ownerId(), trusted);
@@ -100,8 +139,7 @@ public final class JobDispatchContext implements DispatchContext {
     }
 
     private boolean isSuitable(MemberInfo worker, WorkerRequirement requirement, boolean mustBeTrusted) {
-        return requirement.isMetNowBy(worker.attributes())
-                && (!mustBeTrusted || trusts(Owner.of(worker.attributes().get(Owner.ATTRIBUTE))));
+        return requirement.isMetNowBy(worker.attributes()) && (!mustBeTrusted || trusts(registeredOwner(worker)));
     }
 
     @Override

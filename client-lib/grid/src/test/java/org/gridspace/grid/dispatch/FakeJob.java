@@ -27,6 +27,8 @@ final class FakeJob implements TaskChannel, DispatchContext {
     final List<TaskResultEntry> discarded = new ArrayList<>();
     final List<String> workers = new ArrayList<>();
     boolean isForTrustedWorkersOnly;
+    boolean isStandingGrid = true;
+    boolean isSecured = true;
     Predicate<QueuedTaskEntry> isLeasedAtOnce = entry -> false;
     long nowMillis;
 
@@ -236,6 +238,26 @@ final class FakeJob implements TaskChannel, DispatchContext {
     @Override
     public boolean isForTrustedWorkersOnly() {
         return isForTrustedWorkersOnly;
+    }
+
+    @Override
+    public boolean isStandingGrid() {
+        return isStandingGrid;
+    }
+
+    @Override
+    public boolean isSecured() {
+        return isSecured;
+    }
+
+    @Override
+    public Owner ownerOf(String worker) {
+        return workers.contains(worker) ? new Owner(worker.substring(0, 1), worker.substring(0, 1)) : Owner.UNPROVEN;
+    }
+
+    @Override
+    public List<Owner> owners(DispatchedTask task, Predicate<Owner> isWanted) {
+        return workers.stream().map(this::ownerOf).filter(isWanted).toList();
     }
 
     @Override

@@ -9,6 +9,8 @@ import org.gridspace.grid.dispatch.FakeJob.Task;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.Scheduling;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests retries, deadlines, cancellation and trust for tasks that workers pull, with a fake clock. */
 class QueueDispatchTest {
@@ -100,6 +102,106 @@ class QueueDispatchTest {
         advance(QueueDispatch.MAX_AVOIDING_MILLIS);
 
         assertThat(job.attempts()).containsExactly("0 open", "0 open not a1", "0 open");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a1 a2 b1 t1, a1, 0 trusted not a1",
+        "a1 t1, unregistered, 0 trusted not unregistered",
+        "a1 a2 b1, a1, 0 subtasks of b not a1",
+        "a1 a2, a1, 0 open not a1",
+        "a1 t1 t2, t1, 0 trusted not t1",
+        "a1 t1, t1, 0 open not t1",
+        "t1 t2, t1, 0 open not t1"
+    })
+    void retry_goesToAQueueFromWhichTheFailingOwnerCannotLease(String workers, String failing, String retry) {
+        start(1, null, workers.split(" "));
+        new Task(0, supervisor);
+
+        answer(job.last(), failing, null);
+
+        assertThat(job.attempts()).containsExactly("0 open", retry);
+    }
+
+    @Test
+    void retry_afterACommitWithoutAResult_goesToATrustedWorker() {
+        start(1, null, "a1", "t1");
+        new Task(0, supervisor);
+
+        job.last().listener.onLost();
+
+        assertThat(job.attempts()).containsExactly("0 open", "0 trusted");
+    }
+
+    @Test
+    void retry_inTheProgramsOwnGrid_staysInTheOpenQueue() {
+        job.isStandingGrid = false;
+        start(1, null, "t1");
+        new Task(0, supervisor);
+
+        job.last().listener.onLost();
+
+        assertThat(job.attempts()).containsExactly("0 open", "0 open");
+    }
+
+    @Test
+    void retry_inAnUnsecuredGrid_usesNoQueueOfAnOwner() {
+        job.isSecured = false;
+        start(1, null, "a1", "b1");
+        new Task(0, supervisor);
+
+        answer(job.last(), "a1", null);
+
+        assertThat(job.attempts()).containsExactly("0 open", "0 open not a1");
+    }
+
+    @Test
+    void retry_workersConcealTheirOwners_ownersTakeTurns() {
+        start(6, null, "a1", "b1", "c1");
+        new Task(0, supervisor);
+
+        for (int i = 0; i < 6; i++) {
+            answer(job.last(), "unregistered", null);
+        }
+
+        assertThat(job.attempts().subList(1, 4))
+                .doesNotHaveDuplicates()
+                .isEqualTo(job.attempts().subList(4, 7));
+    }
+
+    @Test
+    void retry_otherOwnersLeaveOneByOne_endsAtTheFirstAndCountsOnce() {
+        start(1, null, "a1", "b1", "t1");
+        var task = new Task(0, supervisor);
+        answer(job.last(), "a1", null);
+
+        for (String leaving : List.of("t1", "b1")) {
+            advance(QueueDispatch.CHECK_MILLIS);
+            job.workers.remove(leaving);
+            advance(QueueDispatch.CHECK_MILLIS);
+        }
+        answer(job.last(), "a1", "done");
+
+        assertThat(job.attempts()).containsExactly("0 open", "0 trusted not a1", "0 subtasks of b not a1", "0 open");
+        assertThat(task.state()).isEqualTo("done");
+    }
+
+    @Test
+    void retry_behindOtherRetries_waitsWhileItsQueueIsAnswered() {
+        start(1, null, "a1", "t1");
+        new Task(0, supervisor);
+        answer(job.last(), "a1", null);
+        Sent ahead = job.last();
+        new Task(1, supervisor);
+        answer(job.last(), "a1", null);
+
+        advance(QueueDispatch.MAX_AVOIDING_MILLIS / 2);
+        answer(ahead, "t1", "done");
+        advance(QueueDispatch.MAX_AVOIDING_MILLIS / 2);
+        assertThat(job.attempts()).endsWith("1 trusted not a1");
+        advance(QueueDispatch.MAX_AVOIDING_MILLIS / 2);
+
+        assertThat(job.attempts()).endsWith("1 trusted not a1", "1 open");
     }
 
     @Test

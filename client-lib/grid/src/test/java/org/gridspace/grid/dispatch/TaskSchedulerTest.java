@@ -394,4 +394,34 @@ class TaskSchedulerTest {
 
         assertThat(job.attempts()).containsExactly("0 a777");
     }
+
+    @Test
+    void retry_afterAnUntrustedFailure_waitsForAnotherOwnerUntilThatLeaves() {
+        start(1, 1, null, false, "a1", "b1", "a2");
+        Task task = submit(0);
+        submit(1);
+
+        answer(0, "a1", null);
+        assertThat(job.attempts()).containsExactly("0 a1", "1 b1");
+
+        WorkerOfferEntry withdrawn = offer("b1");
+        withdrawn.isWithdrawn = true;
+        scheduler.selector().updateOffers(List.of(withdrawn));
+        settle();
+        answer(0, "a2", "done");
+
+        assertThat(job.attempts()).endsWith("0 a2");
+        assertThat(task.state()).isEqualTo("done");
+    }
+
+    @Test
+    void secondCopy_ofARetry_doesNotGoToTheOwnerWhoHasFailedIt() {
+        start(1, 1, null, true, "a1", "b1", "a2");
+        submit(0);
+        answer(0, "a1", null);
+
+        advance(5_000);
+
+        assertThat(job.attempts()).containsExactly("0 a1", "0 b1");
+    }
 }

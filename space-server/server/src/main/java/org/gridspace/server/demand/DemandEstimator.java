@@ -80,8 +80,10 @@ final class DemandEstimator {
         for (List<Row> alike : groups(topLevel, "queue", "java").values()) {
             String queue = FieldValues.text(alike.get(0), "queue");
             int java = (int) FieldValues.number(alike.get(0), "java", Integer.MAX_VALUE);
-            boolean mustBeTrusted =
-                    queue != null && !queue.equals(TaskQueues.OPEN) && !TaskBatch.isContinuationQueue(queue);
+            boolean mustBeTrusted = queue != null
+                    && !queue.equals(TaskQueues.OPEN)
+                    && !queue.startsWith(TaskQueues.ofUntrustedOwner(""))
+                    && !TaskBatch.isContinuationQueue(queue);
             var slots = new SlotCount(alike.size(), wait ? alike.size() : 0);
             wanted.merge(profile.needs(java, mustBeTrusted), slots, SlotCount::plus);
         }
