@@ -21,8 +21,7 @@ import org.objectweb.asm.Opcodes;
  */
 final class AddModuleDescriptor {
     /** The JDK modules that the library and Grid.local need. The library uses all others only if they are present. */
-    private static final Set<String> REQUIRED =
-            Set.of("java.base", "java.logging", "java.rmi", "jdk.httpserver", "jdk.unsupported");
+    private static final Set<String> REQUIRED = Set.of("java.base", "java.logging", "java.rmi", "jdk.unsupported");
 
     private static final String DESCRIPTOR = "module-info.class";
 

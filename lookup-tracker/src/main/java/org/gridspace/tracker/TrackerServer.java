@@ -155,14 +155,11 @@ public final class TrackerServer implements AutoCloseable {
         DaemonThreads.start("gridspace-destroy", () -> close(closeActions, closed));
     }
 
-    /**
-     * Returns whether Jackson and the JDK's HTTP server are available. A modular application has them only if a module
-     * requires them.
-     */
+    /** Returns whether Jackson is available. A modular application has it only if a module requires it. */
     private static boolean canServe() {
         try {
             Class.forName("com.fasterxml.jackson.databind.ObjectMapper", false, TrackerServer.class.getClassLoader());
-            return LocalHttp.isPossible();
+            return true;
         } catch (ClassNotFoundException e) {
             return false;
         }
@@ -203,7 +200,7 @@ public final class TrackerServer implements AutoCloseable {
     public URI http() {
         if (http == null) {
             throw new IllegalStateException(
-                    "the tracker has no HTTP server, which requires the module jdk.httpserver and Jackson");
+                    "the tracker has no HTTP server, which requires Jackson");
         }
         return http;
     }

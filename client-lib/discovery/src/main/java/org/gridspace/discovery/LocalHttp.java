@@ -1,56 +1,67 @@
 package org.gridspace.discovery;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsExchange;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLSocket;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.keys.ServicePort;
+import org.gridspace.keys.Sockets;
 import org.gridspace.keys.Tls;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A small HTTP server that serves a fixed set of pages on one address, such as {@code /peers} and the proxy jars. A
  * request path must match a page exactly; the server never accesses the file system. At most four requests are handled
- * concurrently, and up to 64 more are queued. Thread-safe.
+ * concurrently, and up to 64 more are queued. Each connection carries one request. The JDK's HTTP server is not used,
+ * because it cannot close another user's connection before a whole request has arrived. Thread-safe.
  */
 public final class LocalHttp implements AutoCloseable {
     private static final Logger LOG = System.getLogger(LocalHttp.class.getName());
     private static final int THREADS = 4;
     private static final int WAITING = 64;
-    private static final int OK = 200;
-    private static final int FORBIDDEN = 403;
-    private static final int NOT_FOUND = 404;
-    private static final int METHOD_NOT_ALLOWED = 405;
-    private static final int FAILED = 500;
-    private static final int NO_BODY = -1;
-    private static final String TEXT = "text/plain";
+    private static final int MAX_CONNECTIONS = 256;
+    private static final int MAX_HEAD_BYTES = 16 << 10;
+    private static final long CONNECTION_SECONDS = 30;
+    private static final Pattern REQUEST_LINE = Pattern.compile("(\\S+) (\\S+) HTTP/1\\.\\d\\s");
 
-    private final HttpServer server;
-    private final ThreadPoolExecutor pool;
     private final URI uri;
     private final Identity identity;
     private final Map<String, Page> pages = new ConcurrentHashMap<>();
+    private final Semaphore answering = new Semaphore(THREADS, true);
+    private final Runnable stopAccepting;
+
+    /** The connections, oldest first, and whether each waits for its client. Guarded by itself. */
+    private final Map<Socket, Boolean> connections = new LinkedHashMap<>();
+
+    private record Response(String status, String type, byte[] body) {
+        Response(String status, String line) {
+            this(status, "text/plain", (line + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
 
     /** A page that the server can serve. */
     public interface Page {
@@ -76,40 +87,30 @@ public final class LocalHttp implements AutoCloseable {
         }
     }
 
-    private LocalHttp(HttpServer server, String host, Identity identity) {
+    private LocalHttp(ServerSocket listening, String host, Identity identity) {
         this.identity = identity;
-        this.server = server;
-        String shown = GridNetwork.advertised(host);
-        uri = URI.create((server instanceof HttpsServer ? "https://" : "http://")
-                + new TrackerAddress(shown, server.getAddress().getPort()));
-        pool = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                30,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(WAITING),
-                DaemonThreads.numbered("gridspace-http"));
-        pool.allowCoreThreadTimeOut(true);
-        server.setExecutor(pool);
-        server.createContext("/", this::answer);
+        uri = URI.create((identity.isMember() ? "https://" : "http://")
+                + new TrackerAddress(GridNetwork.advertised(host), listening.getLocalPort()));
+        stopAccepting = Sockets.acceptAdmitted("gridspace-http", listening, identity, this::accept);
     }
 
     /**
-     * Sets timeouts of 10 seconds for receiving a request and 30 seconds for sending a response, unless the user has
-     * set them. The timeouts apply to all JDK HTTP servers in the process. Call this method only in a dedicated tracker
-     * or host process, and before the first server is started.
+     * Does nothing.
+     *
+     * @deprecated Every server closes slow connections.
      */
-    public static void dropSlow() {
-        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
-        System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "30");
-    }
+    @Deprecated
+    public static void dropSlow() {}
 
     /**
-     * Returns whether the module {@code jdk.httpserver} is available. A modular application or a custom runtime image
-     * may lack it.
+     * Returns true.
+     *
+     * @deprecated The server needs no optional module.
      */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // kept only so that programs link
     public static boolean isPossible() {
-        return ModuleLayer.boot().findModule("jdk.httpserver").isPresent();
+        return true;
     }
 
     /**
@@ -122,11 +123,9 @@ public final class LocalHttp implements AutoCloseable {
     public static LocalHttp start(String host, int port, Identity identity) throws IOException {
         try {
             InetAddress address = InetAddress.getByName(host);
-            HttpServer server = ServicePort.DOWNLOADS.bind(
-                    address, port, candidate -> server(new InetSocketAddress(address, candidate), identity));
-            LocalHttp http = new LocalHttp(server, host, identity);
-            startFromDaemonThread(http.server);
-            return http;
+            ServerSocket listening = ServicePort.DOWNLOADS.bind(
+                    address, port, candidate -> new ServerSocket(candidate, MAX_CONNECTIONS, address));
+            return new LocalHttp(listening, host, identity);
         } catch (BindException e) {
             throw taken(host, port, e);
         }
@@ -135,36 +134,6 @@ public final class LocalHttp implements AutoCloseable {
     /** Starts a server with the default credentials of the process. */
     public static LocalHttp start(String host, int port) throws IOException {
         return start(host, port, ProcessCredentials.identity());
-    }
-
-    /** Creates an HTTPS server if the identity has credentials, and otherwise a plain HTTP server. */
-    private static HttpServer server(InetSocketAddress place, Identity identity) throws IOException {
-        MemberCredentials keys = identity.credentials();
-        if (keys == null) {
-            return HttpServer.create(place, 0);
-        }
-        HttpsServer server = HttpsServer.create(place, 0);
-        server.setHttpsConfigurator(new HttpsConfigurator(keys.context()) {
-            @Override
-            public void configure(HttpsParameters parameters) {
-                parameters.setSSLParameters(Tls.parameters());
-            }
-        });
-        return server;
-    }
-
-    /** Returns the reason why the client is rejected, or null if it is admitted. */
-    private @Nullable String refusal(HttpExchange exchange) {
-        try {
-            if (exchange instanceof HttpsExchange secure) {
-                MemberCredentials keys = Objects.requireNonNull(identity.credentials());
-                keys.refresh();
-                keys.admit(secure.getSSLSession());
-            }
-            return null;
-        } catch (NotAdmitted e) {
-            return e.getMessage() + "\n";
-        }
     }
 
     /** Returns the exception to throw when the given port cannot be bound. */
@@ -189,75 +158,129 @@ public final class LocalHttp implements AutoCloseable {
         return uri;
     }
 
-    private void answer(HttpExchange exchange) {
-        try (exchange) {
-            if (identity.excludes(exchange.getLocalAddress(), exchange.getRemoteAddress())) {
-                return; // closing the exchange without a response closes the connection
+    /** Gives a connection a thread. At the limit, the oldest one that waits for its client makes room. */
+    private void accept(Socket socket) {
+        synchronized (connections) {
+            if (connections.size() >= MAX_CONNECTIONS) {
+                connections.keySet().stream()
+                        .filter(connections::get)
+                        .findFirst()
+                        .ifPresent(this::drop);
             }
-            String method = exchange.getRequestMethod();
-            Page page = pages.get(exchange.getRequestURI().getPath());
-            String refusal = refusal(exchange);
-            if (refusal != null) {
-                send(exchange, FORBIDDEN, TEXT, refusal.getBytes(StandardCharsets.UTF_8));
-            } else if (page == null) {
-                send(exchange, NOT_FOUND, TEXT, "Not found\n".getBytes(StandardCharsets.UTF_8));
-            } else if (!method.equals("GET") && !method.equals("HEAD")) {
-                exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-                send(exchange, METHOD_NOT_ALLOWED, TEXT, "GET only\n".getBytes(StandardCharsets.UTF_8));
-            } else {
-                send(exchange, page);
+            connections.put(socket, true);
+        }
+        CompletableFuture.delayedExecutor(CONNECTION_SECONDS, TimeUnit.SECONDS, Runnable::run)
+                .execute(() -> drop(socket));
+        DaemonThreads.start("gridspace-http", () -> {
+            try {
+                exchange(socket);
+            } catch (IOException e) {
+                LOG.log(Level.DEBUG, "The connection to an HTTP client failed", e);
+            } finally {
+                drop(socket);
             }
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "The connection to an HTTP client failed", e);
+        });
+    }
+
+    private void drop(Socket socket) {
+        synchronized (connections) {
+            connections.remove(socket);
+        }
+        Sockets.closeQuietly(socket);
+    }
+
+    private void setWaiting(Socket socket, boolean isWaiting) {
+        synchronized (connections) {
+            connections.replace(socket, isWaiting);
         }
     }
 
-    private static void send(HttpExchange exchange, Page page) throws IOException {
-        byte[] content;
-        try {
-            content = page.content();
-        } catch (IOException | RuntimeException e) {
-            LOG.log(Level.WARNING, "Cannot generate the content of an HTTP page", e);
-            send(exchange, FAILED, TEXT, "Failed\n".getBytes(StandardCharsets.UTF_8));
+    private void exchange(Socket plain) throws IOException {
+        plain.setTcpNoDelay(true);
+        Socket socket = plain;
+        MemberCredentials keys = identity.credentials();
+        if (keys != null) {
+            var secure = (SSLSocket) keys.context().getSocketFactory().createSocket(plain, null, true);
+            secure.setSSLParameters(Tls.parameters());
+            socket = secure;
+        }
+        var in = new BufferedInputStream(socket.getInputStream());
+        String head = readHead(in);
+        if (answering.getQueueLength() >= WAITING) {
             return;
         }
-        send(exchange, OK, page.type(), content);
+        setWaiting(plain, false);
+        answering.acquireUninterruptibly();
+        try {
+            send(socket.getOutputStream(), respond(socket, head), head.startsWith("HEAD "));
+        } finally {
+            answering.release();
+        }
+        setWaiting(plain, true);
+        socket.shutdownOutput();
+        in.readNBytes(MAX_HEAD_BYTES); // closing with unread input would discard the response
     }
 
-    private static void send(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", type);
-        exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-        if (exchange.getRequestMethod().equals("HEAD")) {
-            exchange.getResponseHeaders().set("Content-Length", Integer.toString(body.length));
-            exchange.sendResponseHeaders(status, NO_BODY);
-        } else {
-            exchange.sendResponseHeaders(status, body.length == 0 ? NO_BODY : body.length);
-            exchange.getResponseBody().write(body);
+    /** Reads the request line and the headers, without their carriage returns. */
+    private static String readHead(InputStream in) throws IOException {
+        var head = new StringBuilder();
+        for (int count = 0; head.indexOf("\n\n", head.length() - 2) < 0; count++) {
+            int next = in.read();
+            if (next < 0 || count == MAX_HEAD_BYTES) {
+                throw new IOException("the request is incomplete or too long");
+            } else if (next != '\r') {
+                head.append((char) next);
+            }
+        }
+        return head.toString();
+    }
+
+    private Response respond(Socket socket, String head) {
+        Matcher request = REQUEST_LINE.matcher(head);
+        Page page;
+        try {
+            if (socket instanceof SSLSocket secure) {
+                MemberCredentials keys = Objects.requireNonNull(identity.credentials());
+                keys.refresh();
+                keys.admit(secure.getSession());
+            }
+            if (!request.lookingAt()) {
+                return new Response("400 Bad Request", "Bad request");
+            }
+            page = pages.get(Objects.requireNonNullElse(new URI(request.group(2)).getPath(), ""));
+        } catch (NotAdmitted e) {
+            return new Response("403 Forbidden", String.valueOf(e.getMessage()));
+        } catch (URISyntaxException e) {
+            return new Response("400 Bad Request", "Bad request");
+        }
+        if (page == null) {
+            return new Response("404 Not Found", "Not found");
+        } else if (!request.group(1).equals("GET") && !request.group(1).equals("HEAD")) {
+            return new Response("405 Method Not Allowed", "GET only");
+        }
+        try {
+            return new Response("200 OK", page.type(), page.content());
+        } catch (IOException | RuntimeException e) {
+            LOG.log(Level.WARNING, "Cannot generate the content of an HTTP page", e);
+            return new Response("500 Internal Server Error", "Failed");
+        }
+    }
+
+    private static void send(OutputStream out, Response response, boolean isHead) throws IOException {
+        String head = "HTTP/1.1 " + response.status + "\r\nContent-Type: " + response.type + "\r\nContent-Length: "
+                + response.body.length
+                + "\r\nX-Content-Type-Options: nosniff\r\nAllow: GET, HEAD\r\nConnection: close\r\n\r\n";
+        out.write(head.getBytes(StandardCharsets.US_ASCII));
+        if (!isHead) {
+            out.write(response.body);
         }
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        pool.shutdownNow();
-    }
-
-    /**
-     * Starts the server from a daemon thread. The server's thread inherits the daemon status, so it does not keep the
-     * program alive.
-     */
-    private static void startFromDaemonThread(HttpServer server) {
-        Thread starter = DaemonThreads.start("gridspace-http", server::start);
-        boolean isInterrupted = false;
-        while (starter.isAlive()) {
-            try {
-                starter.join();
-            } catch (InterruptedException e) {
-                isInterrupted = true;
-            }
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
+        stopAccepting.run();
+        synchronized (connections) {
+            connections.keySet().forEach(Sockets::closeQuietly);
         }
     }
 }

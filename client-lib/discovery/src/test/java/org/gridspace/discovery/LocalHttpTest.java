@@ -54,12 +54,13 @@ class LocalHttpTest {
     }
 
     @Test
-    void answer_clientsThatSendNothing_doNotBlockOthers() throws Exception {
+    void answer_clientsThatSendNothingOrHalfARequest_doNotBlockOthers() throws Exception {
         try (LocalHttp http = LocalHttp.start(GridNetwork.LOOPBACK, 0)) {
             http.serve("/page", LocalHttp.Page.of("text/plain", "content".getBytes(StandardCharsets.US_ASCII)));
-            Socket[] silent = new Socket[16];
+            Socket[] silent = new Socket[300];
             for (int i = 0; i < silent.length; i++) {
                 silent[i] = new Socket(http.uri().getHost(), http.uri().getPort());
+                silent[i].getOutputStream().write("GET /".getBytes(StandardCharsets.US_ASCII), 0, i % 6);
             }
             assertThat(get(http, "/page")).startsWith("HTTP/1.1 200");
             for (Socket socket : silent) {
@@ -78,13 +79,28 @@ class LocalHttpTest {
         }
     }
 
-    /** A program that embeds a grid may run its own HTTP servers, which must not inherit any timeouts. */
     @Test
-    void start_inAProgram_limitsNoOtherServer() throws Exception {
+    void answer_otherMethodsAndMalformedRequests_getTheirStatus() throws Exception {
         try (LocalHttp http = LocalHttp.start(GridNetwork.LOOPBACK, 0)) {
-            assertThat(http.uri().getPort()).isPositive();
-            assertThat(System.getProperties())
-                    .doesNotContainKeys("sun.net.httpserver.maxReqTime", "sun.net.httpserver.maxRspTime");
+            http.serve("/page", LocalHttp.Page.of("text/plain", "content".getBytes(StandardCharsets.US_ASCII)));
+            assertThat(raw(http, "HEAD /page HTTP/1.0\n\n"))
+                    .contains("200 OK", "Content-Length: 7")
+                    .endsWith("\r\n\r\n");
+            assertThat(raw(http, "POST /page HTTP/1.1\r\nContent-Length: 4\r\n\r\nbody"))
+                    .startsWith("HTTP/1.1 405");
+            assertThat(raw(http, "nonsense\r\n\r\n")).startsWith("HTTP/1.1 400");
+            assertThat(get(http, "/%zz")).startsWith("HTTP/1.1 400");
+        }
+    }
+
+    @Test
+    void close_freesThePortAtOnce() throws Exception {
+        int port = 0;
+        for (int i = 0; i < 20; i++) {
+            try (LocalHttp http = LocalHttp.start("127.0.0.78", port)) {
+                port = http.uri().getPort();
+                assertThat(get(http, "/")).startsWith("HTTP/1.1 404");
+            }
         }
     }
 }

@@ -16,7 +16,6 @@ import org.gridspace.console.node.NodeLock;
 import org.gridspace.console.node.SharedHome;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.FatalErrorHandler;
-import org.gridspace.discovery.LocalHttp;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.CredentialsDirectory;
@@ -86,7 +85,6 @@ public final class NodeCommand extends BaseCommand {
             return ExitCode.DONE.number();
         }
         FatalErrorHandler.install("node");
-        LocalHttp.dropSlow();
         BindOptions.warnIf(isInsecure, err());
         try (NodeLock claim = files.claim();
                 CloseOnShutdown<Node> node = CloseOnShutdown.withZeroExitCode(new Node(files, source, command()))) {

@@ -3,7 +3,6 @@ package org.gridspace.console.command;
 import java.nio.file.Path;
 import org.gridspace.benchmarks.scale.NodeProcess;
 import org.gridspace.console.node.SimulatedNode;
-import org.gridspace.discovery.LocalHttp;
 import picocli.CommandLine;
 
 /** Main class of the processes in which {@code gridspace bench scale} runs its nodes. */
@@ -12,7 +11,6 @@ public final class SimulatedNodeMain {
 
     /** Serves the commands of the benchmark until standard input is closed. The argument is the grid's directory. */
     public static void main(String[] args) {
-        LocalHttp.dropSlow();
         NodeProcess.serve(Path.of(args[0]), (home, identity, options, runners) -> {
             NodeOptions settings = CommandLine.populateCommand(new NodeOptions(), options.toArray(String[]::new));
             return new SimulatedNode(home, settings.toConfig(), identity, runners);

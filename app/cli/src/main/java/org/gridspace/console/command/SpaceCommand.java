@@ -10,7 +10,6 @@ import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.FatalErrorHandler;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.discovery.LocalHttp;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.backup.BackupInfo;
 import org.gridspace.server.backup.RestoredSpaceState;
@@ -202,7 +201,6 @@ public final class SpaceCommand extends BaseCommand {
     }
 
     private SpaceHost start(SpaceHostConfig config, @Nullable RestoredSpaceState seed) throws Exception {
-        LocalHttp.dropSlow();
         try {
             return SpaceHost.start(config, seed);
         } catch (BindException e) {

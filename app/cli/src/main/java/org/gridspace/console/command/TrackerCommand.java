@@ -9,7 +9,6 @@ import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.process.FatalErrorHandler;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.CertificateService;
 import org.gridspace.keys.MemberCredentials;
@@ -117,7 +116,6 @@ public final class TrackerCommand extends BaseCommand {
     }
 
     private TrackerServer start(TrackerConfig config, @Nullable CertificateService desk) throws Exception {
-        LocalHttp.dropSlow();
         try {
             return TrackerServer.start(config, desk);
         } catch (BindException e) {

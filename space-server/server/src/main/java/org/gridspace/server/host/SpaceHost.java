@@ -286,7 +286,7 @@ public final class SpaceHost implements AutoCloseable {
 
     private static @Nullable URI downloads(SpaceHostConfig config, Deque<CloseStep> closeSteps) throws IOException {
         Optional<CodebaseJar> jar = CodebaseJar.gridspace();
-        if (jar.isEmpty() || config.httpPort() == 0 && !LocalHttp.isPossible()) {
+        if (jar.isEmpty()) {
             return null;
         }
         LocalHttp downloads = LocalHttp.start(

@@ -71,7 +71,6 @@ final class GridProcesses implements AutoCloseable {
         List<String> options = new ArrayList<>(List.of(
                 "-Xmx" + heapMegabytes + "m",
                 "-XX:+ExitOnOutOfMemoryError",
-                "-Dsun.net.httpserver.timerMillis=60000", // otherwise each node's unused HTTP server wakes every second
                 "-Dgridspace.home=" + folder.resolve("home-" + all.size()),
                 "-D" + ProcessCredentials.PROPERTY + "=none"));
         options.addAll(COMPILER_OPTIONS);
