@@ -17,6 +17,7 @@ import org.gridspace.console.output.Table;
 import org.gridspace.console.program.UserProgram;
 import org.gridspace.console.replay.Replay;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.keys.DebuggerRelay;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -44,8 +45,7 @@ public final class ReplayCommand extends BaseCommand {
 
     @Option(
             names = "--debug",
-            description =
-                    "Wait for a debugger on a loopback port, to which every user of this machine can attach. Default: off.")
+            description = "Wait for a debugger on a loopback port. On Linux, only you can attach. Default: off.")
     private boolean debugs;
 
     @Option(names = "--debug-port", paramLabel = "PORT", description = "The port for --debug. Default: 5005.")
@@ -67,7 +67,8 @@ public final class ReplayCommand extends BaseCommand {
                 .findFirst()
                 .orElseThrow(
                         () -> UsageErrors.of("there is no saved failure " + id + "; `gridspace replay` lists them"));
-        try (var replay = new Replay(failure)) {
+        try (var replay = new Replay(failure);
+                DebuggerRelay debugger = debugs ? listenForDebugger() : null) {
             if (code == null) {
                 replay.requireSameLibraries();
             } else {
@@ -78,11 +79,24 @@ public final class ReplayCommand extends BaseCommand {
             err().println("gridspace replay: running "
                     + saved.getOrDefault(Key.WHAT.name(), "").toLowerCase(Locale.ROOT)
                     + " of " + DeathCertificate.cleaned(job, job.length()) + " without a sandbox"
-                    + (debugs ? "; attach a debugger, as with: jdb -attach 127.0.0.1:" + debugPort : ""));
+                    + (debugger == null ? "" : "; attach a debugger, as with: jdb -attach 127.0.0.1:" + debugger.port()));
             err().flush();
-            return replay.run(runsBatch, code != null, debugs ? debugPort : null);
+            if (debugger != null) {
+                out().println(debugger.announcement());
+                out().flush();
+            }
+            return replay.run(runsBatch, code != null, debugger);
         } catch (IllegalArgumentException | NotCacheableException e) {
             throw UsageErrors.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private @Nullable DebuggerRelay listenForDebugger() {
+        try {
+            return DebuggerRelay.open(
+                    "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=" + debugPort, null);
+        } catch (IOException e) {
+            throw UsageErrors.of(e.getMessage() + " with --debug-port");
         }
     }
 

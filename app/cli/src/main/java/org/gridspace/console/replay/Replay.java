@@ -22,6 +22,7 @@ import org.gridspace.code.digest.FileDigests;
 import org.gridspace.common.JvmArguments;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.TreeDeleter;
+import org.gridspace.keys.DebuggerRelay;
 import org.gridspace.travel.JvmOptionListCodec;
 import org.jspecify.annotations.Nullable;
 
@@ -108,17 +109,17 @@ public final class Replay implements AutoCloseable {
      * Runs the task, and returns the exit code.
      *
      * @param runsBatch whether the elements before the failed one run first
-     * @param debugPort the loopback port on which to wait for a debugger, or null for none
+     * @param debugger the relay at which the process waits for a debugger, or null for none
      */
-    public int run(boolean runsBatch, boolean hasOtherCode, @Nullable Integer debugPort)
+    public int run(boolean runsBatch, boolean hasOtherCode, @Nullable DebuggerRelay debugger)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
                 List.of(Os.java(Path.of(System.getProperty("java.home"))).toString()));
         JvmOptionListCodec.in(Files.readAllBytes(jar)).stream()
                 .filter(JvmArguments::isTransferable)
                 .forEach(command::add);
-        if (debugPort != null) {
-            command.add("-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + debugPort);
+        if (debugger != null) {
+            command.add(debugger.option());
         }
         if (Runtime.version().feature() >= 24) {
             command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--illegal-native-access=allow"));

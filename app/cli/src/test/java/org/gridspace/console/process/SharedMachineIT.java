@@ -1,6 +1,7 @@
 package org.gridspace.console.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -43,9 +44,34 @@ class SharedMachineIT {
             }
             """;
 
+    /** Runs a task that fails in a process with a debugger port, and waits for Enter. */
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the test reads the output
+    private static final String DEBUGGED = """
+            import org.gridspace.grid.*;
+
+            public class Debugged {
+                public static void main(String[] args) throws Exception {
+                    String agent = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=5005";
+                    int zero = args.length;
+                    try (Grid grid = Grid.local(LocalOptions.builder().jvmOptions(agent).build());
+                            GridExecutor pool = grid.executor("debugged")) {
+                        try {
+                            pool.submit(() -> 1 / zero).get();
+                        } catch (java.util.concurrent.ExecutionException e) {
+                            System.out.println("failed");
+                        }
+                        System.in.read();
+                    }
+                }
+            }
+            """;
+
     /** The first bytes of HTTP, of Jini's unicast discovery and of its remote calls, as {@code printf} takes them. */
     private static final List<String> GREETINGS =
             List.of("GET /peers HTTP/1.0\\r\\n\\r\\n", "\\x00\\x00\\x00\\x01", "Jmux\\x01\\x00\\x80\\x00");
+
+    /** Succeeds if a port closes a connection over which nothing was sent. */
+    private static final String AWAIT_CLOSE = "timeout 3 bash -c 'cat < /dev/tcp/127.0.0.1/%d'";
 
     private final List<Launched> started = new ArrayList<>();
 
@@ -155,12 +181,38 @@ class SharedMachineIT {
             assertThat(answers(NEIGHBOUR, port, greetings))
                     .as("answers of port %d to another user", port)
                     .isZero();
+            outputOf(as(NEIGHBOUR, AWAIT_CLOSE.formatted(port)));
             assertThat(answers(OWNER, port, greetings))
                     .as("answers of port %d to its user", port)
                     .isPositive();
         }
         assertThat(sockets("udp", "udp6")).isEmpty();
         assertThat(finish(program)).isEqualTo("sum 110");
+    }
+
+    @Test
+    void debuggerPort_ofAGridAndOfAReplay_answersOnlyItsUser() throws Exception {
+        Files.writeString(folder.resolve("Debugged.java"), DEBUGGED);
+        Launched program = as(OWNER, "exec gridspace run ../Debugged.java");
+        program.awaitOut("failed");
+        requirePrivateDebuggerPort();
+        program.process().getOutputStream().close();
+        outputOf(program);
+
+        Launched replay = as(
+                OWNER, "exec gridspace replay --debug $(gridspace replay | grep -om1 '^[0-9a-f]*/[0-9]*') 2>&1");
+        await().atMost(Launched.LONGEST)
+                .until(() -> sockets("tcp", "tcp6").stream()
+                        .anyMatch(row -> row[1].endsWith(":138D") && row[3].equals("0A")));
+        requirePrivateDebuggerPort();
+
+        assertThat(replay.awaitExit(Launched.LONGEST)).isEqualTo(1);
+        assertThat(replay.out()).anyMatch(line -> line.contains("ArithmeticException"));
+    }
+
+    private void requirePrivateDebuggerPort() throws InterruptedException {
+        assertThat(answers(NEIGHBOUR, 5005, List.of("JDWP-Handshake"))).isZero();
+        assertThat(answers(OWNER, 5005, List.of("JDWP-Handshake"))).isEqualTo(1);
     }
 
     @Test

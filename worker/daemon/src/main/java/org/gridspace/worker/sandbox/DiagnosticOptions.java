@@ -1,9 +1,12 @@
 package org.gridspace.worker.sandbox;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.common.JvmArguments;
+import org.gridspace.keys.DebuggerRelay;
+import org.gridspace.keys.SocketOwners;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +18,9 @@ final class DiagnosticOptions {
             .filter(option -> !JvmOptions.localOptions().contains(option))
             .toList();
 
-    private int recordings; // guarded by this, as is the next field
+    private int recordings; // guarded by this, as are the next fields
     private @Nullable SandboxProcess debugged;
+    private @Nullable DebuggerRelay relay;
 
     static boolean areSet() {
         return !ALL.isEmpty();
@@ -46,6 +50,41 @@ final class DiagnosticOptions {
             }
         }
         return options;
+    }
+
+    /**
+     * Opens the debugger's port for a process that is about to start, and returns the options with which it must start.
+     *
+     * @param user the user ID that the process gets if this worker is root
+     */
+    synchronized List<String> withRelay(List<String> options, int user) throws IOException {
+        List<String> changed = new ArrayList<>(options);
+        for (int i = 0; i < changed.size(); i++) {
+            if (JvmArguments.isDebugger(changed.get(i))) {
+                closeRelay();
+                relay = DebuggerRelay.open(
+                        changed.get(i), SocketOwners.isThisUser(SocketOwners.ROOT) ? String.valueOf(user) : null);
+                if (relay != null) {
+                    changed.set(i, relay.option());
+                    System.getLogger(DiagnosticOptions.class.getName())
+                            .log(System.Logger.Level.WARNING, relay.announcement());
+                }
+            }
+        }
+        return changed;
+    }
+
+    /** Frees the debugger's port if a process could not start with the given options. */
+    synchronized void failed(List<String> options) {
+        if (options.stream().anyMatch(JvmArguments::isDebugger)) {
+            closeRelay();
+        }
+    }
+
+    private void closeRelay() {
+        if (relay != null) {
+            relay.close();
+        }
     }
 
     /** Records that a process has started with the given options, and returns it. */

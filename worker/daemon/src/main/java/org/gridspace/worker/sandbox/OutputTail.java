@@ -41,7 +41,6 @@ final class OutputTail implements Runnable {
 
     private static final int MAX_FRAMES = 64;
     private static final long OUTPUT_END_MILLIS = 200;
-    private static final String DEBUGGER = "Listening for transport ";
 
     private final InputStream in;
     private final long maxBytes;
@@ -119,8 +118,6 @@ final class OutputTail implements Runnable {
         Consumer<String> receiver = onNativeLine;
         if (endLine(text.substring(0, Math.min(text.length(), LINE))) && receiver != null) {
             receiver.accept(text);
-        } else if (text.startsWith(DEBUGGER) && DiagnosticOptions.hasDebugger()) {
-            System.getLogger(OutputTail.class.getName()).log(System.Logger.Level.WARNING, text);
         }
     }
 

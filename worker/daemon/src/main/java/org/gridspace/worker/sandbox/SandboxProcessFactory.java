@@ -61,6 +61,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
             if (options.isEmpty()) {
                 throw e;
             }
+            diagnostics.failed(options);
             LOG.log(
                     DiagnosticOptions.areSet() ? Level.WARNING : Level.DEBUG,
                     "Cannot start a sandbox process with the JVM options " + options + "; trying without: "
@@ -81,12 +82,13 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         return unused != null ? unused : start(List.of());
     }
 
-    private SandboxProcess start(List<String> options) throws IOException {
+    private SandboxProcess start(List<String> given) throws IOException {
         cleanupProcess.ensureRunning();
         resources.restoreFiles();
         BooleanSupplier seesInputs = resources.inputsOwner().watchInputs();
         long number = cleanupProcess.nextChild();
         int user = plan.nextUser();
+        List<String> options = diagnostics.withRelay(given, user);
         Path scratch = scratch(number, user);
         Path disk = context.profile().hasDisk() || context.profile().isUnconfined()
                 ? createFor(user, resources.folder().disk(number))
