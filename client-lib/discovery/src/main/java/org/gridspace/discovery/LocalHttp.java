@@ -162,9 +162,10 @@ public final class LocalHttp implements AutoCloseable {
     private void accept(Socket socket) {
         synchronized (connections) {
             if (connections.size() >= MAX_CONNECTIONS) {
-                connections.keySet().stream()
-                        .filter(connections::get)
+                connections.entrySet().stream()
+                        .filter(Map.Entry::getValue)
                         .findFirst()
+                        .map(Map.Entry::getKey)
                         .ifPresent(this::drop);
             }
             connections.put(socket, true);
