@@ -55,6 +55,7 @@ public final class AccessCommand extends BaseCommand {
         try (GridLookup grid = network.lookup(err());
                 SpaceClient client = grid.connect(space)) {
             String text = client.onlooker().access(next).get();
+            AccessRules.splitLimits(text).forEach(mistake -> err().println("gridspace access: " + mistake));
             if (client.credentials() == null) {
                 err().println("gridspace access: this grid has no credentials, so the rules are"
                         + " not enforced and everyone has full access; to secure the grid, run `gridspace keys init`");
@@ -79,7 +80,7 @@ public final class AccessCommand extends BaseCommand {
         }
         String text = TextFileDecoder.toText(bytes);
         AccessRules rules =
-                UsageErrors.checking(file.toString(), AccessRules::parse).apply(text);
+                UsageErrors.checking(file.toString(), AccessRules::parseNew).apply(text);
         rules.warnings(space).forEach(doubt -> err().println("gridspace access: " + doubt));
         err().flush();
         return rules.text();

@@ -30,6 +30,16 @@ public record AccessRules(String text, List<Rule> rules) {
     private static final Pattern COMMENT_OR_SIZE =
             Pattern.compile("#[^\\r\\n]*|(?<=[\\h\\s,])(bytes=)([^\\h\\s,#]+)", Pattern.CASE_INSENSITIVE);
 
+    /** Matches a limit in group 1, followed by text in group 2 that looks like the rest of its value. */
+    private static final Pattern SPLIT_LIMIT = Pattern.compile(
+            "(?<=[\\h\\s,])([a-z]+=[\\d.]+[a-z]*)"
+                    + "(,\\d[^\\h,]*" // 1,5g
+                    + "|(?<=\\d)[\\h,]+(?:\\d{3}|(?:\\d[\\d.]*)?(?:[kmgtp]i?)(?:b|bytes?)?|b|bytes?" // 10 000, 2 GB
+                    + "|(?:kilo|mega|giga|tera|kibi|mebi|gibi|tebi)bytes?|(?:meg|gig|thousand|million|billion)s?)"
+                    + "|\\h+(?:per|\\w*/(?:s|sec|second|min|minute|h|hour)?))" // 100 req/s
+                    + "(?![^\\h,])",
+            Pattern.CASE_INSENSITIVE);
+
     /** The rules that apply to a space for which none have been set. */
     public static final AccessRules DEFAULT = parse("""
             # who        may                                               where
@@ -70,7 +80,39 @@ public record AccessRules(String text, List<Rule> rules) {
     }
 
     /**
-     * Parses access rules.
+     * Parses rules that are about to be stored. Unlike {@link #parse}, refuses {@linkplain #splitLimits split limits}.
+     *
+     * @throws IllegalArgumentException if the text is invalid; the message names an invalid line
+     */
+    public static AccessRules parseNew(String source) {
+        List<String> mistakes = splitLimits(withPortableSizes(source));
+        if (!mistakes.isEmpty()) {
+            throw new IllegalArgumentException(mistakes.get(0));
+        }
+        return parse(source);
+    }
+
+    /**
+     * Describes each line in which a part of a limit is read as a space name, as in {@code bytes=2 GB}. Earlier
+     * releases have stored such lines, and these keep their meaning.
+     */
+    public static List<String> splitLimits(String text) {
+        List<String> mistakes = new ArrayList<>();
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            Matcher split = SPLIT_LIMIT.matcher(lines.get(i).split("#", 2)[0]);
+            if (split.find()) {
+                String rest = split.group(2).replaceAll("[\\h,]", "");
+                mistakes.add("line " + (i + 1) + ": '" + split.group() + "' reads as '" + split.group(1)
+                        + "' in a space named '" + rest + "'. Write a limit without spaces or commas, such as"
+                        + " bytes=1.5GB or entries=2m. If you mean that space, write '" + rest + "*'");
+            }
+        }
+        return mistakes;
+    }
+
+    /**
+     * Parses stored access rules.
      *
      * @throws IllegalArgumentException if the text is invalid; the message names the first invalid line
      */

@@ -57,6 +57,8 @@ public final class SpaceAccessControl {
         currentText = text;
         try {
             rules = text.isEmpty() ? AccessRules.DEFAULT : AccessRules.parse(text);
+            AccessRules.splitLimits(text)
+                    .forEach(mistake -> LOG.log(Level.WARNING, "access rules of space " + space + ", " + mistake));
         } catch (IllegalArgumentException e) {
             LOG.log(
                     Level.ERROR,

@@ -133,7 +133,7 @@ public final class SessionConnection {
         Command command = new IdempotentCommand.RenewSession(session);
         try {
             if (!request.text().isEmpty()) {
-                AccessRules rules = AccessRules.parse(request.text());
+                AccessRules rules = AccessRules.parseNew(request.text());
                 if (rules.namesLenders() && service.version() < FeatureLevel.JOB_PROTECTION) {
                     refuse(sequence, Refusal.BAD_REQUEST, "upgrade all hosts of the space before you add lenders");
                     return;

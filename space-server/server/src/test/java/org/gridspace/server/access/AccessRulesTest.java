@@ -10,6 +10,7 @@ import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AccessRulesTest {
     private static final Member ADA = new Member("lab", "ada", Set.of(Role.USER, Role.WORKER), "ada");
@@ -111,10 +112,60 @@ class AccessRulesTest {
         assertThat(rules.limitFor(ResourceLimit.BYTES, ADA, "render")).isEqualTo(bytes);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "bytes=2 GB",
+                "bytes=2 GB *",
+                "bytes=2 gib render",
+                "bytes=2\u00a0GB render",
+                "bytes=2\tg, render",
+                "bytes=1.5 GB render",
+                "bytes=2 gigabytes render",
+                "bytes=500 bytes render",
+                "bytes=1,5g render",
+                "bytes=1,5 GB render",
+                "bytes=2 GB entries=5 render",
+                "entries=2 m render",
+                "entries=2 million render",
+                "entries=10,000 render",
+                "entries=10 000 render",
+                "connections=1 k render",
+                "rate=5k /s render",
+                "rate=100 req/s render",
+                "rate=100 per second render"
+            })
+    void parseNew_limitThatIsSplit_isRefusedWithItsLine(String limit) {
+        assertThatThrownBy(() -> AccessRules.parseNew("# first\nada read " + limit))
+                .hasMessageStartingWith("line 2: ")
+                .hasMessageContaining("without spaces or commas");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "bytes=2GB render",
+                "bytes=2g m",
+                "bytes=2 GB*",
+                "bytes=2 render GB",
+                "entries=5,rate=6,main",
+                "entries=5 2024",
+                "entries=5 3d games",
+                "entries=5 * # not bytes=2 GB"
+            })
+    void parseNew_spaceNameThatIsNoUnit_isAccepted(String limit) {
+        String text = "ada read " + limit + "\n";
+        assertThat(AccessRules.parseNew(text).text()).isEqualTo(text);
+    }
+
     @Test
-    void parse_wordAfterASize_isASpaceNameAndNotAUnit() {
+    void parse_storedLimitThatIsSplit_keepsItsMeaningWithAWarning() {
         assertThat(AccessRules.parse("ada read bytes=2 GB").limitFor(ResourceLimit.BYTES, ADA, "GB"))
                 .isEqualTo(2);
+        assertThat(AccessRules.splitLimits("ada read bytes=2 GB"))
+                .singleElement()
+                .asString()
+                .contains("line 1", "'bytes=2' in a space named 'GB'");
         assertThatThrownBy(() -> AccessRules.parse("ada read bytes=2 GB *"))
                 .isInstanceOf(IllegalArgumentException.class);
     }
