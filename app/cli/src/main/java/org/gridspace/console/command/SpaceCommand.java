@@ -146,11 +146,14 @@ public final class SpaceCommand extends BaseCommand {
         ConsoleServer pages = console == null ? null : startConsole(host, grid, console);
         MetricsServer scraped = scraping == null ? null : startMetrics(host, grid, scraping);
         ServiceStartupChecks.awaitLeader(name, host::awaitLeader, host::otherReplicaHosts);
+        if (!host.isStopping()) {
+            ServiceStartupChecks.await(grid, host::awaitRegistered);
+            host.awaitReplicas();
+        }
         if (host.isStopping()) {
             host.awaitClosed();
             return ExitCode.DONE.number();
         }
-        ServiceStartupChecks.await(grid, host::awaitRegistered);
         SpaceAddress at = host.address();
         String page = host.http().map(uri -> " " + uri).orElse("");
         return ServiceLifecycle.serve(out(), "space " + name + " " + HostPort.text(at.host(), at.port()) + page, () -> {

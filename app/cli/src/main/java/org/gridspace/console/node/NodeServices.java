@@ -296,8 +296,10 @@ final class NodeServices implements AutoCloseable {
     private void reconcileSpace(NodeConfig.@Nullable SpaceSettings hosting) {
         space.reconcile(hasRole(Role.HOST) ? hosting : null, () -> {
             NodeConfig.SpaceSettings its = Objects.requireNonNull(hosting);
-            return SpaceHost.start(new SpaceHostConfig(
+            SpaceHost started = SpaceHost.start(new SpaceHostConfig(
                     Objects.requireNonNullElse(its.name(), name()), network, its.port(), 0, false, its.storage()));
+            started.awaitReplicas();
+            return started;
         });
     }
 

@@ -1,6 +1,7 @@
 package org.gridspace.server.host;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.gridspace.discovery.GridDiscovery;
@@ -38,6 +39,11 @@ final class HostAdvertisement implements AutoCloseable {
                 UUID.fromString(host.id()),
                 host.address(),
                 Map.of(KnownHosts.CLIENTS, host.clients(), HostDiskSpace.ATTRIBUTE, advertised.text()));
+    }
+
+    /** Waits for the first registration with a tracker. May be called on any thread. */
+    boolean awaitRegistered(Duration timeout) throws InterruptedException {
+        return member.awaitRegistered(timeout);
     }
 
     /** Measures the free disk space, and updates the trackers if it has changed by 1% of the disk. */

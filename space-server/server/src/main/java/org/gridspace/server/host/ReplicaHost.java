@@ -19,6 +19,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.Marks;
 import org.gridspace.discovery.MemberQuery;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.backup.RestoredSpaceState;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
@@ -345,6 +346,11 @@ final class ReplicaHost implements AutoCloseable {
     /** Returns the descriptive attributes that are advertised for the spaces stored here. */
     Map<String, String> attributes() {
         return new HashMap<>(Map.of("durability", storage.durability() == Durability.FSYNC ? "fsync" : "async"));
+    }
+
+    /** Returns the identity with which this host connects. */
+    Identity identity() {
+        return network.identity();
     }
 
     /** Returns this host's Raft server. */

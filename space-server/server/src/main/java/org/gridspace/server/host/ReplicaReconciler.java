@@ -11,20 +11,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiPredicate;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridDiscovery;
+import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.replication.ReplicaSetManager;
 import org.gridspace.server.replication.peers.FollowerStatus;
 import org.gridspace.server.replication.peers.HostPeer;
+import org.gridspace.server.replication.peers.ReplicaSet;
 
 /**
  * Maintains the desired number of replicas for the spaces that a host leads. It finds other hosts through the trackers,
@@ -48,6 +55,13 @@ final class ReplicaReconciler implements AutoCloseable {
     private static final Backoff FULL_SEARCH_PAUSE_NANOS =
             new Backoff(TimeUnit.SECONDS.toNanos(10), TimeUnit.MINUTES.toNanos(30));
 
+    /** The attribute of a space's registration that holds the desired number of replicas, if that is more than one. */
+    static final String WANTED = "wanted-replicas";
+
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
+    private static final int STARTUP_ATTEMPTS = 3;
+
     private final ReplicaHost host;
     private final GridDiscovery discovery;
     private final SpaceAddress own;
@@ -60,6 +74,7 @@ final class ReplicaReconciler implements AutoCloseable {
     /** Hosts that have already been logged as unable to replicate a space. */
     private final Set<HostPeer> reportedIneligible = new HashSet<>();
 
+    private boolean hasFailed;
     private long lastQueryNanos = System.nanoTime();
     private long fullSearchNanos;
     private long fullSearchPauseNanos;
@@ -95,7 +110,69 @@ final class ReplicaReconciler implements AutoCloseable {
             BiPredicate<UUID, HostPeer> mayReplicate) {
         var reconciler = new ReplicaReconciler(host, discovery, own, storage, sign, mayReplicate);
         reconciler.thread.execute(reconciler::reconcilePeriodically);
+        host.raft().members().onRecruitRequest(reconciler::recruitNow);
         return reconciler;
+    }
+
+    /**
+     * Adds the replicas that can be had now that this host runs: those of its own space, and those that other spaces
+     * lack. Each leader decides for itself, so this never waits for a host that has not started.
+     *
+     * @param hosted the own space, whose replicas other hosts refuse until it is registered
+     */
+    void awaitReplicas(HostedSpace hosted) throws InterruptedException {
+        MemberCredentials keys = host.identity().credentials();
+        if (keys != null && !keys.member().serves()) {
+            return; // the trackers list neither this host nor its space
+        } else if (!discovery.awaitTracker(Duration.ZERO) || !sign.awaitRegistered(REGISTRATION_TIMEOUT)) {
+            return;
+        }
+        long deadline = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
+        if (ownReplicas > 1 && hosted.awaitRegistered(REGISTRATION_TIMEOUT)) {
+            recruitNow();
+        }
+        for (FoundMember found : discovery.members(MemberQuery.SPACES.with(WANTED))) {
+            MemberInfo space = found.info();
+            String replicas = space.attributes().getOrDefault("replicas", "1");
+            if (!space.id().equals(own.spaceId()) && !replicas.equals(space.attributes().get(WANTED))) {
+                askToRecruit(space, deadline);
+            }
+        }
+    }
+
+    /** Only the host that created a space knows the desired number, and that host has the name of the space. */
+    private void askToRecruit(MemberInfo space, long deadlineNanos) {
+        try {
+            for (HostPeer leader : KnownHosts.among(discovery.members(KnownHosts.QUERY.named(space.name())))
+                    .all()) {
+                Duration left = Duration.ofNanos(deadlineNanos - System.nanoTime());
+                ReplicaSet.recruit(space.id(), leader.address(), left, host.identity());
+            }
+        } catch (IOException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "space " + space.name() + " may still lack replicas; this host starts anyway: " + e.getMessage());
+        }
+    }
+
+    /** Adds the replicas of the own space for which there are hosts, without waiting for the next periodic check. */
+    private void recruitNow() {
+        try {
+            thread.submit(() -> {
+                        int attempts = 0;
+                        do {
+                            hasFailed = false;
+                            reconcile(own, ownReplicas);
+                        } while (hasFailed && ++attempts < STARTUP_ATTEMPTS);
+                    })
+                    .get(STARTUP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.log(Level.WARNING, "space " + own.name() + " may still lack replicas; its host keeps adding them: " + e);
+        } catch (RejectedExecutionException | CancellationException e) {
+            LOG.log(Level.TRACE, "no replica is added because the host has stopped", e);
+        }
     }
 
     private void reconcilePeriodically() {
@@ -165,6 +242,7 @@ final class ReplicaReconciler implements AutoCloseable {
                     "cannot change the replicas of space " + looked.name() + "; the change will be retried: "
                             + reason(e));
             LOG.log(Level.DEBUG, "stack trace of the failed attempt to change the space's replicas", e);
+            hasFailed = true;
             return false;
         }
     }
@@ -281,6 +359,6 @@ final class ReplicaReconciler implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        thread.shutdownNow().forEach(waiting -> ((Future<?>) waiting).cancel(false));
     }
 }

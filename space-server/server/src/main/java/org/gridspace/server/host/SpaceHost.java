@@ -75,6 +75,7 @@ public final class SpaceHost implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final @Nullable ReplicaHost replicas;
     private volatile @Nullable Exception failure;
+    private volatile @Nullable ReplicaReconciler reconciler;
     private volatile boolean isStopping;
 
     /** One step of the shutdown. */
@@ -253,6 +254,10 @@ public final class SpaceHost implements AutoCloseable {
             throws IOException {
         Map<String, String> attributes =
                 new HashMap<>(replicas == null ? Map.of("durability", "memory") : replicas.attributes());
+        StorageConfig storage = config.storage();
+        if (storage != null && storage.replicas() > 1) {
+            attributes.put(ReplicaReconciler.WANTED, Integer.toString(storage.replicas()));
+        }
         URI http = downloads(config, closeSteps);
         if (http != null) {
             attributes.put("http", http.toString());
@@ -363,6 +368,7 @@ public final class SpaceHost implements AutoCloseable {
                         host.space.server().permits(space),
                         replicas.raft().memberOf(other),
                         config.network().identity()));
+        host.reconciler = reconciler;
         host.closeSteps.push(replicas::unregisterGuests);
         host.closeSteps.push(sign::close);
         host.closeSteps.push(reconciler::close);
@@ -420,6 +426,21 @@ public final class SpaceHost implements AutoCloseable {
         boolean led = space.awaitLeader(timeout);
         throwIfFailed();
         return led || isStopping;
+    }
+
+    /**
+     * Waits until the replicas exist that the running hosts can provide, for this host's space and for others that lack
+     * replicas. Gives up after a minute. Returns early if no tracker answers or the thread is interrupted.
+     */
+    public void awaitReplicas() {
+        ReplicaReconciler running = reconciler;
+        try {
+            if (running != null && !isStopping) {
+                running.awaitReplicas(space);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Returns the addresses of the space's other replica hosts, or an empty list if this is the only one. */

@@ -48,9 +48,15 @@ public final class ReplicaSetManager {
     private static final Logger LOG = System.getLogger(ReplicaSetManager.class.getName());
 
     private final RaftHost host;
+    private volatile Runnable recruiter = () -> {};
 
     ReplicaSetManager(RaftHost host) {
         this.host = host;
+    }
+
+    /** Sets the blocking action that adds missing replicas when a starting host asks for that. */
+    public void onRecruitRequest(Runnable action) {
+        recruiter = action;
     }
 
     /** Returns the IDs of this host and of all hosts with which it shares a space. */
@@ -105,6 +111,8 @@ public final class ReplicaSetManager {
             }
             requireReachable(change.newcomer());
             change(space, List.of(change.newcomer()), List.of(change.leaver()));
+        } else if (request.recruits()) {
+            recruiter.run();
         }
         return new ReplicaSet(self, of(space), host.group(space).log().level(), host.level());
     }

@@ -87,6 +87,28 @@ class RestartedReplicaTest {
     }
 
     @Test
+    void awaitReplicas_ofHostsThatStartInTurn_returnsWithTheReplicasThatCanBeHad() throws Exception {
+        SpaceHost first = start("first", 3);
+        first.awaitReplicas();
+        start("second", 1).awaitReplicas();
+        assertThat(first.otherReplicaHosts()).isEmpty();
+
+        SpaceHost third = start("third", 3);
+        third.awaitReplicas();
+
+        assertThat(first.otherReplicaHosts()).hasSize(2);
+        assertThat(third.otherReplicaHosts()).hasSize(2);
+        hosts.remove("first").close();
+        try (GridDiscovery discovery = GridDiscovery.open(GridNetwork.loopback(tracker.address()))) {
+            await().atMost(SOON)
+                    .until(() -> DemandRegistrationTest.registration(discovery, "first")
+                            .filter(space -> !space.address()
+                                    .endsWith(":" + first.address().port()))
+                            .isPresent());
+        }
+    }
+
+    @Test
     void demand_afterTheLeaderHasStopped_isPublishedByTheNextLeader() throws Exception {
         start("second", 1);
         start("third", 1);

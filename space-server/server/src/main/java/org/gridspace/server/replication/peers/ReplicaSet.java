@@ -34,13 +34,16 @@ public record ReplicaSet(HostPeer leader, List<FollowerStatus> followers, int le
      *
      * @param space the ID of the space
      * @param change the replacement to make before replying, or null to only list the members
+     * @param recruits whether a request without a change first makes the leader add the missing replicas
      */
-    public record Request(UUID space, @Nullable Change change) {
+    public record Request(UUID space, @Nullable Change change, boolean recruits) {
         static final HostMessageCodec<Request> FORMAT = new HostMessageCodec<>(Request::write, Request::read);
+        private static final int REPLACE = 1;
+        private static final int RECRUIT = 2;
 
         private void write(DataOutputStream out) throws IOException {
             HostMessageCodec.write(out, space);
-            out.writeBoolean(change != null);
+            out.writeByte(change != null ? REPLACE : recruits ? RECRUIT : 0);
             if (change != null) {
                 HostMessageCodec.write(out, UUID.fromString(change.leaver));
                 change.newcomer.write(out);
@@ -49,8 +52,10 @@ public record ReplicaSet(HostPeer leader, List<FollowerStatus> followers, int le
 
         private static Request read(DataInputStream in) throws IOException {
             UUID space = HostMessageCodec.id(in);
-            return new Request(
-                    space, in.readBoolean() ? new Change(HostMessageCodec.id(in).toString(), HostPeer.read(in)) : null);
+            int action = in.readUnsignedByte();
+            Change change =
+                    action == REPLACE ? new Change(HostMessageCodec.id(in).toString(), HostPeer.read(in)) : null;
+            return new Request(space, change, action == RECRUIT);
         }
     }
 
@@ -70,7 +75,12 @@ public record ReplicaSet(HostPeer leader, List<FollowerStatus> followers, int le
      * @throws IOException if the host does not respond or is not the leader
      */
     public static ReplicaSet of(UUID space, String address, Duration timeout, Identity identity) throws IOException {
-        return HostRpc.of(identity).replicaSet(address, new Request(space, null), timeout);
+        return HostRpc.of(identity).replicaSet(address, new Request(space, null, false), timeout);
+    }
+
+    /** Makes the leader add the missing replicas for which it finds hosts, and returns when they vote. See {@link #of}. */
+    public static void recruit(UUID space, String address, Duration timeout, Identity identity) throws IOException {
+        HostRpc.of(identity).replicaSet(address, new Request(space, null, true), timeout);
     }
 
     /**
@@ -82,7 +92,7 @@ public record ReplicaSet(HostPeer leader, List<FollowerStatus> followers, int le
     public static ReplicaSet replace(UUID space, String address, String leaver, HostPeer newcomer, Identity identity)
             throws IOException {
         return HostRpc.of(identity)
-                .replicaSet(address, new Request(space, new Change(leaver, newcomer)), CHANGE_TIMEOUT);
+                .replicaSet(address, new Request(space, new Change(leaver, newcomer), false), CHANGE_TIMEOUT);
     }
 
     private void write(DataOutputStream out) throws IOException {

@@ -46,9 +46,11 @@ class HostMessageCodecTest {
         assertThat(ReplicaSet.FORMAT.parse(ReplicaSet.FORMAT.stream(replicaSet)))
                 .isEqualTo(replicaSet);
         var request = new ReplicaSet.Request(
-                UUID.randomUUID(), new ReplicaSet.Change(UUID.randomUUID().toString(), host("h:3")));
-        assertThat(ReplicaSet.Request.FORMAT.parse(ReplicaSet.Request.FORMAT.stream(request)))
-                .isEqualTo(request);
+                UUID.randomUUID(), new ReplicaSet.Change(UUID.randomUUID().toString(), host("h:3")), false);
+        for (ReplicaSet.Request each : List.of(request, new ReplicaSet.Request(UUID.randomUUID(), null, true))) {
+            assertThat(ReplicaSet.Request.FORMAT.parse(ReplicaSet.Request.FORMAT.stream(each)))
+                    .isEqualTo(each);
+        }
     }
 
     @Test
