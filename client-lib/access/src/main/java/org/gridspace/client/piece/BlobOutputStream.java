@@ -31,6 +31,9 @@ public final class BlobOutputStream extends OutputStream {
      */
     private final Set<ChunkHash> wanted;
 
+    /** The names that end each lookup without being chunks. */
+    private final List<ChunkHash> marks;
+
     private final Map<ChunkHash, byte[]> ready = new LinkedHashMap<>();
     private byte[] chunk = new byte[0];
     private int filled;
@@ -40,12 +43,13 @@ public final class BlobOutputStream extends OutputStream {
 
     private @Nullable BlobOutputStream list;
 
-    BlobOutputStream(@Nullable ReconnectingChannel line) {
-        this(line, new HashSet<>());
+    BlobOutputStream(@Nullable ReconnectingChannel line, List<ChunkHash> marks) {
+        this(line, marks, new HashSet<>());
     }
 
-    private BlobOutputStream(@Nullable ReconnectingChannel line, Set<ChunkHash> wanted) {
+    private BlobOutputStream(@Nullable ReconnectingChannel line, List<ChunkHash> marks, Set<ChunkHash> wanted) {
         this.line = line;
+        this.marks = marks;
         this.wanted = wanted;
     }
 
@@ -92,7 +96,7 @@ public final class BlobOutputStream extends OutputStream {
             first = name;
         } else {
             if (list == null) {
-                list = new BlobOutputStream(line, wanted);
+                list = new BlobOutputStream(line, marks, wanted);
                 append(list, first);
             }
             append(list, name);
@@ -113,7 +117,8 @@ public final class BlobOutputStream extends OutputStream {
             ready.clear();
             return;
         }
-        List<ChunkHash> names = List.copyOf(ready.keySet());
+        List<ChunkHash> names = new ArrayList<>(ready.keySet());
+        names.addAll(marks);
         line.attempt(now -> {
             Reply found =
                     now.ask(number -> new PieceRequest.Find(number, names)).answer();
@@ -124,7 +129,9 @@ public final class BlobOutputStream extends OutputStream {
             List<ChunkConnection.PendingReply> uploads = new ArrayList<>();
             for (ChunkHash name : missing.names()) {
                 byte[] bytes = ready.get(name);
-                if (bytes == null) {
+                if (marks.contains(name)) {
+                    continue;
+                } else if (bytes == null) {
                     throw new IOException("cannot upload the data: the host asks for a chunk that is not part of it");
                 }
                 uploads.add(now.ask(number -> new PieceRequest.Put(number, name, bytes)));

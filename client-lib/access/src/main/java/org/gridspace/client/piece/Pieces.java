@@ -32,6 +32,7 @@ public final class Pieces implements AutoCloseable {
     private final ChunkConnectionPool pool;
     private final RetryClock time;
     private final LongPredicate retryPolicy;
+    private final List<ChunkHash> marks;
 
     /** Connects to one of the space's hosts. */
     @FunctionalInterface
@@ -46,13 +47,14 @@ public final class Pieces implements AutoCloseable {
     }
 
     Pieces(Connector opening, RetryClock time) {
-        this(new ChunkConnectionPool(opening, time), time, ReconnectingChannel.RETRY_FOR_30_SECONDS);
+        this(new ChunkConnectionPool(opening, time), time, ReconnectingChannel.RETRY_FOR_30_SECONDS, List.of());
     }
 
-    private Pieces(ChunkConnectionPool pool, RetryClock time, LongPredicate retryPolicy) {
+    private Pieces(ChunkConnectionPool pool, RetryClock time, LongPredicate retryPolicy, List<ChunkHash> marks) {
         this.pool = pool;
         this.time = time;
         this.retryPolicy = retryPolicy;
+        this.marks = marks;
     }
 
     /**
@@ -61,12 +63,17 @@ public final class Pieces implements AutoCloseable {
      * @param shouldRetry as for {@link #read(BlobReference, LongPredicate)}
      */
     public Pieces retrying(LongPredicate shouldRetry) {
-        return new Pieces(pool, time, shouldRetry);
+        return new Pieces(pool, time, shouldRetry, marks);
+    }
+
+    /** Returns a view with the same connections that stores results of a job, which the job's owner may then drop. */
+    public Pieces forJob(UUID job) {
+        return new Pieces(pool, time, retryPolicy, List.of(UploadClaim.jobMark(job)));
     }
 
     /** Returns a stream that computes the reference of a blob without storing the blob. */
     public static BlobOutputStream referenceOnly() {
-        return new BlobOutputStream(null);
+        return new BlobOutputStream(null, List.of());
     }
 
     private ReconnectingChannel line(LongPredicate shouldRetry) {
@@ -78,7 +85,7 @@ public final class Pieces implements AutoCloseable {
      * {@link BlobOutputStream#finish} returns the reference to the blob.
      */
     public BlobOutputStream store() {
-        return new BlobOutputStream(line(retryPolicy));
+        return new BlobOutputStream(line(retryPolicy), marks);
     }
 
     /**
@@ -194,6 +201,9 @@ public final class Pieces implements AutoCloseable {
     private static List<List<ChunkHash>> parts(ReconnectingChannel line, BlobReference blob) throws IOException {
         Set<ChunkHash> names = new LinkedHashSet<>();
         collect(line, blob, names);
+        if (names.stream().anyMatch(UploadClaim::isMark)) { // which would change the meaning of a request
+            throw new ChunkNotFoundException(blob.root());
+        }
         List<ChunkHash> all = List.copyOf(names);
         List<List<ChunkHash>> parts = new ArrayList<>();
         for (int from = 0; from < all.size(); from += CHUNKS_PER_REQUEST) {

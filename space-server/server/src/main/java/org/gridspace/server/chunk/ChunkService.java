@@ -15,11 +15,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.client.session.Endpoint;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.keys.Identity;
-import org.gridspace.server.chunk.LenderUploads.Uploader;
+import org.gridspace.server.chunk.MemberUploads.Share;
+import org.gridspace.server.chunk.MemberUploads.Uploader;
 import org.gridspace.server.memory.FatalErrors;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Refusal;
@@ -85,7 +87,7 @@ public final class ChunkService implements AutoCloseable {
         }
     }
 
-    private synchronized ChunkStore store() throws IOException {
+    synchronized ChunkStore store() throws IOException {
         ChunkStore present = store;
         if (closed) {
             throw new IOException("the host is shutting down");
@@ -103,14 +105,14 @@ public final class ChunkService implements AutoCloseable {
 
     /** Makes sure that uploads are dropped when their jobs have ended. Nothing runs while no lender has any. */
     private void sweepLater(ChunkStore here) {
-        if (!closed && !here.uploads().uploaders().isEmpty() && isSweepDue.compareAndSet(false, true)) {
+        if (!closed && !here.uploads().lenders().isEmpty() && isSweepDue.compareAndSet(false, true)) {
             forClients.schedule(() -> sweep(here), SWEEP_SECONDS, TimeUnit.SECONDS);
         }
     }
 
     private void sweep(ChunkStore here) {
         isSweepDue.set(false);
-        for (Uploader lender : here.uploads().uploaders()) {
+        for (Uploader lender : here.uploads().lenders()) {
             lender.areJobsOver()
                     .thenAcceptAsync(
                             areOver -> drop(areOver ? here.uploads().removeAll(lender) : List.of(), lender),
@@ -151,10 +153,10 @@ public final class ChunkService implements AutoCloseable {
             ask(request, null, receiver);
         }
 
-        /** @param lender the lender to whom the references that the request adds are charged, or null */
-        public void ask(PieceRequest request, @Nullable Uploader lender, Consumer<Reply> receiver) {
+        /** @param member the sender, or null for another host, a mere reader, or a grid without credentials */
+        public void ask(PieceRequest request, @Nullable Uploader member, Consumer<Reply> receiver) {
             try {
-                threads.execute(() -> receiver.accept(answer(request, lender)));
+                threads.execute(() -> receiver.accept(answer(request, member)));
             } catch (RejectedExecutionException e) {
                 receiver.accept(shuttingDown(request));
             }
@@ -165,9 +167,9 @@ public final class ChunkService implements AutoCloseable {
          * would swallow the exception.
          */
         @SuppressWarnings("checkstyle:IllegalCatch")
-        private Reply answer(PieceRequest request, @Nullable Uploader lender) {
+        private Reply answer(PieceRequest request, @Nullable Uploader member) {
             try {
-                Reply reply = lender == null ? reply(request) : charged(request, lender);
+                Reply reply = member == null ? reply(request) : reply(request, member);
                 if (reply instanceof Reply.PieceIs piece) {
                     sentBytes.add(piece.bytes().length);
                 }
@@ -198,58 +200,46 @@ public final class ChunkService implements AutoCloseable {
             return new Reply.Refused(request.sequence(), Refusal.UNREACHABLE, "the host is shutting down");
         }
 
-        /** Executes a lender's request. It drops only its own references. New ones are recorded first, and those that were not added are removed. */
-        private Reply charged(PieceRequest request, Uploader lender) throws IOException {
+        /** Executes a member's request. A member drops only the references that it has added or claimed here. */
+        private Reply reply(PieceRequest request, Uploader by) throws IOException {
             ChunkStore here = store();
-            if (request instanceof PieceRequest.Drop drop) {
+            UploadClaim claim = UploadClaim.in(request);
+            if (claim != null) {
+                List<ChunkHash> rest = new ArrayList<>(claim.names());
+                rest.removeAll(here.uploads().claim(by, claim, here::length));
+                return new Reply.PiecesMissing(request.sequence(), rest);
+            } else if (request instanceof PieceRequest.Drop drop) {
                 List<ChunkHash> own = here.uploads()
-                        .release(each -> each.name().equals(lender.member().name()), drop.names());
+                        .release(each -> each.member().name().equals(by.member().name()), drop.names());
                 return own.isEmpty()
                         ? new Reply.Done(drop.sequence())
                         : reply(new PieceRequest.Drop(drop.sequence(), own));
+            } else if (request instanceof PieceRequest.Put put) {
+                return upload(request, by, List.of(put.name()), name -> put.bytes().length);
             }
-            List<ChunkHash> names = request instanceof PieceRequest.Put put
-                    ? List.of(put.name())
-                    : ((PieceRequest.Find) request).names();
-            List<ChunkHash> unused = new ArrayList<>();
-            long capacity = here.capacity();
-            try {
-                for (ChunkHash name : names) {
-                    int length = request instanceof PieceRequest.Put put ? put.bytes().length : here.length(name);
-                    if (!here.uploads().tryAdd(lender, name, length, capacity)) {
-                        return new Reply.Refused(
-                                request.sequence(),
-                                Refusal.UNREACHABLE, // the lender tries again while programs read its earlier results
-                                lender.member()
-                                        + " has no room for more results that have not been read. A lender may use a quarter of the host's "
-                                        + (capacity >> 20) + " MiB for large values, and all lenders half");
-                    }
-                    unused.add(name);
-                }
-                Reply reply = reply(request);
-                if (reply instanceof Reply.PiecesMissing missing) {
-                    unused = missing.names();
-                } else if (reply instanceof Reply.Done) {
-                    unused = List.of();
-                }
-                return reply;
-            } finally {
-                unused.forEach(name -> here.uploads().remove(lender, name));
-                sweepLater(here);
-            }
+            return request instanceof PieceRequest.Find find
+                    ? upload(request, by, find.names(), here::length)
+                    : reply(request);
         }
 
-        /** The lender may have uploaded to an earlier leader, so all hosts are asked. */
-        private Reply claim(ChunkStore here, UploadClaim claim, long sequence) {
-            List<ChunkHash> rest = new ArrayList<>(claim.names());
-            rest.removeAll(here.uploads().claim(claim));
-            if (!rest.isEmpty()) {
-                var ofRest = new UploadClaim(claim.worker(), rest);
-                others.broadcastOnce(host -> host.ask(ofRest::toRequest).answer())
-                        .answers()
-                        .forEach(reply -> rest.removeAll(ofRest.takenOverIn(reply)));
+        private Reply upload(PieceRequest request, Uploader by, List<ChunkHash> names, ToIntFunction<ChunkHash> length)
+                throws IOException {
+            ChunkStore here = store();
+            if (by.share() != Share.PROGRAM && !here.uploads().hasRoom(by, names, length, here.capacity())) {
+                return new Reply.Refused(
+                        request.sequence(),
+                        Refusal.UNREACHABLE, // the worker tries again while programs read its earlier results
+                        by.share().refusal(by.member(), here.capacity()));
             }
-            return new Reply.PiecesMissing(sequence, rest);
+            Reply reply = reply(request);
+            if (!(reply instanceof Reply.Refused)) {
+                List<ChunkHash> missing = reply instanceof Reply.PiecesMissing some ? some.names() : List.of();
+                names.stream()
+                        .filter(name -> !missing.contains(name))
+                        .forEach(name -> here.uploads().add(by, name, length.applyAsInt(name)));
+                sweepLater(here);
+            }
+            return reply;
         }
 
         private Reply reply(PieceRequest request) throws IOException {
@@ -257,7 +247,7 @@ public final class ChunkService implements AutoCloseable {
             long sequence = request.sequence();
             UploadClaim claim = UploadClaim.in(request);
             if (claim != null) {
-                return claim(here, claim, sequence);
+                return new Reply.PiecesMissing(sequence, claim.names()); // only a member can take references over
             } else if (request instanceof PieceRequest.Find find) {
                 List<ChunkHash> missing = here.missing(find.names());
                 others.broadcast(host -> new ChunkReplicator(here, host).find(find.names()));

@@ -58,7 +58,7 @@ public final class ChunkStore {
     private final Map<ChunkHash, StoredChunk> all = new ConcurrentHashMap<>();
 
     private final AtomicLong bytes = new AtomicLong();
-    private final LenderUploads uploads = new LenderUploads();
+    private final MemberUploads uploads = new MemberUploads();
     private final AtomicLong unfinished = new AtomicLong();
 
     /**
@@ -78,6 +78,9 @@ public final class ChunkStore {
         }
 
         StoredChunk addReferences(int more) {
+            if (references == UNKNOWN_REFERENCES) {
+                return this;
+            }
             return new StoredChunk(
                     length,
                     untilNanos,
@@ -126,8 +129,8 @@ public final class ChunkStore {
         return nanoTime.getAsLong() + RETENTION.toNanos();
     }
 
-    /** Returns the record of the references that lenders have added. */
-    LenderUploads uploads() {
+    /** Returns the record of the references that members have added. */
+    MemberUploads uploads() {
         return uploads;
     }
 

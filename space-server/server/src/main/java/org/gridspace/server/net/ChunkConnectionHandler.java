@@ -22,7 +22,8 @@ import org.gridspace.server.access.RequiredRights;
 import org.gridspace.server.access.Right;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.chunk.ChunkService;
-import org.gridspace.server.chunk.LenderUploads;
+import org.gridspace.server.chunk.MemberUploads;
+import org.gridspace.server.chunk.MemberUploads.Share;
 import org.gridspace.server.memory.FatalErrors;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.ClientPreface;
@@ -33,10 +34,12 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.ReplyCodec;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.RequestCodec;
+import org.gridspace.wire.UploadClaim;
 import org.gridspace.wire.WireFormatException;
 import org.gridspace.wire.WireLimits;
 import org.gridspace.wire.WireReader;
 import org.gridspace.wire.WireWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles a connection that transfers chunks of large values, once the connection's opening bytes (the preface) have
@@ -55,6 +58,9 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
     private final boolean isFromHost;
     private final FrameBuffer received;
     private final Future<?> idleCheck;
+    /** The job that the last lookup has named, for which the following chunks are uploaded. */
+    private @Nullable UUID announcedJob;
+
     private boolean busy;
     private boolean ended;
     private long lastActivityNanos = System.nanoTime();
@@ -161,40 +167,49 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
             Set<Right> rights = permits.of(member);
             Right ofOthers = rights.contains(Right.REPLICATE) ? null : Right.REPLICATE;
             Right missing = isFromHost ? ofOthers : RequiredRights.missing(request, rights);
-            if (!isFromHost
-                    && request instanceof PieceRequest.Drop
-                    && rights.contains(Right.RUN_JOBS)
-                    && !rights.contains(Right.WRITE)) {
-                chunkSession.ask(request, new LeaseHolder(member, Set.of(), loop), this::answer);
-                return;
-            } else if (missing != null) {
+            boolean isDrop = request instanceof PieceRequest.Drop;
+            if (missing != null && (isFromHost || !isDrop || !rights.contains(Right.RUN_JOBS))) {
                 answer(new Reply.Refused(request.sequence(), Refusal.DENIED, permits.refusal(member, missing)));
                 return;
-            } else if (!isFromHost
-                    && !rights.contains(Right.WRITE)
-                    && (request instanceof PieceRequest.Put
-                            || request instanceof PieceRequest.Find && rights.contains(Right.RUN_JOBS))) {
-                upload(request, member);
+            } else if (!isFromHost && (rights.contains(Right.WRITE) || rights.contains(Right.RUN_JOBS))) {
+                Share ofWriter = rights.contains(Right.SUBMIT_JOBS) ? Share.PROGRAM : Share.WORKER;
+                ask(request, member, rights.contains(Right.WRITE) ? ofWriter : Share.LENDER);
                 return;
             }
         }
         chunkSession.ask(request, this::answer);
     }
 
-    /** The refusal is temporary, because a worker has no lease for a moment when its batch is split. */
-    private void upload(PieceRequest request, Member lender) {
-        Set<UUID> jobs = loop.service().isOpen() ? loop.service().jobs().leasedBy(lender) : Set.of();
-        if (jobs.isEmpty()) {
-            answer(new Reply.Refused(
-                    request.sequence(),
-                    Refusal.UNREACHABLE,
-                    lender + " may upload only to the leader of the space, and only while it has leased a task"));
-        } else {
-            chunkSession.ask(request, new LeaseHolder(lender, jobs, loop), this::answer);
+    /**
+     * Executes the request of a member that may upload. With a limit, it uploads only to the leader, because each host
+     * counts for itself. A refusal is temporary, because a worker has no lease for a moment when its batch is split.
+     */
+    private void ask(PieceRequest request, Member member, Share share) {
+        if (request instanceof PieceRequest.Find find) {
+            announcedJob = UploadClaim.jobIn(find);
         }
+        Set<UUID> jobs = announcedJob == null ? Set.of() : Set.of(announcedJob);
+        if (share != Share.PROGRAM && (request instanceof PieceRequest.Find || request instanceof PieceRequest.Put)) {
+            boolean mayUpload = loop.service().isOpen();
+            if (mayUpload && share == Share.LENDER) {
+                Set<UUID> leased = loop.service().jobs().leasedBy(member);
+                jobs = !jobs.isEmpty() && leased.containsAll(jobs) ? jobs : leased;
+                mayUpload = !jobs.isEmpty();
+            }
+            if (!mayUpload) {
+                answer(new Reply.Refused(
+                        request.sequence(),
+                        Refusal.UNREACHABLE,
+                        member + " may upload only to the leader of the space"
+                                + (share == Share.LENDER ? ", and only while it has leased a task" : "")));
+                return;
+            }
+        }
+        chunkSession.ask(request, new Sender(member, share, jobs, loop), this::answer);
     }
 
-    private record LeaseHolder(Member member, Set<UUID> jobs, SpaceEventLoop loop) implements LenderUploads.Uploader {
+    private record Sender(Member member, Share share, Set<UUID> jobs, SpaceEventLoop loop)
+            implements MemberUploads.Uploader {
         @Override
         public CompletableFuture<Boolean> areJobsOver() {
             return loop.ask(() -> jobs.stream().noneMatch(loop.service().jobs()::isRunning))

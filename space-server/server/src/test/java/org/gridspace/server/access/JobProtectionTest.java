@@ -39,7 +39,6 @@ import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.task.TaskAttempt;
 import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.task.TaskProgress;
-import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.FoundEntry;
@@ -47,8 +46,6 @@ import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
-import org.gridspace.wire.ClientPreface;
-import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
@@ -430,13 +427,6 @@ class JobProtectionTest extends JobScenario {
         assertDenied(worker.take(new ThanksEntry()));
         assertDenied(open(Role.USER).take(ThanksEntry.template("owner")));
         assertAccepted(worker.take(ThanksEntry.template("owner")));
-    }
-
-    @Test
-    void chunks_cannotBeDroppedByWorkers() throws Exception {
-        List<ChunkHash> names = List.of(ChunkHash.of(new byte[1]));
-        assertDenied(connect(Role.WORKER, ClientPreface.FOR_CHUNKS).ask(n -> new PieceRequest.Drop(n, names)));
-        assertAccepted(connect(Role.USER, ClientPreface.FOR_CHUNKS).ask(n -> new PieceRequest.Drop(n, names)));
     }
 
     @ParameterizedTest

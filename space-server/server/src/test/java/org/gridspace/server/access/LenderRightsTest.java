@@ -115,7 +115,7 @@ class LenderRightsTest extends JobScenario {
      * The bounds of all that a lender may write: the bytes of one entry, the number of entries, and the longest lease in
      * seconds, for a job with the default lease. Every entry also counts toward the lender's share of the space, which is
      * an eighth of the host's heap, and "share" means that only this limits it. Large results are in {@code
-     * LenderUploadsTest}, and shared objects and entry types in {@code LenderStateRulesTest}.
+     * MemberUploadsTest}, and shared objects and entry types in {@code LenderStateRulesTest}.
      */
     private static final String BOUNDS = """
             ChunkHolderEntry   | 256   | 1024  | %d

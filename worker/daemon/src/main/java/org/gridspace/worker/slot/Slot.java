@@ -336,7 +336,7 @@ public final class Slot implements Runnable {
             task.printsTo(outputForwarder);
             BlockedTaskDetector blockDetector = shared.blockedTaskMonitor().begins(task, child);
             var parts = new ResultAssembler(
-                    client.pieces(),
+                    client.pieces().forJob(job.id()),
                     shared.answers(),
                     task.entry().subtask != null,
                     task.trust().key());
