@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
+import org.gridspace.task.sync.GridSemaphore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,5 +92,56 @@ class FailOnWarningsIT {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll(OPTION, "a doubtful value");
         assertThatThrownBy(() -> strict.broadcast(value)).hasMessageContaining(OPTION);
+    }
+
+    @Test
+    void submit_valueOfANamedMapModifiedByTheTask_fails() {
+        Map<String, AtomicLong> visits = grid.map("visits");
+
+        assertThatThrownBy(strict.submit(() -> visits.computeIfAbsent("home", key -> new AtomicLong())
+                        .incrementAndGet())::get)
+                .hasMessageContainingAll(OPTION, "This task changes", "AtomicLong");
+    }
+
+    @Test
+    void submit_valueOfANamedMapModifiedByTheProgram_isRefused() {
+        Map<String, List<Integer>> lists = grid.map("lists");
+        lists.put("a", new ArrayList<>());
+        Callable<Integer> size = () -> lists.get("a").size();
+        assertThat(strict.submit(size).join()).isZero();
+
+        lists.get("a").add(1);
+
+        assertThatThrownBy(() -> strict.submit(size)).hasMessageContainingAll(OPTION, "This program changes");
+    }
+
+    @Test
+    void submit_whileTheProgramHoldsAPermitAndALock_worksWithoutWarning() {
+        GridSemaphore permits = grid.semaphore("held", 2);
+        Lock reading = grid.readWriteLock("held").readLock();
+        permits.acquireUninterruptibly();
+        reading.lock();
+
+        strict.submit(() -> {
+                    reading.lock();
+                    permits.acquireUninterruptibly();
+                    permits.release(2);
+                    reading.unlock();
+                })
+                .join();
+
+        reading.unlock();
+        assertThat(permits.availablePermits()).isEqualTo(2);
+    }
+
+    @Test
+    void submit_tasksThatReturnOrThrowWithAPermit_useUpAQuota() {
+        GridSemaphore quota = grid.semaphore("quota", 3);
+
+        assertThat(strict.submit(() -> quota.tryAcquire()).join()).isTrue();
+        assertThatThrownBy(strict.submit(() -> quota.tryAcquire() && Integer.parseInt("x") > 0)::get)
+                .hasCauseInstanceOf(NumberFormatException.class); // in both attempts
+
+        assertThat(strict.submit(() -> quota.tryAcquire()).join()).isFalse();
     }
 }

@@ -8,6 +8,7 @@ import org.gridspace.client.session.Session;
 import org.gridspace.code.SharedValues;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.failure.LeaseExpired;
+import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.keys.Identity;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.HeapFailure.Reason;
@@ -178,6 +179,26 @@ public final class HeapCalls implements HeapPort {
                 null, (sequence, version) -> new HeapRequest.FindHeap(sequence, name, proposed, leaseMillis)));
     }
 
+    /**
+     * Extends or ends the lease of a named heap.
+     *
+     * @param leaseMillis see {@link HeapRequest.RenewHeap}
+     * @return the remaining lease in milliseconds, which is {@link HeapRequest.RenewHeap#KEEP} for a kept heap
+     * @throws HeapFailure if the heap does not exist, or the space refuses the request or cannot be reached
+     */
+    public long renew(HeapId heap, long leaseMillis) {
+        SpaceClient client = client();
+        if (open(client).version() < HeapRequest.RenewHeap.SINCE) {
+            throw new HeapFailure(
+                    Reason.REFUSED,
+                    "the space " + client.address()
+                            + " cannot keep or remove named objects until all of its hosts run this release",
+                    null);
+        }
+        return HeapReplyTranslator.lease(
+                sendWithRetry(null, (sequence, version) -> new HeapRequest.RenewHeap(sequence, heap, leaseMillis)));
+    }
+
     @Override
     public void shares(Class<?> type) {
         values.shares(type);
@@ -211,6 +232,11 @@ public final class HeapCalls implements HeapPort {
     @Override
     public Object session() {
         return present;
+    }
+
+    @Override
+    public void warn(String warning) {
+        DifferenceWarnings.report(warning);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.net.UnknownHostException;
 import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -291,6 +292,17 @@ final class ConnectedGrid implements HostedGrid {
     }
 
     @Override
+    public <T> T keep(T object) {
+        named().synchronizers().keep(Objects.requireNonNull(object));
+        return object;
+    }
+
+    @Override
+    public void remove(Object object) {
+        named().synchronizers().remove(Objects.requireNonNull(object));
+    }
+
+    @Override
     public GridExecutor executor(String job, JobOptions options) {
         space.refresh();
         var master = new JobMaster(session, job, options);
@@ -321,13 +333,23 @@ final class ConnectedGrid implements HostedGrid {
 
     @Override
     public void close() {
-        closed = true;
+        NamedObjects used;
+        synchronized (this) {
+            used = closed ? null : named;
+            closed = true;
+        }
         space.close();
         open.forEach(SpaceExecutor::onGridClosed);
         long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
         try {
             for (SpaceExecutor executor : open) {
                 executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            }
+            if (used != null) {
+                used.synchronizers()
+                        .leave(
+                                session.placement() == WorkerPlacement.STANDING,
+                                warning -> LOG.log(System.Logger.Level.WARNING, warning));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // stop waiting; remaining entries expire

@@ -92,6 +92,16 @@ public abstract class ForwardingGrid implements Grid {
     }
 
     @Override
+    public <T> T keep(T object) {
+        return grid.keep(object);
+    }
+
+    @Override
+    public void remove(Object object) {
+        grid.remove(object);
+    }
+
+    @Override
     public GridExecutor executor(String job, JobOptions options) {
         return grid.executor(job, options);
     }

@@ -249,7 +249,7 @@ public interface Grid extends AutoCloseable {
      *
      * <p>The following also applies to semaphores, latches, barriers, atomic variables, maps and queues. The first
      * program that requests the object creates it, and it is removed one minute after the last program has stopped
-     * using it. Anything that a process holds is released when the process exits.
+     * using it, unless it is {@linkplain #keep kept}. Anything that a process holds is released when the process exits.
      *
      * @param name the name of the lock, 1 to 240 characters; objects of different kinds, such as a lock and a map, are
      *     unrelated even if they have the same name
@@ -357,6 +357,39 @@ public interface Grid extends AutoCloseable {
      * @return the queue
      */
     <E> BlockingQueue<E> queue(String name, int capacity);
+
+    /**
+     * Keeps a named map, queue or atomic variable until a program {@linkplain #remove removes} it, even while no
+     * program uses it. Like an entry, it survives restarts of a durable or replicated space, and is part of backups.
+     *
+     * <pre>{@code
+     * ConcurrentMap<String, Long> visits = grid.keep(grid.map("visits"));
+     * }</pre>
+     *
+     * @param <T> the type of the object
+     * @param object a result of {@link #map}, {@link #queue}, {@link #atomicLong} or {@link #atomicReference}
+     * @return the same object
+     * @throws IllegalArgumentException if the object is not such a result of this grid
+     * @throws org.gridspace.task.heap.HeapFailure if the object has been removed, if the space already keeps 5,000
+     *     objects or cannot be reached, or if some of its hosts still run an earlier release
+     */
+    default <T> T keep(T object) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot keep named objects");
+    }
+
+    /**
+     * Removes a named map, queue or atomic variable with its contents, whether or not it is {@linkplain #keep kept}.
+     * Its operations then fail in all programs and tasks, and the next request for its name creates a new object.
+     * Removing an object twice has no effect.
+     *
+     * @param object a result of {@link #map}, {@link #queue}, {@link #atomicLong} or {@link #atomicReference}
+     * @throws IllegalArgumentException if the object is not such a result of this grid
+     * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached, or if some of its hosts still run an
+     *     earlier release
+     */
+    default void remove(Object object) {
+        throw new UnsupportedOperationException(getClass().getName() + " cannot remove named objects");
+    }
 
     /**
      * Starts a job with the {@linkplain JobOptions#standard default options}.

@@ -1,6 +1,8 @@
 package org.gridspace.grid;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -9,6 +11,7 @@ import org.gridspace.job.JobKey;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
+import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.travel.TaskDataKey;
@@ -55,13 +58,24 @@ final class NamedHeapRegistry {
     }
 
     /** A heap and its named root object. */
-    record Root(SharedHeap heap, HeapObject object) {}
+    record Root(Connection connection, HeapObject object) {
+        SharedHeap heap() {
+            return connection.heap;
+        }
+
+        /** See {@link HeapCalls#renew}. */
+        long renew(long leaseMillis) {
+            return connection.calls.renew(connection.id, leaseMillis);
+        }
+    }
+
+    /** An open heap. */
+    record Connection(HeapId id, HeapCalls calls, SharedHeap heap) {}
 
     /** The state of one name in this process. */
     private final class NamedHeap {
         private final ReentrantLock opening = new ReentrantLock();
-        private @Nullable SharedHeap heap; // guarded by opening
-        private volatile Runnable end = () -> {};
+        private volatile @Nullable Connection connection; // written under opening
         private volatile @Nullable Root root;
         private volatile @Nullable Thread creatingThread;
 
@@ -72,7 +86,7 @@ final class NamedHeapRegistry {
         @Nullable
         Root present() {
             Root its = root;
-            return its == null || its.heap.isOver() ? null : its;
+            return its == null || its.heap().isOver() ? null : its;
         }
 
         boolean isBeingCreatedByCurrentThread() {
@@ -84,13 +98,18 @@ final class NamedHeapRegistry {
          * between them.
          */
         Root find(String name, Supplier<HeapCalls> calls, Supplier<? extends HeapObject> first) {
-            SharedHeap its = open(name, calls);
-            var found = new Root(its, its.root(ROOT, () -> make(first)));
+            Connection its = open(name, calls);
+            var found = new Root(its, its.heap.root(ROOT, () -> make(name, its, first)));
             root = found;
             return found;
         }
 
-        private HeapObject make(Supplier<? extends HeapObject> first) {
+        private HeapObject make(String name, Connection its, Supplier<? extends HeapObject> first) {
+            if (!its.calls.find(name, HeapLimits.LEASE_MILLIS).equals(its.id)) {
+                its.heap.onRemoved(); // asking for the root has created a heap without a name in its place
+                throw new HeapFailure(
+                        HeapFailure.Reason.ENDED, name + " was removed while it was requested; request it again", null);
+            }
             creatingThread = Thread.currentThread();
             try {
                 return first.get();
@@ -99,21 +118,20 @@ final class NamedHeapRegistry {
             }
         }
 
-        private SharedHeap open(String name, Supplier<HeapCalls> calls) {
+        private Connection open(String name, Supplier<HeapCalls> calls) {
             opening.lock();
             try {
-                SharedHeap its = heap;
-                if (its == null || its.isOver()) {
-                    end.run();
+                Connection its = connection;
+                if (its != null && its.heap.isOver()) {
+                    its.heap.onRemoved();
+                    its = null;
+                }
+                if (its == null) {
                     HeapCalls heapCalls = calls.get();
                     HeapId id = heapCalls.find(name, HeapLimits.LEASE_MILLIS);
-                    SharedHeap opened = SharedHeap.open(id, heapCalls, identity, HeapLimits.LEASE_MILLIS);
-                    end = () -> {
-                        heapCalls.close();
-                        opened.forget();
-                    };
-                    heap = opened;
-                    its = opened;
+                    its = new Connection(
+                            id, heapCalls, SharedHeap.open(id, heapCalls, identity, HeapLimits.LEASE_MILLIS));
+                    connection = its;
                 }
                 return its;
             } finally {
@@ -157,8 +175,23 @@ final class NamedHeapRegistry {
         return namedHeap.find(qualifiedName, calls, first);
     }
 
+    /** Returns the heaps that this program is using. */
+    List<SharedHeap> inUse() {
+        return namedHeaps.values().stream()
+                .map(NamedHeap::present)
+                .filter(Objects::nonNull)
+                .map(Root::heap)
+                .toList();
+    }
+
     /** Abandons all heaps because the space is about to stop. */
     void forget() {
-        namedHeaps.values().forEach(namedHeap -> namedHeap.end.run());
+        for (NamedHeap namedHeap : namedHeaps.values()) {
+            Connection its = namedHeap.connection;
+            if (its != null) {
+                its.calls.close();
+                its.heap.forget();
+            }
+        }
     }
 }

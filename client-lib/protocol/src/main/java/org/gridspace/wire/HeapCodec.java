@@ -29,6 +29,7 @@ final class HeapCodec {
                         sequence, new HeapReading(readHeap(in), in.u64(), in.number(), in.number(), readPosition(in)));
             case Opcode.FIND_HEAP ->
                 new HeapRequest.FindHeap(sequence, in.string(HeapLimits.NAME, "heap name"), readHeap(in), in.number());
+            case Opcode.RENEW_HEAP -> new HeapRequest.RenewHeap(sequence, readHeap(in), in.number());
             default -> ChunkCodec.read(opcode, sequence, in);
         };
     }

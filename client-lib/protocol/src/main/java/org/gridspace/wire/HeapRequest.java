@@ -102,4 +102,30 @@ public sealed interface HeapRequest extends Operation {
             return handlers.heaps().findHeap(this, context);
         }
     }
+
+    /**
+     * Extends or ends the lease of a named heap. Reply: {@link Reply.Granted}.
+     *
+     * @param leaseMillis the minimum time from now for which the heap is retained, or {@link #KEEP} or {@link #REMOVE}
+     */
+    record RenewHeap(long sequence, HeapId heap, long leaseMillis) implements HeapRequest, Rerunnable {
+        /** The first protocol version and feature level with this request. */
+        public static final int SINCE = 6;
+
+        /** The lease that keeps a heap until it is removed. */
+        public static final long KEEP = Long.MAX_VALUE;
+
+        /** The lease that removes a heap at once. */
+        public static final long REMOVE = 0;
+
+        @Override
+        public int since() {
+            return SINCE;
+        }
+
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.heaps().renewHeap(this, context);
+        }
+    }
 }

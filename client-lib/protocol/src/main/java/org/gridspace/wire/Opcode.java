@@ -55,6 +55,7 @@ final class Opcode {
     static final int READ_HEAP = 0x56;
     static final int FIND_HEAP = 0x57;
     static final int HOLDER_SYNC = 0x58;
+    static final int RENEW_HEAP = 0x59;
     static final int FIND_PIECES = 0x60;
     static final int PUT_PIECE = 0x61;
     static final int GET_PIECE = 0x62;

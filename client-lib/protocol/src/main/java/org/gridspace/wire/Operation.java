@@ -83,6 +83,7 @@ public sealed interface Operation extends Request
                     Request.Guarded,
                     HeapRequest.ReadHeap,
                     HeapRequest.FindHeap,
+                    HeapRequest.RenewHeap,
                     ClaimRequest.ListDead {
         @Override
         default boolean isDeduplicated() {

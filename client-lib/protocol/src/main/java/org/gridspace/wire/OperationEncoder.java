@@ -320,6 +320,13 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
         return out;
     }
 
+    @Override
+    public WireWriter renewHeap(HeapRequest.RenewHeap request, WireWriter out) {
+        HeapCodec.write(request.heap(), out.begin(Opcode.RENEW_HEAP, request.sequence()));
+        out.number(request.leaseMillis());
+        return out;
+    }
+
     private static WireWriter entry(NewEntry entry, WireWriter out) {
         out.number(entry.typeId());
         out.bytes(entry.fields());

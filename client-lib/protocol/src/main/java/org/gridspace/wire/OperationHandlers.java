@@ -124,6 +124,8 @@ public record OperationHandlers<C, R>(
         R readHeap(HeapRequest.ReadHeap request, C context);
 
         R findHeap(HeapRequest.FindHeap request, C context);
+
+        R renewHeap(HeapRequest.RenewHeap request, C context);
     }
 
     /** Handles requests that open a scoped session or withdraw a pending request. */

@@ -165,6 +165,7 @@ final class Samples {
         add(all, new ClaimRequest.WriteAfter(49, new NewEntry(2, FIELDS, 60_000), 750));
         add(all, new ClaimRequest.ListDead(50, TEMPLATES.get(0), 77));
         add(all, new ClaimRequest.Revive(51, TEMPLATES.get(0), 77, Long.MAX_VALUE, true));
+        add(all, new HeapRequest.RenewHeap(52, HEAP, HeapRequest.RenewHeap.KEEP));
         return all;
     }
 

@@ -1,6 +1,7 @@
 package org.gridspace.child;
 
 import java.util.concurrent.Callable;
+import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.task.heap.TaskHeaps;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,11 @@ final class SharedHeapBridge {
     /** Makes the given provider the source of shared objects for tasks. */
     static void install(JobSpaceProvider door) {
         TaskHeaps.install(door::heap);
+    }
+
+    /** Settles the permits of a task whose code has ended, and reports its differences from a thread. */
+    static void leave() {
+        TaskHeaps.leave(DifferenceWarnings::report);
     }
 
     /** Serializes a task's result and publishes the task's changes to shared objects. */

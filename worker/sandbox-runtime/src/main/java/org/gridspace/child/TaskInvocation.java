@@ -93,6 +93,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
             value = call(opened.task());
         } catch (Exception | Error e) {
             loader.advisor().explain(e);
+            leaveAfter(e);
             throw e;
         } finally {
             loader.advisor().onTaskEnd();
@@ -101,6 +102,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
             }
         }
         if (loader.usesSharedObjects()) {
+            SharedHeapBridge.leave();
             SharedHeapBridge.finish(jobHigh, jobLow, () -> {
                 write(value, result, loader);
                 return null;
@@ -111,6 +113,18 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         String lostChanges = opened.isWatched() ? Privileged.get(() -> opened.changes(value)) : null;
         if (lostChanges != null) {
             DifferenceWarnings.report(lostChanges);
+        }
+    }
+
+    /** A task that has run out of memory counts as killed, so its permits are returned. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // The task's own exception is the one to report.
+    private void leaveAfter(Throwable thrown) {
+        if (loader.usesSharedObjects() && !(thrown instanceof OutOfMemoryError)) {
+            try {
+                SharedHeapBridge.leave();
+            } catch (RuntimeException e) {
+                thrown.addSuppressed(e);
+            }
         }
     }
 

@@ -2,6 +2,8 @@ package org.gridspace.task.heap;
 
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,14 @@ public final class Cell extends HeapObject implements Woven {
 
     private transient @Nullable Object value;
     private transient long number;
-    private transient @Nullable Object own; // guarded by this
+    private transient volatile @Nullable Object own; // written under this
+
+    /** An action at the end of a task or program. */
+    @FunctionalInterface
+    public interface EndAction {
+        /** @param warnings receives each difference from threads, as a sentence without its subject */
+        void run(Consumer<String> warnings);
+    }
 
     /** Creates an empty cell. */
     public Cell() {}
@@ -141,10 +150,61 @@ public final class Cell extends HeapObject implements Woven {
      * copy of the cell.
      */
     public synchronized <T> T own(Class<T> type, Supplier<T> first) {
-        if (own == null) {
-            own = first.get();
+        Object present = own;
+        if (present == null) {
+            present = first.get();
+            own = present;
         }
-        return type.cast(own);
+        return type.cast(present);
+    }
+
+    /** Returns whether this copy of the cell belongs to a task in a sandbox process, rather than to a program. */
+    public boolean isInTask() {
+        ObjectNode its = node;
+        return its != null && its.heap.port().isOfTask();
+    }
+
+    /** Registers an action for the orderly end of the task or program that uses this copy of the cell. */
+    public void atEnd(EndAction action) {
+        ObjectNode its = node;
+        if (its != null) {
+            its.heap.endActions.add(action);
+        }
+    }
+
+    /**
+     * Watches a value that the program has got from, or stored in, the collection whose root is this cell. If the
+     * program modifies the value without storing it again, it gets a warning.
+     *
+     * @param key identifies the value's place in the collection
+     * @param isStored tests whether the local copy of the collection still refers to the value
+     */
+    public void watch(Object key, @Nullable Object element, BooleanSupplier isStored) {
+        ObjectNode its = node;
+        if (its != null
+                && element != null
+                && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
+            own(ValueWatcher.class, () -> {
+                        var watcher = new ValueWatcher(its.heap);
+                        atEnd(watcher::checkAll);
+                        return watcher;
+                    })
+                    .watch(key, element, isStored);
+        }
+    }
+
+    /** Stops watching the value in a place, because this process has replaced or removed it. */
+    public void unwatch(Object key) {
+        if (own instanceof ValueWatcher watcher) {
+            watcher.unwatch(key);
+        }
+    }
+
+    @Override
+    void onCaptured(HeapPort port) {
+        if (own instanceof ValueWatcher watcher && !port.isOfTask()) {
+            watcher.checkLatest(difference -> port.warn("This program " + difference));
+        }
     }
 
     /**

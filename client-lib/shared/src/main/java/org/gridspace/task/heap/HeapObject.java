@@ -113,6 +113,9 @@ public abstract class HeapObject implements Serializable {
         if (its != null && its.published && (unpublished == null || its.heap != unpublished.heap)) {
             if (unpublished != null) {
                 unpublished.heap.port().shares(getClass());
+                if (unpublished.areSent()) {
+                    onCaptured(its.heap.port());
+                }
             }
             return SharedReference.to(its);
         } else if (unpublished != null) {
@@ -122,6 +125,9 @@ public abstract class HeapObject implements Serializable {
                 getClass().getName() + ": a shared object can be serialized only with a task that"
                         + " captures it or in a field of another shared object");
     }
+
+    /** Called when a task, or a value in another heap, captures this object of the heap with the given port. */
+    void onCaptured(HeapPort port) {}
 
     /** Returns an accessor that reads and writes this object's fields by number. */
     final Woven fields() {

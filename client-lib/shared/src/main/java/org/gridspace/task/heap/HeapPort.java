@@ -91,4 +91,14 @@ public interface HeapPort {
     default RuntimeException lost(HeapFailure failure) {
         return failure;
     }
+
+    /** Returns whether this port serves a task in a sandbox process. */
+    default boolean isOfTask() {
+        return false;
+    }
+
+    /** Warns a program that it behaves differently than it would with threads. */
+    default void warn(String warning) {
+        System.getLogger(HeapPort.class.getName()).log(System.Logger.Level.WARNING, warning);
+    }
 }

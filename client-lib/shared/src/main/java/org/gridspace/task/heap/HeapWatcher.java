@@ -248,6 +248,12 @@ final class HeapWatcher implements Runnable {
         return stopped;
     }
 
+    /** Stops watching a heap that the space no longer has. Without cached monitors, each later use fails. */
+    synchronized void onRemoved() {
+        end();
+        kept.values().removeIf(Monitor::lose);
+    }
+
     synchronized void end() {
         stopped = true;
         heap.flusher().stop();

@@ -2,6 +2,8 @@ package org.gridspace.task.heap;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -25,6 +27,8 @@ final class LocalHeap {
     static final long SMALL_ARRAY_LENGTH = 4_096;
     /** Maximum number of attempts to send a step that refers to arrays which the space has removed. */
     private static final int MAX_ATTEMPTS = 4;
+
+    final Queue<Cell.EndAction> endActions = new ConcurrentLinkedQueue<>();
 
     private final HeapId id;
     private final HeapPort port;
@@ -476,7 +480,7 @@ final class LocalHeap {
             return gcRoots.perform(step);
         } catch (HeapFailure e) {
             if (e.reason() == HeapFailure.Reason.ENDED) {
-                watcher.end();
+                watcher.onRemoved();
             }
             throw e;
         }

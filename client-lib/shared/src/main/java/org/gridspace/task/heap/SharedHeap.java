@@ -3,6 +3,7 @@ package org.gridspace.task.heap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapStep;
@@ -117,6 +118,15 @@ public final class SharedHeap implements AutoCloseable {
         return new SharedHeap(heap);
     }
 
+    static void leaveAll(Consumer<String> warnings) {
+        HEAPS.values().forEach(heap -> new SharedHeap(heap).leave(warnings));
+    }
+
+    /** Runs the {@linkplain Cell#atEnd actions for the end} of the task or program. The heap remains usable. */
+    public void leave(Consumer<String> warnings) {
+        heap.endActions.forEach(action -> action.run(warnings));
+    }
+
     static void releaseAll() {
         HEAPS.values().forEach(heap -> heap.release(List.of()));
     }
@@ -209,6 +219,12 @@ public final class SharedHeap implements AutoCloseable {
      */
     public HeapObject root(long number, Supplier<? extends HeapObject> first) {
         return heap.resolver().root(number, first);
+    }
+
+    /** Stops using a heap that the space has removed. */
+    public void onRemoved() {
+        HEAPS.values().remove(heap);
+        heap.watcher().onRemoved();
     }
 
     /** Stops watching the heap because its space is about to shut down. Any later request fails. */

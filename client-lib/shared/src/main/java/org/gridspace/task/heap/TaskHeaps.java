@@ -2,6 +2,7 @@ package org.gridspace.task.heap;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,11 @@ public final class TaskHeaps {
     static @Nullable HeapPort port() {
         Supplier<HeapPort> host = HOST.get();
         return host == null ? null : host.get();
+    }
+
+    /** Runs the {@linkplain Cell#atEnd actions for the end} of a task whose code has returned or thrown. */
+    public static void leave(Consumer<String> warnings) {
+        SharedHeap.leaveAll(difference -> warnings.accept("This task " + difference));
     }
 
     /**

@@ -2,6 +2,7 @@ package org.gridspace.task.sync;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.gridspace.task.heap.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ final class Bucket {
 
     private static final int SPREAD = 0x9E3779B9;
 
-    private final Cell cell;
+    final Cell cell;
     private final int depth;
     private final List<Object> before;
 
@@ -55,11 +56,15 @@ final class Bucket {
         return cell.value() instanceof List<?> list && list.size() % 2 == 0 ? (List<Object>) list : List.of();
     }
 
-    static void clear(Cell cell) {
+    static void clear(Cell cell, Consumer<Object> removedKeys) {
         cell.enter();
         try {
-            if (!entries(cell).isEmpty()) {
+            List<Object> entries = entries(cell);
+            if (!entries.isEmpty()) {
                 cell.value(null);
+            }
+            for (int i = 0; i < entries.size(); i += 2) {
+                removedKeys.accept(entries.get(i));
             }
         } finally {
             cell.exit();
@@ -78,6 +83,9 @@ final class Bucket {
     @Nullable
     Object get(Object key) {
         int at = indexOf(key);
+        if (at < 0 && depth > 0 && !KeyHash.isPlain(key)) {
+            requireSameHashes(key);
+        }
         return at < 0 ? null : before.get(at + 1);
     }
 
@@ -93,7 +101,7 @@ final class Bucket {
         } else if (value != null && at >= 0) {
             entries.set(at + 1, value);
         } else if (value != null) {
-            requireOwnHash(key);
+            KeyHash.requireFindable(key);
             entries.add(key);
             entries.add(value);
         }
@@ -123,21 +131,18 @@ final class Bucket {
     }
 
     /**
-     * Rejects a key that uses the identity hash code, because other processes would look for it in a different bucket.
+     * Explains a failed lookup in a bucket that holds a key for which this process would choose another bucket. The
+     * process that stored that key has computed another hash code for it.
      */
-    private static void requireOwnHash(Object key) {
-        if (key.hashCode() == System.identityHashCode(key) && !(key instanceof Enum) && isInherited(key.getClass())) {
-            throw new IllegalArgumentException("cannot use " + key.getClass().getName()
-                    + " as a key: it does not override hashCode, so other processes could not find it"
-                    + "; use a string, number, enum or record");
-        }
-    }
-
-    private static boolean isInherited(Class<?> type) {
-        try {
-            return type.getMethod("hashCode").getDeclaringClass() == Object.class;
-        } catch (NoSuchMethodException e) {
-            throw new IllegalStateException("internal error: cannot find the hashCode method of a map key's class", e);
+    private void requireSameHashes(Object key) {
+        int hash = hash(key);
+        for (int i = 0; i < before.size(); i += 2) {
+            if ((hash(before.get(i)) ^ hash) >>> Integer.SIZE - depth * PART_BITS != 0) {
+                throw KeyHash.refusal(
+                        before.get(i),
+                        "its hashCode has changed since it was stored, or differs between processes, as that of an enum"
+                                + " constant or a class does");
+            }
         }
     }
 }

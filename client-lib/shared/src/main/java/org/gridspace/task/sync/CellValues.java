@@ -12,14 +12,26 @@ import org.jspecify.annotations.Nullable;
 final class CellValues {
     private CellValues() {}
 
-    static void put(Cell cell, @Nullable Object value) {
+    /** Stores a value in a cell of the queue or reference with the given root, and watches the value. */
+    static void put(Cell root, Cell cell, @Nullable Object value) {
         boolean isWrapped = value instanceof SimpleImmutableEntry
                 || value != null && value.getClass().isArray();
         cell.value(isWrapped ? new SimpleImmutableEntry<>("", value) : value);
+        root.unwatch(cell);
+        watch(root, cell, value);
     }
 
     static @Nullable Object of(Cell cell) {
-        Object value = cell.value();
+        return unwrap(cell.value());
+    }
+
+    /** {@linkplain Cell#watch Watches} the value of a cell that belongs to the queue or reference with that root. */
+    @SuppressWarnings("ReferenceEquality") // an equal value is another copy
+    static void watch(Cell root, Cell cell, @Nullable Object value) {
+        root.watch(cell, value, () -> unwrap(cell.known()) == value);
+    }
+
+    private static @Nullable Object unwrap(@Nullable Object value) {
         return value instanceof SimpleImmutableEntry<?, ?> wrapped ? wrapped.getValue() : value;
     }
 }

@@ -36,7 +36,7 @@ public final class GridAtomicReference<V> implements Serializable {
         try {
             @Nullable V before = (V) CellValues.of(cell);
             @Nullable V after = function.apply(before);
-            CellValues.put(cell, after);
+            CellValues.put(cell, cell, after);
             return returnsNew ? after : before;
         } finally {
             cell.exit();
@@ -48,7 +48,9 @@ public final class GridAtomicReference<V> implements Serializable {
     public @Nullable V get() {
         cell.enter();
         try {
-            return (V) CellValues.of(cell);
+            Object value = CellValues.of(cell);
+            CellValues.watch(cell, cell, value);
+            return (V) value;
         } finally {
             cell.exit();
         }
@@ -79,7 +81,7 @@ public final class GridAtomicReference<V> implements Serializable {
         try {
             boolean equal = Objects.equals(CellValues.of(cell), expected);
             if (equal) {
-                CellValues.put(cell, value);
+                CellValues.put(cell, cell, value);
             }
             return equal;
         } finally {

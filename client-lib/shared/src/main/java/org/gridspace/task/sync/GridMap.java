@@ -51,6 +51,11 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
      * @param returnsNew whether to return the new value instead of the previous one
      */
     private @Nullable V change(Object key, Function<@Nullable V, @Nullable V> function, boolean returnsNew) {
+        return inBucket(key, bucket -> change(bucket, key, function, returnsNew));
+    }
+
+    /** Applies an operation to the bucket of a key, while holding the bucket's monitor. */
+    private <R> @Nullable R inBucket(Object key, Function<Bucket, @Nullable R> operation) {
         int hash = Bucket.hash(key);
         Cell cell = root;
         int depth = 0;
@@ -61,7 +66,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
                 try {
                     parts = Bucket.parts(cell);
                     if (parts == null) {
-                        return change(new Bucket(cell, depth), key, function, returnsNew);
+                        return operation.apply(new Bucket(cell, depth));
                     }
                 } finally {
                     cell.exit();
@@ -79,6 +84,8 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
         V after = function.apply(before);
         if (after != before || after != null) {
             bucket.put(key, after);
+            root.unwatch(key);
+            watch(bucket.cell, key, after);
         }
         return returnsNew ? after : before;
     }
@@ -86,30 +93,24 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     @Override
     @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
     public @Nullable V get(Object key) {
-        int hash = Bucket.hash(key);
-        Cell cell = root;
-        int depth = 0;
-        while (true) {
-            List<Cell> parts = Bucket.parts(cell);
-            if (parts == null) {
-                cell.enter();
-                try {
-                    parts = Bucket.parts(cell);
-                    if (parts == null) {
-                        return (V) new Bucket(cell, depth).get(key);
-                    }
-                } finally {
-                    cell.exit();
-                }
-            }
-            cell = parts.get(Bucket.part(hash, depth));
-            depth++;
-        }
+        return inBucket(key, bucket -> {
+            Object value = bucket.get(key);
+            watch(bucket.cell, key, value);
+            return (V) value;
+        });
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an equal value is another copy
+    private void watch(Cell bucket, Object key, @Nullable Object value) {
+        root.watch(
+                key,
+                value,
+                () -> bucket.known() instanceof List<?> all && all.stream().anyMatch(each -> each == value));
     }
 
     @Override
     public boolean containsKey(Object key) {
-        return get(key) != null;
+        return inBucket(key, bucket -> bucket.get(key)) != null;
     }
 
     @Override
@@ -189,7 +190,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     /** Removes all mappings. The operation is not atomic: it clears one hash bucket at a time. */
     @Override
     public void clear() {
-        buckets().forEachRemaining(Bucket::clear);
+        buckets().forEachRemaining(bucket -> Bucket.clear(bucket, root::unwatch));
     }
 
     @Override
@@ -203,7 +204,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
 
     @Override
     public boolean isEmpty() {
-        return !entrySet().iterator().hasNext();
+        return !keySet().iterator().hasNext();
     }
 
     @Override
@@ -249,14 +250,21 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     /** A weakly consistent iterator that returns the contents that each bucket has when it is reached. */
     private final class EntryIterator implements Iterator<Map.Entry<K, V>> {
         private final Iterator<Cell> buckets = buckets();
+        private final boolean givesValues;
+        private Cell bucket = root;
         private List<Object> entries = List.of();
         private int at;
         private @Nullable K last;
 
+        EntryIterator(boolean givesValues) {
+            this.givesValues = givesValues;
+        }
+
         @Override
         public boolean hasNext() {
             while (at >= entries.size() && buckets.hasNext()) {
-                entries = Bucket.entries(buckets.next());
+                bucket = buckets.next();
+                entries = Bucket.entries(bucket);
                 at = 0;
             }
             return at < entries.size();
@@ -272,6 +280,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
             V value = (V) entries.get(at + 1);
             at += 2;
             last = key;
+            watch(bucket, key, givesValues ? value : null);
             return new SimpleEntry<>(key, value) {
                 private static final long serialVersionUID = 1L;
 
@@ -297,7 +306,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     private final class Entries extends AbstractSet<Map.Entry<K, V>> {
         @Override
         public Iterator<Map.Entry<K, V>> iterator() {
-            return new EntryIterator();
+            return new EntryIterator(true);
         }
 
         @Override
@@ -338,10 +347,11 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
 
     /** An iterator over either the keys or the values. */
     private final class Sides<E> implements Iterator<E> {
-        private final Iterator<Map.Entry<K, V>> entries = new EntryIterator();
+        private final Iterator<Map.Entry<K, V>> entries;
         private final Function<Map.Entry<K, V>, E> side;
 
-        Sides(Function<Map.Entry<K, V>, E> side) {
+        Sides(Function<Map.Entry<K, V>, E> side, boolean givesValues) {
+            this.entries = new EntryIterator(givesValues);
             this.side = side;
         }
 
@@ -364,7 +374,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     private final class AllValues extends AbstractCollection<V> {
         @Override
         public Iterator<V> iterator() {
-            return new Sides<>(Map.Entry::getValue);
+            return new Sides<>(Map.Entry::getValue, true);
         }
 
         @Override
@@ -396,7 +406,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     private final class Keys extends AbstractSet<K> {
         @Override
         public Iterator<K> iterator() {
-            return new Sides<>(Map.Entry::getKey);
+            return new Sides<>(Map.Entry::getKey, false);
         }
 
         @Override

@@ -2,7 +2,6 @@ package org.gridspace.task.sync;
 
 import java.io.Serializable;
 import java.util.AbstractQueue;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.Objects;
 import java.util.Spliterator;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.task.heap.Cell;
@@ -143,7 +143,7 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
     public @Nullable E peek() {
         cell.enter();
         try {
-            return (E) new QueueRingBuffer(cell).first();
+            return (E) new QueueRingBuffer(cell).peek();
         } finally {
             cell.exit();
         }
@@ -178,42 +178,38 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
     @Override
     public int drainTo(Collection<? super E> target, int most) {
         Objects.requireNonNull(target);
-        if (target == this) {
+        if (target instanceof GridQueue<?> queue && queue.cell == cell) {
             throw new IllegalArgumentException("cannot drain a queue into itself");
         }
-        int count = 0;
-        while (count < most) {
-            List<E> batch = batch(Math.min(AT_ONCE, most - count));
-            if (batch.isEmpty()) {
-                break;
-            }
-            target.addAll(batch);
-            count += batch.size();
-        }
-        return count;
-    }
-
-    private List<E> batch(int most) {
-        List<E> batch = new ArrayList<>();
-        cell.enter();
-        try {
-            E next = next();
-            while (next != null) {
-                batch.add(next);
-                next = batch.size() < most ? next() : null;
-            }
-            return batch;
-        } finally {
-            cell.exit();
-        }
+        return drain(target::add, most);
     }
 
     @Override
     public void clear() {
-        List<E> gone = batch(AT_ONCE);
-        while (!gone.isEmpty()) {
-            gone = batch(AT_ONCE);
+        drain(element -> {}, Integer.MAX_VALUE);
+    }
+
+    /** Removes each element only after the receiver has accepted it, and returns their number. */
+    @SuppressWarnings("unchecked") // an element of the wrong type fails when the caller uses it
+    private int drain(Consumer<E> receiver, int most) {
+        int count = 0;
+        while (count < most) {
+            cell.enter();
+            try {
+                do {
+                    E element = (E) new QueueRingBuffer(cell).first();
+                    if (element == null) {
+                        return count;
+                    }
+                    receiver.accept(element);
+                    next();
+                    count++;
+                } while (count < most && count % AT_ONCE != 0);
+            } finally {
+                cell.exit();
+            }
         }
+        return count;
     }
 
     @Override
@@ -284,7 +280,9 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
             }
             canRemove = true;
             isNext = false;
-            return (E) slots.get(at++).element();
+            QueueRingBuffer.Slot slot = slots.get(at++);
+            CellValues.watch(cell, slot.cell(), slot.element());
+            return (E) slot.element();
         }
 
         @Override

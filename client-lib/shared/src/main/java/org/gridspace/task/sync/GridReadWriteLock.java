@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
+import java.util.function.Consumer;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.task.heap.Cell;
@@ -28,7 +29,6 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
     private final Cell cell;
     private final ReadLock reading = new ReadLock(this);
     private final WriteLock writing = new WriteLock(this);
-    private transient volatile @Nullable WaitQueue line;
 
     /** Creates a lock whose state is stored in the given cell. */
     @Internal
@@ -37,12 +37,14 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
     }
 
     WaitQueue line() {
-        WaitQueue its = line;
-        if (its == null) {
-            its = new WaitQueue(cell, this::isAvailable);
-            line = its;
+        return new WaitQueue(cell, this::isAvailable, this::warnIfHeld);
+    }
+
+    private void warnIfHeld(Consumer<String> warnings) {
+        if (cell.isInTask() && !line().own.holds.isEmpty()) {
+            warnings.accept("ends while it holds a read-write lock of the grid, so the lock is released. A thread would"
+                    + " keep it. Call unlock() in a finally block, or use a semaphore to pass a lock on");
         }
-        return its;
     }
 
     private boolean isAvailable(int mode) {

@@ -4,24 +4,23 @@ import java.io.Serializable;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.task.heap.Cell;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A distributed {@link java.util.concurrent.Semaphore} whose permits are shared by threads in all processes. The
  * semaphore is always fair.
  *
- * <p>When a process exits, the permits that it has acquired and not released are returned. As with the JDK class, a
- * process may release more permits than it has acquired, which adds new permits. Thread-safe.
+ * <p>As with the JDK class, a permit stays acquired after its task has returned or thrown, and any task or program may
+ * release it. When a program exits or a task is killed, the permits that it still holds are returned. Thread-safe.
  */
 @PublicApi
 public final class GridSemaphore implements Serializable {
     private static final long serialVersionUID = 1L;
 
     private final Cell cell;
-    private transient volatile @Nullable WaitQueue line;
 
     /**
      * Creates a semaphore whose state is stored in the given cell. The cell's number is the total number of permits.
@@ -44,12 +43,22 @@ public final class GridSemaphore implements Serializable {
     }
 
     private WaitQueue line() {
-        WaitQueue its = line;
-        if (its == null) {
-            its = new WaitQueue(cell, permits -> available() >= permits);
-            line = its;
+        return new WaitQueue(cell, permits -> available() >= permits, this::leave);
+    }
+
+    /** Leaves a task's permits acquired, as a thread would. A program gives up those that tasks have released. */
+    private void leave(Consumer<String> unusedWarnings) {
+        WaitQueue its = line();
+        if (its.own.held > 0) {
+            its.enter();
+            try {
+                if (cell.isInTask()) {
+                    its.disown(its.own.held);
+                }
+            } finally {
+                its.exit();
+            }
         }
-        return its;
     }
 
     private long available() {
@@ -165,6 +174,11 @@ public final class GridSemaphore implements Serializable {
             its.own.lost -= lost;
             if (more > 0) {
                 cell.number(cell.number() + more);
+                if (cell.isInTask()) {
+                    its.surplus(its.surplus() + more);
+                } else if (its.surplus() < 0) {
+                    its.surplus(Math.min(0, its.surplus() + more));
+                }
             }
             its.release(back);
             if (lost > 0) {

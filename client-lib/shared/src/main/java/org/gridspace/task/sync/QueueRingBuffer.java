@@ -118,7 +118,7 @@ final class QueueRingBuffer {
         }
         List<Cell> cells = cells(last);
         int tail = get(Part.TAIL);
-        CellValues.put(cells.get(tail), element);
+        CellValues.put(cell, cells.get(tail), element);
         if (tail + 1 < LENGTH) {
             set(Part.TAIL, tail + 1);
         } else {
@@ -154,6 +154,14 @@ final class QueueRingBuffer {
         }
     }
 
+    /** Returns the first element like {@link #first}, for a program that may modify it. */
+    @Nullable
+    Object peek() {
+        Object element = first();
+        CellValues.watch(cell, cells(first).get(get(Part.HEAD)), element);
+        return element;
+    }
+
     private void advance() {
         int head = get(Part.HEAD) + 1;
         if (head == LENGTH) {
@@ -176,7 +184,7 @@ final class QueueRingBuffer {
 
     /** Removes the element that is stored in the given cell. */
     void remove(Cell slot) {
-        slot.value(null);
+        CellValues.put(cell, slot, null);
         set(Part.SIZE, size() - 1);
         if (size() == 0) {
             save(last, last);

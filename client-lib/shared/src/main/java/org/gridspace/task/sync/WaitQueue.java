@@ -45,9 +45,13 @@ final class WaitQueue {
      */
     record Place(long process, long ticket, long group, int wish) {}
 
-    WaitQueue(Cell cell, Gate gate) {
+    /** Creates a view of the queue. A handle must not store it, or the tasks that capture the handle get a copy. */
+    WaitQueue(Cell cell, Gate gate, Cell.EndAction atEnd) {
         this.cell = cell;
-        this.own = cell.own(LocalLockState.class, LocalLockState::new);
+        this.own = cell.own(LocalLockState.class, () -> {
+            cell.atEnd(atEnd);
+            return new LocalLockState();
+        });
         this.gate = gate;
     }
 
@@ -67,6 +71,30 @@ final class WaitQueue {
         if (!left.isEmpty() || strays > 0) {
             release(strays);
         }
+        if (own.held > 0 && surplus() > 0 && !cell.isInTask()) {
+            disown((int) Math.min(own.held, surplus()));
+        }
+    }
+
+    /** Leaves permits acquired, but no longer by this process, so that they are not returned when it exits. */
+    void disown(int permits) {
+        release(permits);
+        cell.number(cell.number() - permits);
+        surplus(surplus() - permits);
+    }
+
+    /**
+     * Returns the number of permits that tasks have released without holding them, and that no program has yet
+     * subtracted from its claim. Permits that ended tasks have left acquired count as negative.
+     */
+    long surplus() {
+        return cell.value() instanceof List<?> numbers && numbers.size() % FIELDS == 1
+                ? number(numbers, numbers.size() - 1)
+                : 0;
+    }
+
+    void surplus(long now) {
+        store(places(), now);
     }
 
     void exit() {
@@ -311,12 +339,20 @@ final class WaitQueue {
     }
 
     void places(List<Place> now) {
+        store(now, surplus());
+    }
+
+    /** Stores the surplus after the last entry, where earlier releases ignore it. */
+    private void store(List<Place> now, long surplus) {
         List<Long> numbers = new ArrayList<>();
         for (Place place : now) {
             numbers.add(place.process);
             numbers.add(place.ticket);
             numbers.add(place.group);
             numbers.add((long) place.wish);
+        }
+        if (surplus != 0) {
+            numbers.add(surplus);
         }
         cell.value(numbers.isEmpty() ? null : List.copyOf(numbers));
     }

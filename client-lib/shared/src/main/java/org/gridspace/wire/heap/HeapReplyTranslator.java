@@ -36,6 +36,14 @@ public final class HeapReplyTranslator {
         throw failure(reply);
     }
 
+    /** Returns the remaining lease of a heap in milliseconds, or throws {@link HeapFailure} if the reply is an error. */
+    public static long lease(Reply reply) {
+        if (reply instanceof Reply.Granted granted) {
+            return granted.leaseMillis();
+        }
+        throw failure(reply);
+    }
+
     private static HeapFailure failure(Reply reply) {
         return reply instanceof Reply.Refused refused
                 ? new HeapFailure(reason(refused.reason()), refused.message(), null)

@@ -1,6 +1,7 @@
 package org.gridspace.task.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,18 @@ class KeyHashTest {
             }
         }
 
+        private record Reordered(Object hue, int litres, String name, String note) {
+            @Override
+            public boolean equals(Object other) {
+                return other instanceof Reordered that && hue == that.hue && name.equals(that.name);
+            }
+
+            @Override
+            public int hashCode() {
+                return Objects.hash(name, hue);
+            }
+        }
+
         private record Colour(Thread.State state, Object hue) {}
 
         private Keys() {}
@@ -50,6 +63,9 @@ class KeyHashTest {
                     colour,
                     new Colour(null, List.of(hue)),
                     new Paint(colour, 3),
+                    new Reordered(hue, 3, "wall", null),
+                    hue.getClass(),
+                    new Colour(null, hue.getClass()),
                     List.of(1, colour),
                     Set.of(colour),
                     Map.of(hue, colour),
@@ -77,6 +93,20 @@ class KeyHashTest {
         }
     }
 
+    private record ByOrdinal(Hue hue, String name) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof ByOrdinal that && hue == that.hue && name.equals(that.name);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * name.hashCode() + hue.ordinal();
+        }
+    }
+
+    private record Holder(Object part) {}
+
     private static List<Integer> hashes(Object hue) {
         List<Integer> hashes = new ArrayList<>();
         Keys.of(hue).forEach(key -> hashes.add(KeyHash.of(key)));
@@ -96,6 +126,24 @@ class KeyHashTest {
     void of_keysWithoutConstants_isWhatItWasBefore() {
         List.of("a", 7L, new Point(1, 2.5, "p"), new Loose("A", 1), List.of(1, 2), Set.of("x"), Map.of("a", 1))
                 .forEach(key -> assertThat(KeyHash.of(key)).isEqualTo(key.hashCode()));
+    }
+
+    @Test
+    void of_keyWithAConstantAndAStableHash_isWhatItWasBefore() {
+        var key = new ByOrdinal(Hue.GREEN, "a");
+
+        assertThat(KeyHash.of(key)).isEqualTo(key.hashCode());
+    }
+
+    @Test
+    void requireFindable_identityHashAtAnyDepth_isRefused() {
+        for (Object part : List.of(new int[1], new Object(), new StringBuilder())) {
+            for (Object key : List.of(part, List.of(part), Set.of(part), Optional.of(part), new Holder(part))) {
+                assertThatThrownBy(() -> KeyHash.requireFindable(key))
+                        .hasMessageContainingAll(part.getClass().getTypeName(), "hashCode");
+            }
+        }
+        Keys.of(Hue.RED).forEach(KeyHash::requireFindable);
     }
 
     @Test

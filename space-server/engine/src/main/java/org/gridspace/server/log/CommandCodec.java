@@ -7,6 +7,7 @@ import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +93,12 @@ public final class CommandCodec {
         if (form == null || nested && kind == LockCommandFormats.GUARDED) {
             throw source.malformed("unknown command kind " + kind);
         }
-        return form.reader().read(source);
+        Command command = form.reader().read(source);
+        if (command instanceof Command.OfSession asked
+                && WireRequestFormat.isFor(asked.request(), FeatureLevel.FIRST)) {
+            throw source.malformed("this request is valid only as a wire message in the log");
+        }
+        return command;
     }
 
     /**

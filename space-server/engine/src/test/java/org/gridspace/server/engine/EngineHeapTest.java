@@ -323,6 +323,11 @@ class EngineHeapTest extends HeapScenario {
     }
 
     @Test
+    void renew_belowLevel6_isRefused() {
+        refused(origin().asks(n -> new HeapRequest.RenewHeap(n, HEAP, 0)), Refusal.BAD_REQUEST);
+    }
+
+    @Test
     void stepOfAHolder_belowLevel3_isRefused() {
         refused(step(session).as(5).then(NOTHING), Refusal.BAD_REQUEST);
     }

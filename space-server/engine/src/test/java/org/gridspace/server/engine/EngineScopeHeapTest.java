@@ -35,6 +35,7 @@ class EngineScopeHeapTest extends ScopeScenario {
         assertOutOfScope(apply(inside().asks(n -> new HeapRequest.FindHeap(n, "scene", HEAP, 1_000))));
         apply(origin().asks(n -> new HeapRequest.FindHeap(n, "scene", HEAP, 1_000)));
         assertOutOfScope(apply(step(inside(), new HeapStep.End())));
+        assertOutOfScope(apply(inside().asks(n -> new HeapRequest.RenewHeap(n, HEAP, HeapRequest.RenewHeap.KEEP))));
         Outcome entered = apply(step(inside(), new HeapStep.Enter(1, 0)));
         assertThat(((Outcome.Synced) entered).news().token()).isPositive();
         assertThat(apply(step(origin(), new HeapStep.Enter(1, 1)))).isEqualTo(new Outcome.Blocked());

@@ -66,6 +66,7 @@ final class CommandSamples {
         var renewals = List.of(new RenewTransactions.Renewal(8, 750), new RenewTransactions.Renewal(9, EVER));
         all.add(ORIGIN.asks(n -> new RenewTransactions(n, renewals)));
         all.addAll(ofClaims());
+        all.add(ORIGIN.asks(n -> new HeapRequest.RenewHeap(n, new HeapId(1, 2), EVER)));
         return all;
     }
 

@@ -18,8 +18,10 @@ import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
@@ -57,7 +59,10 @@ final class RandomCommands {
 
     Command next() {
         Class<?> kind = kinds.get(random.nextInt(kinds.size()));
-        if (isOnlyAWireMessage(kind)) {
+        if (kind == HeapRequest.RenewHeap.class) {
+            var heap = new HeapId(number(), number());
+            return new Command.OfSession(natural(), new HeapRequest.RenewHeap(Math.max(1, number()), heap, natural()));
+        } else if (isOnlyAWireMessage(kind)) {
             long sequence = Math.max(1, number());
             return new Command.OfSession(
                     natural(),
@@ -69,7 +74,9 @@ final class RandomCommands {
 
     /** The log stores these requests only as wire messages, which have no negative numbers and no sequence number 0. */
     private static boolean isOnlyAWireMessage(Class<?> kind) {
-        return kind == RenewTransactions.class || ClaimRequest.class.isAssignableFrom(kind);
+        return kind == RenewTransactions.class
+                || kind == HeapRequest.RenewHeap.class
+                || ClaimRequest.class.isAssignableFrom(kind);
     }
 
     private Operation renewTransactions(long sequence) {

@@ -48,7 +48,7 @@ public final class RequiredRights {
                     PieceRequest.OpenInput.class,
                     PieceRequest.Find.class),
             EnumSet.of(Right.READ, Right.WRITE),
-            List.of(HeapRequest.Sync.class, HeapRequest.FindHeap.class),
+            List.of(HeapRequest.Sync.class, HeapRequest.FindHeap.class, HeapRequest.RenewHeap.class),
             Set.of(Right.WRITE),
             List.of(
                     ClaimRequest.WriteAfter.class,

@@ -254,6 +254,11 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         return other(sum, 0);
     }
 
+    @Override
+    public MemoryEstimate renewHeap(HeapRequest.RenewHeap request, MemoryEstimate sum) {
+        return sum;
+    }
+
     // ----- session state
 
     @Override

@@ -456,6 +456,7 @@ class LenderRightsTest extends JobScenario {
         denied(n -> new Request.AwaitSignal(n, "subtasks of 1", 1, "condition", 1));
         denied(n -> new Request.Signal(n, "subtasks of 1", 1, "condition", true));
         denied(n -> new HeapRequest.FindHeap(n, "counter", HEAP, LONG));
+        denied(n -> new HeapRequest.RenewHeap(n, HEAP, HeapRequest.RenewHeap.KEEP));
         denied(n -> new HeapRequest.Sync(
                 n,
                 new HeapStep(HEAP, 0, 0, List.of(), List.of(), List.of(), List.of(), new HeapStep.End(), List.of())));

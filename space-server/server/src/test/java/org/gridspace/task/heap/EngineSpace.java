@@ -131,6 +131,7 @@ final class EngineSpace implements AutoCloseable {
         private final ThreadLocal<Delay> delay = new ThreadLocal<>();
         private final List<ReferencedSharedObjects> sent = new CopyOnWriteArrayList<>();
         private volatile boolean isStopped;
+        private volatile boolean isTask;
         private final LocalHeap heap;
 
         private Process(long leaseMillis) {
@@ -151,6 +152,25 @@ final class EngineSpace implements AutoCloseable {
         /** Returns this process's view of another heap. Each named object has its own heap. */
         LocalHeap heap(HeapId id) {
             return others.computeIfAbsent(id, its -> new LocalHeap(its, this, 60_000));
+        }
+
+        /** Makes this process a sandbox process that runs a task. */
+        Process asTask() {
+            isTask = true;
+            return this;
+        }
+
+        @Override
+        public boolean isOfTask() {
+            return isTask;
+        }
+
+        /** Ends this process's task or program in an orderly way, and returns the warnings. */
+        List<String> end() {
+            List<String> warnings = new CopyOnWriteArrayList<>();
+            heap.endActions.forEach(action -> action.run(warnings::add));
+            kill();
+            return warnings;
         }
 
         /** Stops this process without any cleanup, as if it were killed. */

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Spliterator;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutorService;
@@ -90,6 +92,60 @@ class SharedCollectionsTest {
         ConcurrentMap<Integer, Integer> counts = map(other);
         assertThat(counts).hasSize(50);
         assertThat(counts.values()).containsOnly(18);
+    }
+
+    @Test
+    void drainTo_aTargetThatThrows_leavesTheRestInTheQueue() {
+        BlockingQueue<Integer> mine = queue(one, 9);
+        mine.addAll(List.of(1, 2, 3, 4));
+        BlockingQueue<Integer> target = new ArrayBlockingQueue<>(2);
+
+        assertThatThrownBy(() -> mine.drainTo(target)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> mine.drainTo(queue(one, 9))).isInstanceOf(IllegalArgumentException.class);
+
+        assertThat(target).containsExactly(1, 2);
+        assertThat(queue(other, 9)).containsExactly(3, 4);
+    }
+
+    /** A key whose copies have another hash code than the original, like a key with an enum in another process. */
+    private static final class Unstable implements Serializable {
+        private static final long serialVersionUID = 1L;
+
+        private final int number;
+        private final transient int salt;
+
+        Unstable(int number, int salt) {
+            this.number = number;
+            this.salt = salt;
+        }
+
+        @Override
+        public boolean equals(Object that) {
+            return that instanceof Unstable key && key.number == number;
+        }
+
+        @Override
+        public int hashCode() {
+            return number ^ salt;
+        }
+    }
+
+    @Test
+    void get_ofKeysThatHashDifferentlyInAnotherProcess_findsOrRefusesEach() {
+        for (int i = 0; i < 40; i++) {
+            map(one).put(new Unstable(i, 0x12345678), i);
+        }
+
+        int refused = 0;
+        for (int i = 0; i < 40; i++) {
+            try {
+                assertThat(map(other).get(new Unstable(i, 0))).isEqualTo(i);
+            } catch (IllegalArgumentException e) {
+                assertThat(e).hasMessageContainingAll("Unstable", "differs between processes");
+                refused++;
+            }
+        }
+        assertThat(refused).isPositive();
     }
 
     private enum Colour {

@@ -176,6 +176,11 @@ final class PipeHeap implements HeapPort {
     }
 
     @Override
+    public boolean isOfTask() {
+        return true;
+    }
+
+    @Override
     public HeapObject make(String type) {
         return port.make(type);
     }

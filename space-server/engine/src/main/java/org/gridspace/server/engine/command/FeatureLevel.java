@@ -17,7 +17,7 @@ package org.gridspace.server.engine.command;
  *   <li>One request can renew several transactions.
  *   <li>Entries can be claimed, delayed and dead. An enum field matches by the name of its constant. Templates can
  *       order their matches by a field. A blocked request with a range or an order gets the lowest of the entries
- *       that become available together.
+ *       that become available together. Named heaps can be kept and removed.
  * </ol>
  */
 public final class FeatureLevel {

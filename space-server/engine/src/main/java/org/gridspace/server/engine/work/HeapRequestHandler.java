@@ -230,6 +230,25 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
         return new Outcome.HeapIs(heap.id());
     }
 
+    @Override
+    public Outcome renewHeap(HeapRequest.RenewHeap request, Session session) {
+        if (context.level() < HeapRequest.RenewHeap.SINCE) {
+            return refused(Refusal.BAD_REQUEST, "the space cannot keep or remove named objects yet");
+        }
+        SharedHeap heap = heaps.get(request.heap());
+        if (heap == null || heap.name().isEmpty()) {
+            return SharedHeapTable.unknown();
+        } else if (request.leaseMillis() == HeapRequest.RenewHeap.REMOVE) {
+            heaps.end(heap);
+            return new Outcome.Granted(context.nowMillis());
+        } else if (request.leaseMillis() != HeapRequest.RenewHeap.KEEP) {
+            extendLease(heap, request.leaseMillis());
+        } else if (!heaps.keep(heap)) {
+            return refused(Refusal.LIMIT, "a space can keep 5,000 named objects; remove one of them first");
+        }
+        return new Outcome.Granted(heap.expiresAtMillis());
+    }
+
     private static Outcome.Refused levelTooLow() {
         return refused(Refusal.BAD_REQUEST, "the space doesn't know shared objects yet");
     }

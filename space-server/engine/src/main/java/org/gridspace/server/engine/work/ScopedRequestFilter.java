@@ -240,6 +240,11 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     }
 
     @Override
+    public Operation renewHeap(HeapRequest.RenewHeap request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
     public Operation openScope(Request.OpenScope request, ScopeAccessChecker view) {
         throw ScopedCommandFilter.notAllowed(request);
     }

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     /** Maximum number of heaps in a space. */
     static final int MAX_HEAPS = 10_000;
+    /** Maximum number of heaps that never expire. The others are left for jobs and for names in use. */
+    private static final int MAX_KEPT = MAX_HEAPS / 2;
     /** The name of the single condition that each heap monitor has. */
     public static final String SIGNAL = "signal";
 
@@ -149,6 +151,17 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
                 locks.markChanged(line);
             }
         }
+    }
+
+    /** Keeps a heap until it is removed. Returns false if too many heaps are kept. */
+    boolean keep(SharedHeap heap) {
+        long others = byNumber.values().stream()
+                .filter(each -> each != heap && each.expiresAtMillis() == SpaceTime.NEVER)
+                .count();
+        if (others < MAX_KEPT) {
+            heap.restoreLease(heap.leaseMillis(), SpaceTime.NEVER);
+        }
+        return others < MAX_KEPT;
     }
 
     /** Removes the heaps whose lease has expired, and continues the garbage collection that has waited longest. */
