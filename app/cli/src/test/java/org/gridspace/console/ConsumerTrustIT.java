@@ -21,11 +21,8 @@ import org.gridspace.client.TypedSpace;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
-import org.gridspace.keys.Identity;
 import org.gridspace.keys.Role;
 import org.gridspace.server.access.AccessRules;
-import org.gridspace.testkit.SourceCheckout;
-import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -82,7 +79,7 @@ class ConsumerTrustIT {
     void start(@TempDir Path folder) throws Exception {
         System.setProperty(SECRET, "open sesame");
         secured = new SecuredGrid("consumers", folder);
-        secured.closing(worker("attic", Role.LENDER, "lab"));
+        secured.closing(secured.worker("attic", Role.LENDER, "lab"));
         grid = secured.connect(secured.issue("jos-laptop", Role.USER, "jo"));
         space = grid.typedSpace();
     }
@@ -98,19 +95,9 @@ class ConsumerTrustIT {
         secured.close();
     }
 
-    private WorkerNode worker(String member, Role role, String owner) throws Exception {
-        Identity identity = Identity.load(secured.issue(member, role, owner));
-        WorkerNode worker =
-                WorkerNode.start(WorkerConfig.of(secured.network(identity), SourceCheckout.file("policy/worker.policy"))
-                        .withSlots(1)
-                        .withHold(Duration.ofMinutes(1)));
-        assertThat(worker.awaitRegistered(LONG)).isTrue();
-        return worker;
-    }
-
     private void startTrustedWorker() throws Exception {
         if (trusted == null) {
-            trusted = secured.closing(worker("jos-server", Role.WORKER, "jo"));
+            trusted = secured.closing(secured.worker("jos-server", Role.WORKER, "jo"));
         }
     }
 

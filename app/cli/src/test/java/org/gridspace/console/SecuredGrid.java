@@ -88,6 +88,17 @@ final class SecuredGrid {
                 .withSlots(1));
     }
 
+    /** Starts a worker that outlasts pauses of a loaded machine, and waits until it is registered. */
+    WorkerNode worker(String member, Role role, String owner) throws Exception {
+        Identity identity = Identity.load(issue(member, role, owner));
+        WorkerNode worker =
+                WorkerNode.start(WorkerConfig.of(network(identity), SourceCheckout.file("policy/worker.policy"))
+                        .withSlots(1)
+                        .withHold(Duration.ofMinutes(1)));
+        assertThat(worker.awaitRegistered(TIMEOUT)).isTrue();
+        return worker;
+    }
+
     Grid connect(Path credentials) throws Exception {
         return connect(credentials, "main");
     }

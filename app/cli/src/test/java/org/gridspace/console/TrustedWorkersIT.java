@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.net.URL;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.gridspace.grid.Grid;
@@ -22,8 +21,6 @@ import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.task.GridCallable;
-import org.gridspace.testkit.SourceCheckout;
-import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,7 +59,7 @@ class TrustedWorkersIT {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         secured = new SecuredGrid("trust", folder);
-        lender = worker("labs-server", Role.LENDER, "lab");
+        lender = secured.worker("labs-server", Role.LENDER, "lab");
         grid = secured.connect(secured.issue("jos-laptop", Role.USER, "jo"));
     }
 
@@ -70,16 +67,6 @@ class TrustedWorkersIT {
     void stop() throws Exception {
         lender.close();
         secured.close();
-    }
-
-    private WorkerNode worker(String member, Role role, String owner) throws Exception {
-        Identity identity = Identity.load(secured.issue(member, role, owner));
-        WorkerNode worker =
-                WorkerNode.start(WorkerConfig.of(secured.network(identity), SourceCheckout.file("policy/worker.policy"))
-                        .withSlots(1)
-                        .withHold(Duration.ofMinutes(1)));
-        assertThat(worker.awaitRegistered(SecuredGrid.TIMEOUT)).isTrue();
-        return worker;
     }
 
     private GridExecutor job(JobOptions.Builder options) {
@@ -112,7 +99,7 @@ class TrustedWorkersIT {
             assertThat(open.submit(new Square(4)).get()).isEqualTo(16);
             assertThat(confidential).noneMatch(GridFuture::isDone);
 
-            try (WorkerNode own = worker("jos-server", Role.WORKER, "jo")) {
+            try (WorkerNode own = secured.worker("jos-server", Role.WORKER, "jo")) {
                 assertThat(confidential).extracting(GridFuture::get).containsExactly(4, 9);
                 assertThat(confidential)
                         .allSatisfy(task -> assertThat(task.worker()).contains(own.id()));
@@ -122,7 +109,7 @@ class TrustedWorkersIT {
 
     @Test
     void refusedResult_withATrustedWorker_isComputedThere() throws Exception {
-        try (WorkerNode own = worker("jos-desktop", Role.LENDER, "jo");
+        try (WorkerNode own = secured.worker("jos-desktop", Role.LENDER, "jo");
                 GridExecutor pool = job(JobOptions.builder())) {
             await().atMost(SecuredGrid.TIMEOUT.multipliedBy(2)).until(() -> {
                 List<GridFuture<Object>> links = List.of(pool.submit(new Link()), pool.submit(new Link()));
