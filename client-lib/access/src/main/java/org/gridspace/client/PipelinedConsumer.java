@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -57,7 +58,8 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
 
     @Override
     void run() throws InterruptedException {
-        runner.closed().thenAccept(why -> stop(why.orElse(null)));
+        var self = new WeakReference<>(this); // the job, which keeps the callback, may outlive this consumer
+        runner.closed().thenAccept(why -> Optional.ofNullable(self.get()).ifPresent(it -> it.stop(why.orElse(null))));
         try {
             runUntilStopped();
         } finally { // nothing is left unless the loop has failed, but the session outlives this consumer

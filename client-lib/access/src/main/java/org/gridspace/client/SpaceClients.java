@@ -1,6 +1,7 @@
 package org.gridspace.client;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -97,10 +98,23 @@ public final class SpaceClients {
         return shared(address, ProcessCredentials.identity());
     }
 
-    /** Starts a consumer whose handler runs elsewhere. This is how an executor implements {@code consume}. */
+    /**
+     * Starts a consumer whose handler runs elsewhere. This is how an executor implements {@code consume}.
+     *
+     * @param running a thread-safe collection, which holds the consumer until it has ended
+     */
     public static <T> EntryConsumer consume(
-            TypedSpace space, Query<T> query, Retry retry, ResultOptions results, HandlerRunner<T> runner) {
-        return new PipelinedConsumer<>(space, query, retry, results, runner).start(1);
+            TypedSpace space,
+            Query<T> query,
+            Retry retry,
+            ResultOptions results,
+            HandlerRunner<T> runner,
+            Collection<EntryConsumer> running) {
+        var consumer = new PipelinedConsumer<>(space, query, retry, results, runner);
+        EntryConsumer started = consumer.start(1);
+        running.add(started);
+        var unused = consumer.ended().thenRun(() -> running.remove(started));
+        return started;
     }
 
     /** Returns an identity's view of the locks of a space. */

@@ -141,9 +141,7 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
     public <T> EntryConsumer consume(
             TypedSpace space, Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
         var tasks = new HandlerTasks<T>(master.forConsumers(), creator, results.acceptedFromUntrusted(), handler);
-        EntryConsumer consumer = SpaceClients.consume(space, query, retry, results, tasks);
-        consumers.add(consumer);
-        return consumer;
+        return SpaceClients.consume(space, query, retry, results, tasks, consumers);
     }
 
     @Override

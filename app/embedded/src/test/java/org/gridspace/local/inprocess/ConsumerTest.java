@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -224,5 +225,17 @@ class ConsumerTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> pool.consume(WORK, work -> List.of(new Done(thread.getPriority()))))
                 .withMessageContaining("Thread");
+    }
+
+    @Test
+    void close_whileTheExecutorStaysOpen_releasesTheConsumer() {
+        var consumer = new WeakReference<>(consume(Kind.POOL, ResultOptions.DEFAULT, ConsumerTest::solve));
+
+        consumer.get().close();
+
+        await().atMost(LONG).until(() -> {
+            System.gc();
+            return consumer.get() == null;
+        });
     }
 }

@@ -137,9 +137,8 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
 
     @Override
     public CompletableFuture<Optional<GridException>> closed() {
-        return context.lifecycle()
-                .closed()
-                .thenApply(any -> Optional.ofNullable(context.lifecycle().abortCause()));
+        var lifecycle = context.lifecycle(); // the callback must not keep the handler
+        return lifecycle.closed().thenApply(any -> Optional.ofNullable(lifecycle.abortCause()));
     }
 
     @Override
