@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClassShippingRules {
     private static final String TASK_API = "org/gridspace/task/";
-    private static final Set<String> CONSUMER_API =
-            Set.of("org/gridspace/client/EntryHandler", "org/gridspace/grid/consume/HandlerTask");
     private static final String ENTRIES = "net/jini/core/entry/";
     private static final Set<String> JDK_PACKAGES = jdkPackages();
     private static final String LIBRARY_LOCATION = ClassFile.locationOf(ClassShippingRules.class);
@@ -92,10 +90,7 @@ public final class ClassShippingRules {
 
     /** Returns whether the class is in a package that the sandbox provides itself. */
     public static boolean isProvidedBySandbox(String internalName) {
-        return internalName.startsWith(TASK_API)
-                || internalName.startsWith(ENTRIES)
-                || isJdk(internalName)
-                || CONSUMER_API.contains(internalName);
+        return internalName.startsWith(TASK_API) || internalName.startsWith(ENTRIES) || isJdk(internalName);
     }
 
     public static boolean isJdk(String internalName) {

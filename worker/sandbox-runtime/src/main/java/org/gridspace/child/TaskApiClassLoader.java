@@ -3,7 +3,6 @@ package org.gridspace.child;
 import java.io.IOException;
 import java.net.URL;
 import java.util.Enumeration;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +25,6 @@ final class TaskApiClassLoader extends ClassLoader {
 
     /** Also exposed, because tasks hold the handles of broadcast and per-process values. */
     private static final String VALUES = "org.gridspace.travel.value.";
-
-    /** Also exposed, because the tasks of a consumer are made of these types. */
-    private static final Set<String> CONSUMER_API =
-            Set.of("org.gridspace.client.EntryHandler", "org.gridspace.grid.consume.HandlerTask");
 
     private static final String ENTRIES = "net.jini.core.entry.";
 
@@ -57,7 +52,6 @@ final class TaskApiClassLoader extends ClassLoader {
                 && !name.startsWith(BATCH)
                 && !name.startsWith(VALUES)
                 && !name.startsWith(ENTRIES)
-                && !CONSUMER_API.contains(name)
                 && !name.equals(FileCalls.NAME)) {
             if (name.startsWith("jdk.jfr.") || name.startsWith("jdk.management.jfr.")) {
                 Preloader.beforeInstrumentation();

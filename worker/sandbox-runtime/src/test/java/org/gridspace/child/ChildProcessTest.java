@@ -148,14 +148,10 @@ class ChildProcessTest {
 
     @Test
     void image_always_hasTheChildOnly(@TempDir Path folder) throws Exception {
-        var consumer =
-                List.of("org/gridspace/client/EntryHandler.class", "org/gridspace/grid/consume/HandlerTask.class");
         SandboxImage image = SandboxImage.find(folder, false);
         try (var jar = new java.util.zip.ZipFile(image.childJar().toFile())) {
             assertThat(jar.stream().map(ZipEntry::getName))
-                    .containsAll(consumer)
-                    .allMatch(
-                            n -> n.matches("org/gridspace/(child|code/stored|graph|travel)/.*") || consumer.contains(n))
+                    .allMatch(n -> n.matches("org/gridspace/(child|code/stored|graph|travel)/.*"))
                     .noneMatch(n -> n.startsWith("org/gridspace/child/image/"))
                     .noneMatch(n -> n.startsWith("org/gridspace/child/grid/"));
         }

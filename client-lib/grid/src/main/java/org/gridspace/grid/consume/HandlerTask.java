@@ -7,7 +7,7 @@ import org.gridspace.client.EntryHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The task that passes one entry to a consumer's handler. Sandboxes provide this class and {@link EntryHandler} by name.
+ * The task that passes one entry to a consumer's handler. Sandboxes load it from the program's class path.
  *
  * @param entry null only in the task that announces a job, which never runs
  */

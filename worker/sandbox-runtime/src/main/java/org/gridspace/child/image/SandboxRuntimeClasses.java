@@ -41,9 +41,6 @@ import org.jspecify.annotations.Nullable;
 final class SandboxRuntimeClasses {
     private static final List<String> RUNTIME = List.of(
             "org/gridspace/child/", "org/gridspace/code/stored/", "org/gridspace/graph/", "org/gridspace/travel/");
-    /** Individual classes that the runtime jar also needs, because the tasks of a consumer are made of them. */
-    private static final List<String> CONSUMER =
-            List.of("org/gridspace/client/EntryHandler", "org/gridspace/grid/consume/HandlerTask");
 
     private static final String EXCLUDED_PACKAGE = "org/gridspace/child/image/";
     private static final String GRID_PACKAGE = "org/gridspace/child/grid/";
@@ -130,9 +127,6 @@ final class SandboxRuntimeClasses {
         }
         for (Path place : places) {
             classes.collect(place, RUNTIME, CODEC);
-        }
-        for (String name : CONSUMER) {
-            classes.collect(placeOf(name), List.of(name + SUFFIX), List.of());
         }
         List<String> prefixes = new ArrayList<>();
         for (String name : single) {
