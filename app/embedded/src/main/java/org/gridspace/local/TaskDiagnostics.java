@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.common.JvmArguments;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.task.GridFile;
 import org.gridspace.task.file.FileSaver;
@@ -95,7 +96,7 @@ final class TaskDiagnostics implements AutoCloseable {
                     }
                 }
             }
-            FileSaver.delete(folder);
+            TreeDeleter.tryDelete(folder);
         }
     }
 }

@@ -8,13 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.TreeDeleter;
 
 /** Saves content whose name may come from an untrusted worker, so that it appears whole or not at all. Stateless. */
 public final class FileSaver {
@@ -82,7 +81,7 @@ public final class FileSaver {
             placement.move(copy);
             return target;
         } finally {
-            delete(hidden);
+            TreeDeleter.tryDelete(hidden);
         }
     }
 
@@ -116,7 +115,7 @@ public final class FileSaver {
             if (isFolder && Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
                 Path old = Files.move(target, hiddenBeside(target));
                 Files.move(copy, target);
-                delete(old);
+                TreeDeleter.tryDelete(old);
             } else {
                 AtomicFiles.move(copy, target);
             }
@@ -188,23 +187,5 @@ public final class FileSaver {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-    }
-
-    /** Deletes as much of a file or folder as it can. Follows no link. */
-    public static void delete(Path root) {
-        Deque<Path> found = new ArrayDeque<>();
-        for (var open = new ArrayDeque<>(List.of(root)); !open.isEmpty(); ) {
-            Path path = open.pop();
-            found.push(path);
-            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                path.toFile().setWritable(true);
-                try {
-                    open.addAll(childrenOf(path));
-                } catch (IOException e) {
-                    continue;
-                }
-            }
-        }
-        found.forEach(path -> path.toFile().delete());
     }
 }

@@ -81,8 +81,10 @@ public final class SandboxLocation {
             create(cache);
             OwnFolders.requireBase(cache);
             return Files.isWritable(cache);
+        } catch (OwnFolders.UnsafeFolderException e) { // no warning, because a program that starts a worker gives one
+            System.getLogger(SandboxLocation.class.getName()).log(System.Logger.Level.INFO, e.getMessage());
+            return false;
         } catch (IOException | SecurityException e) {
-            OwnFolders.reportUnusable(e);
             return false;
         }
     }
