@@ -67,7 +67,7 @@
     }
     return live.frame?.last ? live.at - live.frame.awayMillis : 0;
   });
-  let worst = $derived(onGrid ? 'off' : trouble ? 'bad' : (live.frame?.alerts[0]?.level ?? 'ok'));
+  let worst = $derived(onGrid ? 'off' : trouble ? 'bad' : live.frame ? (live.frame.alerts[0]?.level ?? 'ok') : 'off');
   let gridPages: Page[] = $derived.by((): Page[] => {
     const now: Grid | null = grid.value;
     return [

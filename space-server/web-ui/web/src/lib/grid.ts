@@ -71,7 +71,7 @@ export interface GridWorker {
 export interface Grid {
   now: number;
   problems: (Alert & { space: string })[];
-  spaces: { name: string; awayMillis: number; entries: number; openJobs: number }[];
+  spaces: { name: string; awayMillis: number; entries: number; openJobs: number; loading: boolean; doubts: Alert[] }[];
   jobs: Job[];
   moreJobs: number;
   workers: GridWorker[];
@@ -91,7 +91,7 @@ export function slotsInUse(grid: Grid): string {
   const workers: GridWorker[] = presentWorkers(grid);
   const busy: number = total(workers, (worker) => worker.busy);
   const atLeast: string = workers.some((worker) => worker.busy < 0) ? 'at least ' : '';
-  return workers.length === 0
+  return workers.length === 0 || grid.spaces.some((space) => space.loading)
     ? ''
     : `${atLeast}${count(busy)} of ${count(total(workers, (each) => each.slots))} slots busy`;
 }

@@ -31,7 +31,7 @@ export class Live {
     if (this.#code === UNKNOWN) {
       return 'unknown';
     }
-    const isLate: boolean = this.#now - Math.max(this.at, this.#since) > LATE;
+    const isLate: boolean = this.#now - Math.max(this.at, this.#since) > (this.frame ? LATE : 2 * LATE);
     return this.#code !== 0 || isLate ? 'console' : this.frame?.awayMillis ? 'space' : null;
   }
 
@@ -73,7 +73,8 @@ export class Live {
     this.#socket = socket;
     socket.onmessage = (message: MessageEvent<string>): void => {
       if (socket === this.#socket) {
-        this.frame = JSON.parse(message.data) as Overview;
+        const frame: Overview = JSON.parse(message.data) as Overview;
+        this.frame = frame.loading ? null : frame;
         this.at = Date.now();
         this.#code = 0;
         this.#failures = 0;

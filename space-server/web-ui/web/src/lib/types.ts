@@ -86,6 +86,8 @@ export interface Overview {
   now: number;
   last: number;
   alerts: Alert[];
+  /** Findings that may be harmless, but rule out "All is well". */
+  doubts: Alert[];
   figures: Figures;
   classes: ClassFigures[];
   shared: Shared[];
@@ -93,6 +95,8 @@ export interface Overview {
   transactions: Transaction[];
   /** The time for which the space has not been responding; 0 if it responds. */
   awayMillis: number;
+  /** Whether the space has never responded, but is not late yet. */
+  loading: boolean;
 }
 
 export interface Point {

@@ -14,6 +14,7 @@
   const MOST_JOBS: number = 10;
   const MOST_WORKERS: number = 48;
   let problems = $derived(current ? grid.problems : []);
+  let doubts = $derived(grid.spaces.flatMap(({ name, doubts: its }) => its.map((each) => ({ ...each, space: name }))));
   let hiddenJobs: number = $derived(Math.max(0, grid.jobs.length - MOST_JOBS) + grid.moreJobs);
   let verdict: Statement = $derived.by((): Statement => {
     if (!current) {
@@ -24,6 +25,10 @@
       const evidence: string = 'Start one with “gridspace space render”, and it will appear here.';
       return { level: '', says: 'No space has been found yet.', evidence };
     }
+    const loading = grid.spaces.find((space) => space.loading);
+    if (loading) {
+      return { level: '', says: `Loading ${loading.name} …` };
+    }
     const waiting = grid.jobs.find((job) => job.state === 'open' && job.verdict.cause !== 'running');
     if (waiting) {
       return { level: '', says: `The job “${waiting.name}” is waiting.`, evidence: waiting.verdict.says };
@@ -31,7 +36,10 @@
     const open: number = total(grid.spaces, (space) => space.openJobs);
     const jobs: string = open === 0 ? 'no job is' : `${counted(open, 'job')} ${open === 1 ? 'is' : 'are'}`;
     const parts: string = `${counted(presentWorkers(grid).length, 'worker')} and ${counted(grid.spaces.length, 'space')}`;
-    return { level: 'ok', says: `All is well: ${jobs} in progress.`, evidence: `The grid has ${parts}.` };
+    const unwatched: number = grid.spaces.filter((space) => space.entries < 0).length;
+    const more: string = unwatched > 0 ? ` The console does not watch ${count(unwatched)} of the spaces.` : '';
+    const summary: string = doubts.length > 0 || unwatched > 0 ? 'No alerts' : 'All is well';
+    return { level: 'ok', says: `${summary}: ${jobs} in progress.`, evidence: `The grid has ${parts}.${more}` };
   });
 
   function linkOf(problem: Grid['problems'][number] | undefined): string {
@@ -47,6 +55,9 @@
         <summary class="link">{counted(problems.length - MOST_PROBLEMS, 'more problem')}</summary>
         {#each problems.slice(MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
       </details>
+    {/if}
+    {#if current && problems.length === 0}
+      {#each doubts.slice(0, MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
     {/if}
   </Headline>
   <section class="card">
@@ -98,12 +109,14 @@
               <tr>
                 <td class="name"><a href={address(space.name)}><b>{space.name}</b></a></td>
                 <td class="dim">
-                  {#if space.awayMillis > 0}
+                  {#if space.loading}Loading …
+                  {:else if space.awayMillis > 0}
                     <span class="tag bad">no response for {time(space.awayMillis)}</span>
                   {:else if space.openJobs > 0}{counted(space.openJobs, 'job')}{/if}
                 </td>
                 <td class="right num dim">
-                  {#if space.entries >= 0}{count(space.entries)} {space.entries === 1 ? 'entry' : 'entries'}{/if}
+                  {#if space.entries >= 0 && !space.loading}{count(space.entries)}
+                    {space.entries === 1 ? 'entry' : 'entries'}{/if}
                 </td>
               </tr>
             {/each}

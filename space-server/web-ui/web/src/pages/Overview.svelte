@@ -67,19 +67,17 @@
         {:else}
           <div class="alert">
             <i class="dot"></i>
-            {#if figures.doubtful === 0}
-              <p><b>All is well.</b> <span class="dim">No request is stuck, and there is free capacity.</span></p>
-            {:else}
-              <p class="grow">
-                <b>No alerts.</b>
-                <span class="dim">
-                  There is free capacity; {count(figures.doubtful)}
-                  {figures.doubtful === 1 ? 'waiting request' : 'waiting requests'} may be stuck.
-                </span>
+            {#if frame.doubts.length === 0}
+              <p>
+                <b>All is well.</b> <span class="dim">No entry or request is stuck, and there is free capacity.</span>
               </p>
-              <a class="link" href={address(space, 'waits')}>See waiting requests</a>
+            {:else}
+              <p><b>No alerts.</b> <span class="dim">The following may be harmless.</span></p>
             {/if}
           </div>
+        {/each}
+        {#each frame.doubts as alert, i (i)}
+          <Alert {alert} link={alert.to && addressOfAlert(space, alert.to)} />
         {/each}
       </section>{/if}
     <Transactions {space} all={frame.transactions} {unlocked} />

@@ -6,7 +6,7 @@
 </script>
 
 <div class="alert">
-  <i class="dot {alert.level}"></i>
+  <i class="dot {alert.level || 'off'}"></i>
   <p class="grow"><b>{alert.says}</b> <span class="dim">{alert.more}</span></p>
   {#if link}<a class="link" href={link}>See why</a>{/if}
 </div>

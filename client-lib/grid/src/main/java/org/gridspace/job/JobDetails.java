@@ -56,13 +56,24 @@ public record JobDetails(
      * Describes how the program submits tasks.
      *
      * @param total the number of submitted tasks
-     * @param ofMap how many of them are batches of a {@code map} call
+     * @param ofMap how many of them are batches of a {@code map} call, or {@link #OF_CONSUMER}
      * @param whenIdle how many were submitted while no task was unfinished, which includes the first
      * @param afterWait how many were the next submission after a thread had blocked in {@code get} or {@code join} until
      *     a task finished
      * @param peakUnfinished the highest number of unfinished tasks
      */
-    public record Submissions(int total, int ofMap, int whenIdle, int afterWait, int peakUnfinished) {}
+    public record Submissions(int total, int ofMap, int whenIdle, int afterWait, int peakUnfinished) {
+        /**
+         * The value of {@code ofMap} if most tasks handle the entries of a consumer. Earlier releases read it as a mapping,
+         * and so give no advice on how to submit tasks.
+         */
+        public static final int OF_CONSUMER = Integer.MAX_VALUE;
+
+        /** Returns whether most tasks handle the entries of a consumer. */
+        public boolean isOfConsumer() {
+            return ofMap == OF_CONSUMER;
+        }
+    }
 
     /**
      * The failures that have the same class and were thrown at the same place. Attempts that were retried count too, as

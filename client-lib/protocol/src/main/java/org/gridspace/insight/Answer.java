@@ -148,6 +148,18 @@ public sealed interface Answer {
      */
     record Demand(String field, Filter.Comparison comparison, Cell value) {}
 
+    /**
+     * The state of the types that have entries or consumers, except for job entries.
+     *
+     * @param sinceMillis the start of the leader's term, since when all reads and takes are known
+     */
+    record Queues(long sinceMillis, List<QueueFigures> types) implements Answer {
+        /** Copies the list. */
+        public Queues {
+            types = List.copyOf(types);
+        }
+    }
+
     /** The current time of the space's clock. */
     record Time(long nowMillis) implements Answer {}
 

@@ -53,6 +53,9 @@ public sealed interface Question {
     /** Lists the heaps of shared objects that have waiting threads or are the largest. Result: {@link Answer.Heaps}. */
     record Heaps() implements Question {}
 
+    /** Asks how the entries of each type are being consumed. Result: {@link Answer.Queues}. */
+    record Queues() implements Question {}
+
     /** Requests the time of the space's clock. This query needs no right. Result: {@link Answer.Time}. */
     record Time() implements Question {
         /** The first protocol version with this query. */

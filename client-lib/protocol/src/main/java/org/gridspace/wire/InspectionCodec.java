@@ -28,13 +28,13 @@ final class InspectionCodec {
 
     /** Writes one list element. */
     @FunctionalInterface
-    private interface ElementWriter<T> {
+    interface ElementWriter<T> {
         void put(T each, WireWriter out);
     }
 
     /** Reads one list element. */
     @FunctionalInterface
-    private interface ElementReader<T> {
+    interface ElementReader<T> {
         T get(WireReader in) throws WireFormatException;
     }
 
@@ -74,6 +74,8 @@ final class InspectionCodec {
         } else if (question instanceof Question.Locks locks) {
             out.u8(10);
             out.string(locks.after());
+        } else if (question instanceof Question.Queues) {
+            out.u8(20);
         } else if (question instanceof Question.Heaps) {
             out.u8(11);
         } else if (question instanceof Question.Time) {
@@ -98,6 +100,7 @@ final class InspectionCodec {
             case 8 -> new Question.Clients(in.number());
             case 9 -> new Question.Transactions(in.number());
             case 10 -> new Question.Locks(in.string(RequestLimits.LOCK_NAME, "lock name"));
+            case 20 -> new Question.Queues();
             case 11 -> new Question.Heaps();
             case 12 -> new Question.Time();
             default ->
@@ -141,6 +144,9 @@ final class InspectionCodec {
             out.u8(encoding + 9);
             list(locks.locks(), InspectionCodec::lock, out);
             flag(locks.end(), out);
+        } else if (answer instanceof Answer.Queues queues) {
+            out.u8(encoding + 20);
+            QueueCodec.write(queues, out);
         } else if (answer instanceof Answer.Heaps heaps) {
             out.u8(encoding + 10);
             out.number(heaps.count());
@@ -169,6 +175,7 @@ final class InspectionCodec {
             case 7 -> new Answer.Clients(list(in, InspectionCodec::client), flag(in));
             case 8 -> new Answer.Transactions(list(in, InspectionCodec::transaction), flag(in));
             case 9 -> new Answer.Locks(list(in, InspectionCodec::lock), flag(in));
+            case 20 -> QueueCodec.readQueues(in);
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
             case 11 -> new Answer.Time(in.number());
             default ->
@@ -479,12 +486,12 @@ final class InspectionCodec {
         return new Answer.Heap(name(in), count(in), in.number(), count(in));
     }
 
-    private static <T> void list(List<T> each, ElementWriter<T> put, WireWriter out) {
+    static <T> void list(List<T> each, ElementWriter<T> put, WireWriter out) {
         out.number(each.size());
         each.forEach(one -> put.put(one, out));
     }
 
-    private static <T> List<T> list(WireReader in, ElementReader<T> get) throws WireFormatException {
+    static <T> List<T> list(WireReader in, ElementReader<T> get) throws WireFormatException {
         int count = in.count(MAX_LIST_SIZE, 1, "list elements");
         var list = new ArrayList<T>(count);
         for (int i = 0; i < count; i++) {
@@ -497,7 +504,7 @@ final class InspectionCodec {
         return in.number(Integer.MAX_VALUE, "count");
     }
 
-    private static String name(WireReader in) throws WireFormatException {
+    static String name(WireReader in) throws WireFormatException {
         return in.string(NAME_CHARS, "name");
     }
 

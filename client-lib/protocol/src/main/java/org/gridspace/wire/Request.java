@@ -188,6 +188,9 @@ public sealed interface Request permits Request.Plain, Operation, PieceRequest, 
     record Ask(long sequence, Question question) implements Plain {
         @Override
         public int since() {
+            if (question instanceof Question.Queues) {
+                return ClaimRequest.SINCE;
+            }
             return question instanceof Question.Time ? Question.Time.SINCE_VERSION : 2;
         }
 

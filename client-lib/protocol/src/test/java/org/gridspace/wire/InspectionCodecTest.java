@@ -8,6 +8,7 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
+import org.gridspace.insight.QueueFigures;
 import org.gridspace.insight.Row;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ class InspectionCodecTest {
     private static final Row.Hold HOLD = new Row.Hold(Row.Keeping.TAKEN, 9, 4, 70_000);
     private static final Row ROW = new Row(77, 2, List.of(CELL, Cell.NULL), 60_000, Long.MAX_VALUE, HOLD);
     private static final Answer.TypeFigures TYPE = new Answer.TypeFigures(2, 1000, 3, 40_000, 2000, 1000, 5);
+    private static final QueueFigures.Failure FAILURE = new QueueFigures.Failure(78, 3, "no stock", "packer");
     private static final Answer.Wait WAIT = new Answer.Wait(
             8,
             4,
@@ -43,6 +45,7 @@ class InspectionCodecTest {
                 new Question.Clients(4),
                 new Question.Transactions(1L << 41),
                 new Question.Locks("scene"),
+                new Question.Queues(),
                 new Question.Heaps(),
                 new Question.Time());
     }
@@ -53,6 +56,7 @@ class InspectionCodecTest {
                 new Answer.Page(List.of(ROW, ROW), 77, false),
                 new Answer.Piece(new byte[] {1, 2}),
                 new Answer.Waiting(List.of(WAIT), true),
+                new Answer.Queues(5, List.of(new QueueFigures(2, 77, 6, 7, 8, List.of(4L), FAILURE, FAILURE))),
                 new Answer.Gone(),
                 new Answer.Time(90_000),
                 new Answer.Explanation(

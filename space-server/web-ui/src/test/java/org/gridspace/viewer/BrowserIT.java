@@ -208,11 +208,11 @@ class BrowserIT {
                 SpaceClient client = SpaceClient.connect(busy.address());
                 var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(busy), Identity.ANONYMOUS)) {
             browser.get(viewer.uri() + "/#/busy");
-            await(".alert", "No request is stuck");
+            await(".alert", "No entry or request is stuck");
             for (int i = 0; i < 2_100; i++) {
                 client.take(new Invoice(), Long.MAX_VALUE);
             }
-            await(".alert", "waiting requests may be stuck");
+            await(".alert", "waiting requests could not be fully analyzed");
         }
     }
 

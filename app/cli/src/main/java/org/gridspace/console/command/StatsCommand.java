@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
@@ -68,6 +69,7 @@ public final class StatsCommand extends BaseCommand {
                                 () -> sights.forEach(SpacePoller::refresh),
                                 CompletableFuture.delayedExecutor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS))
                         .get();
+                sights.forEach(SpacePoller::allWaits);
                 PolicyDenied denial = sights.get(0).denial();
                 if (denial != null && sights.size() == 1) {
                     throw denial;
@@ -101,15 +103,10 @@ public final class StatsCommand extends BaseCommand {
                 + QuantityFormat.count(figures.clients(), "client", "clients") + ", "
                 + QuantityFormat.count(figures.waits(), "waiting request", "waiting requests"));
         if (overview.alerts().isEmpty()) {
-            out.println(
-                    figures.doubtful() == 0
-                            ? "No alerts."
-                            : "No alerts, but "
-                                    + QuantityFormat.count(figures.doubtful(), "waiting request", "waiting requests")
-                                    + " may never be satisfied.");
+            out.println("No alerts.");
         }
-        overview.alerts().forEach(alert -> {
-            String line = alert.says() + " " + alert.more();
+        Stream.concat(overview.alerts().stream(), overview.doubts().stream()).forEach(alert -> {
+            String line = (alert.says() + " " + alert.more()).strip();
             out.println(DeathCertificate.cleaned(line, line.length()));
         });
         out.println();

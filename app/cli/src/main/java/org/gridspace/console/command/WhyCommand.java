@@ -123,12 +123,21 @@ public final class WhyCommand extends BaseCommand {
         if (waits.isEmpty()) {
             out.println("No requests are waiting.");
         }
+        int routine = 0;
         for (BlockedRequestSummary wait : waits) {
+            if (BlockedRequestSummary.isRoutine(wait)) {
+                routine += wait.count();
+                continue;
+            }
             out.println(
                     wait.who() + (wait.count() > 1 ? " (" + QuantityFormat.count(wait.count()) + " times)" : "") + ": "
                             + wait.wanted()
                             + (wait.sinceMillis() < 0 ? "" : ", for " + QuantityFormat.time(wait.sinceMillis())));
             out.println("  " + explanation(wait));
+        }
+        if (routine > 0) {
+            out.println("The grid itself has " + QuantityFormat.count(routine, "waiting request", "waiting requests")
+                    + ", such as for tasks and results. --json lists them.");
         }
         out.flush();
     }

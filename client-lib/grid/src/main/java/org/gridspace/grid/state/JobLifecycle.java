@@ -89,7 +89,7 @@ public final class JobLifecycle {
             nextNumber = following(nextNumber);
             admitted++;
             counters.submitted();
-            statistics.onSubmitted(unfinished.size(), submitted.isBatch());
+            statistics.onSubmitted(unfinished.size(), submitted.isBatch(), future.handlerAttempt() != null);
             if (!submitted.isBatch()) {
                 elements.onTaskSubmitted();
             }

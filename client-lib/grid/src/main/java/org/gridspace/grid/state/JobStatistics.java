@@ -14,6 +14,7 @@ public final class JobStatistics {
     private volatile long startNanos = System.nanoTime();
     private int total; // guarded by this, as are all below
     private int ofMap;
+    private long consumerLead; // the tasks of consumers minus the others
     private int whenIdle;
     private int afterWait;
     private int peakUnfinished;
@@ -30,9 +31,10 @@ public final class JobStatistics {
     }
 
     /** @param unfinished the number of unfinished tasks, without the new one */
-    synchronized void onSubmitted(int unfinished, boolean isOfMap) {
+    synchronized void onSubmitted(int unfinished, boolean isOfMap, boolean isOfConsumer) {
         total++;
         ofMap += isOfMap ? 1 : 0;
+        consumerLead += isOfConsumer ? 1 : -1;
         whenIdle += unfinished == 0 ? 1 : 0;
         afterWait += hasWaited ? 1 : 0;
         hasWaited = false;
@@ -57,7 +59,8 @@ public final class JobStatistics {
     }
 
     private synchronized JobDetails.Submissions submissions() {
-        return new JobDetails.Submissions(total, ofMap, whenIdle, afterWait, peakUnfinished);
+        int mapped = consumerLead > 0 ? JobDetails.Submissions.OF_CONSUMER : ofMap;
+        return new JobDetails.Submissions(total, mapped, whenIdle, afterWait, peakUnfinished);
     }
 
     /** Returns the current figures. */

@@ -121,7 +121,9 @@ final class GridApi {
                 .findFirst()
                 .orElseThrow(() -> new HttpStatusException(
                         HttpResponseStatus.NOT_FOUND,
-                        "There is no job with that ID. /api/jobs lists the jobs of the last hour."));
+                        view.spaces().stream().anyMatch(GridOverview.Space::loading)
+                                ? "Loading …"
+                                : "There is no job with that ID. /api/jobs lists the jobs of the last hour."));
     }
 
     private SpacePoller reachable(GridOverview view, JobSummary job) {

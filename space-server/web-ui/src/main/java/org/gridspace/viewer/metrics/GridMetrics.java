@@ -41,7 +41,7 @@ public final class GridMetrics {
             reportWorkers(scrape, view.workers());
         }
         for (GridOverview.Space space : view.spaces()) {
-            if (space.entries() == GridOverview.Space.NOT_POLLED) {
+            if (space.entries() == GridOverview.Space.NOT_POLLED || space.loading()) {
                 continue;
             }
             String name = space.name();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
@@ -32,6 +33,9 @@ final class BlockedRequestMonitor {
     private final Map<String, CachedDiagnosis> verdicts = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<Void>> pending =
             new ConcurrentHashMap<>(); // a busy space may answer slowly
+    /** Since when each group has been in every listing. A client may repeat a request with a short timeout. */
+    private Map<String, Long> listedSince = Map.of();
+
     private volatile List<BlockedRequestSummary> lines = List.of();
     private volatile int doubtful;
 
@@ -56,12 +60,14 @@ final class BlockedRequestMonitor {
         private final Answer.Wait first;
         private final String who;
         private final String wanted;
+        private final boolean isInternal;
         private int count;
 
-        Group(Answer.Wait first, String who, String wanted) {
+        Group(Answer.Wait first, String who, String wanted, boolean isInternal) {
             this.first = first;
             this.who = who;
             this.wanted = wanted;
+            this.isInternal = isInternal;
         }
 
         /**
@@ -97,9 +103,11 @@ final class BlockedRequestMonitor {
         long now = figures.nowMillis();
         Listing listing = figures.waits() == 0 ? new Listing(List.of(), true) : listing(space);
         List<Group> groups = listing.groups;
+        listedSince = groups.stream()
+                .collect(Collectors.toMap(Group::key, group -> listedSince.getOrDefault(group.key(), now)));
         groups.stream()
                 .filter(group -> isDue(group, now))
-                .sorted(Comparator.comparingLong(this::analyzedAt))
+                .sorted(Comparator.comparingLong(this::analyzedAt).thenComparing(group -> group.isInternal))
                 .limit(Math.max(0, MAX_CONCURRENT_ANALYSES - pending.size()))
                 .forEach(group -> explain(space, group, now));
         SpacePoller.awaitAll(pending.values());
@@ -109,14 +117,15 @@ final class BlockedRequestMonitor {
         verdicts.values().removeIf(known -> now - known.atMillis > RETENTION_MILLIS);
         List<BlockedRequestSummary> seen = new ArrayList<>();
         groups.forEach(group -> seen.add(line(group, now)));
-        seen.sort(Comparator.comparingInt((BlockedRequestSummary line) -> WaitDiagnosis.rank(line.level()))
+        seen.sort(Comparator.comparing(BlockedRequestSummary::isRoutine)
+                .thenComparingInt(line -> WaitDiagnosis.rank(line.level()))
                 .thenComparing(Comparator.comparingLong(BlockedRequestSummary::sinceMillis)
                         .reversed()));
         lines = List.copyOf(seen);
         int unlisted = listing.isWhole ? 0 : Math.max(1, figures.waits() - listing.count());
         doubtful = unlisted
                 + groups.stream()
-                        .filter(this::isDoubtful)
+                        .filter(group -> isDoubtful(group, now))
                         .mapToInt(group -> group.count)
                         .sum();
     }
@@ -126,14 +135,22 @@ final class BlockedRequestMonitor {
         return doubtful;
     }
 
-    private boolean isDoubtful(Group group) {
+    /** A new request is not stuck, and the verdicts of the jobs cover the grid's own requests. */
+    private boolean isDoubtful(Group group, long now) {
         CachedDiagnosis known = verdicts.get(group.key());
-        return known == null || !known.provesNormal;
+        if (group.isInternal) {
+            return known != null && known.verdict.level().equals(WaitDiagnosis.BAD);
+        }
+        return known == null ? isLong(group, now) : !known.provesNormal;
+    }
+
+    private boolean isLong(Group group, long now) {
+        long since = Math.min(group.first.sinceMillis(), listedSince.getOrDefault(group.key(), now));
+        return now - since >= BlockedRequestSummary.NEW_MILLIS;
     }
 
     private boolean isDue(Group group, long now) {
-        boolean isLong = now - group.first.sinceMillis() >= BlockedRequestSummary.NEW_MILLIS;
-        return isLong && now - analyzedAt(group) >= FRESH_MILLIS && !pending.containsKey(group.key());
+        return isLong(group, now) && now - analyzedAt(group) >= FRESH_MILLIS && !pending.containsKey(group.key());
     }
 
     private long analyzedAt(Group group) {
@@ -175,7 +192,10 @@ final class BlockedRequestMonitor {
                     .toList();
             Map<Integer, EntryType> types = SpacePoller.get(space.onlooker().typesOf(numbers));
             for (Answer.Wait wait : page.waits()) {
-                var group = new Group(wait, names.of(wait.client()), wanted(wait, types));
+                boolean isInternal = wait.wanted().stream()
+                        .allMatch(each ->
+                                types.getOrDefault(each.type(), EntryType.ANY).isJobEntry());
+                var group = new Group(wait, names.of(wait.client()), wanted(wait, types), isInternal);
                 groups.computeIfAbsent(group.key(), key -> group).count++;
                 after = wait.number();
             }
@@ -205,6 +225,7 @@ final class BlockedRequestMonitor {
                 since == 0 ? -1 : Math.max(0, now - since),
                 until == Long.MAX_VALUE ? -1 : Math.max(0, until - now),
                 known == null ? "" : known.verdict.level(),
-                known == null ? "" : known.verdict.says());
+                known == null ? "" : known.verdict.says(),
+                group.isInternal);
     }
 }

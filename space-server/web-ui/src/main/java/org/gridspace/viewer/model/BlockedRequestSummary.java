@@ -1,5 +1,7 @@
 package org.gridspace.viewer.model;
 
+import org.gridspace.viewer.diagnosis.WaitDiagnosis;
+
 /**
  * Describes a group of identical blocked requests from clients with the same name. Immutable.
  *
@@ -11,6 +13,7 @@ package org.gridspace.viewer.model;
  * @param leftMillis the time until it times out, or -1 for never
  * @param level the severity: {@code bad}, {@code warn} or {@code ok}; empty if it has not been analyzed yet
  * @param says a sentence that explains the wait
+ * @param internal whether the grid itself waits, for example for tasks and results
  */
 public record BlockedRequestSummary(
         long number,
@@ -20,7 +23,13 @@ public record BlockedRequestSummary(
         long sinceMillis,
         long leftMillis,
         String level,
-        String says) {
+        String says,
+        boolean internal) {
     /** Requests that have waited for less than this are considered new and are not analyzed yet. */
     public static final long NEW_MILLIS = 2_000;
+
+    /** Returns whether the grid itself waits, and nothing is known to be wrong. */
+    public static boolean isRoutine(BlockedRequestSummary line) {
+        return line.internal && (line.level.isEmpty() || line.level.equals(WaitDiagnosis.OK));
+    }
 }

@@ -39,6 +39,9 @@ public final class GridMonitor implements AutoCloseable {
     /** The lifetime of a view. It is just under a second, so that a page that asks once a second gets each view. */
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(950);
 
+    /** The multiple of the patience for which a space with a pending answer is shown as loading. */
+    private static final int LATE_FACTOR = 5;
+
     private static final long SLOW_TRACKER_MILLIS = 5_000;
     private static final long EVICTION_MILLIS = 3_600_000;
     private static final long UNWATCHED_EVICTION_MILLIS = 60_000;
@@ -117,15 +120,18 @@ public final class GridMonitor implements AutoCloseable {
 
     private MonitoredSpace monitored(String space) {
         return spaces.computeIfAbsent(
-                space, name -> new MonitoredSpace(new SpacePoller(name, directory), advisor, threads));
+                space,
+                name -> new MonitoredSpace(
+                        new SpacePoller(name, directory), advisor, threads, LATE_FACTOR * patience.toMillis()));
     }
 
     private GridOverview refresh() {
         long deadline = System.nanoTime() + patience.toNanos();
+        long late = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLOW_TRACKER_MILLIS - listing.runningMillis());
         boolean isTrackerSlow = listing.runningMillis() > SLOW_TRACKER_MILLIS;
         CompletableFuture<?> lookup = listing.start(this::list);
         if (!isTrackerSlow) { // leave time for the spaces that are already known
-            await(Stream.of(lookup), listed == null ? deadline : deadline - patience.toNanos() / 2);
+            await(Stream.of(lookup), listed == null ? Math.max(deadline, late) : deadline - patience.toNanos() / 2);
         }
         Listing grid = listed;
         if (grid == null) {
@@ -181,19 +187,21 @@ public final class GridMonitor implements AutoCloseable {
         List<JobSummary> jobs = new ArrayList<>();
         explained.forEach((state, plain) -> {
             List<JobSummary> its = plain.stream()
-                    .map(job -> state.awayMillis() > 0 && job.isOpen()
+                    .map(job -> state.awayMillis() > 0 && !state.isLoading() && job.isOpen()
                             ? job.inUnreachableSpace()
                             : state.space().advised(job))
                     .toList();
             int open = (int) its.stream().filter(JobSummary::isOpen).count();
-            places.add(
-                    new GridOverview.Space(state.space().poller().name(), state.awayMillis(), state.entries(), open));
+            String name = state.space().poller().name();
+            places.add(new GridOverview.Space(
+                    name, state.awayMillis(), state.entries(), open, state.isLoading(), state.doubts()));
             problems.addAll(MonitoredSpace.problems(state, its));
             jobs.addAll(its);
         });
         var unpolled = new TreeSet<>(grid.unwatched);
         places.forEach(space -> unpolled.remove(space.name()));
-        unpolled.forEach(name -> places.add(new GridOverview.Space(name, 0, GridOverview.Space.NOT_POLLED, 0)));
+        unpolled.forEach(
+                name -> places.add(new GridOverview.Space(name, 0, GridOverview.Space.NOT_POLLED, 0, false, List.of())));
         List<WorkerSummary> workers = roster.summaries(current, current.size() == states.size(), now);
         problems.addAll(GridProblems.ofWorkers(workers, jobs.stream().anyMatch(JobSummary::isOpen)));
         if (!hasTracker) {

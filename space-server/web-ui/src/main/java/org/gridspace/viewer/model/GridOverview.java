@@ -44,8 +44,11 @@ public record GridOverview(
      * @param awayMillis how long the space has not been responding, in which case its jobs are stale; 0 if it responds
      * @param entries the number of its entries, or {@value #NOT_POLLED} for a space without jobs that is not polled
      * @param openJobs the number of its open jobs
+     * @param loading whether its answer is pending and not late yet, although {@code awayMillis} is above 0
+     * @param doubts as in {@link SpaceOverview#doubts}
      */
-    public record Space(String name, long awayMillis, long entries, int openJobs) {
+    public record Space(
+            String name, long awayMillis, long entries, int openJobs, boolean loading, List<SpaceOverview.Alert> doubts) {
         /** The number of entries of a space about which only its registration is known. */
         public static final long NOT_POLLED = -1;
     }

@@ -102,7 +102,11 @@ public record JobSummary(
                 && !verdict.cause().equals(JobVerdict.WAITING);
         boolean hasFailed = verdict.cause().equals(JobVerdict.FAILED)
                 && !advice.get(0).cause().equals(Advice.FAILING_MACHINE);
-        all.add(isBlocked || hasFailed ? 0 : all.size(), verdict);
+        boolean isReplaced = verdict.cause().equals(JobVerdict.FAILED)
+                && advice.stream().anyMatch(each -> each.cause().equals(Advice.FAILED_ATTEMPTS));
+        if (!isReplaced) {
+            all.add(isBlocked || hasFailed ? 0 : all.size(), verdict);
+        }
         return with(all.get(0), all.subList(1, all.size()), leftMillis);
     }
 

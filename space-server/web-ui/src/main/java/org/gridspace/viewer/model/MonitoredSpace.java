@@ -28,6 +28,7 @@ final class MonitoredSpace {
 
     private final SpacePoller poller;
     private final JobAdvisor advisor;
+    private final long lateMillis;
     private final SingleFlight polling;
     private final SingleFlight advising;
     private final Map<UUID, KnownAdvice> advice = new ConcurrentHashMap<>();
@@ -46,7 +47,9 @@ final class MonitoredSpace {
         }
     }
 
-    MonitoredSpace(SpacePoller poller, JobAdvisor advisor, Executor threads) {
+    /** @param lateMillis the time after which a pending answer is a problem */
+    MonitoredSpace(SpacePoller poller, JobAdvisor advisor, Executor threads, long lateMillis) {
+        this.lateMillis = lateMillis;
         this.poller = poller;
         this.advisor = advisor;
         this.polling = new SingleFlight(threads);
@@ -59,13 +62,16 @@ final class MonitoredSpace {
      * @param jobs the last known jobs, or null if there are none or they may not be read
      * @param awayMillis how long the space has not been responding; 0 if it responds
      * @param alerts the problems, except those of jobs
+     * @param isLoading whether an answer is pending and not late yet, in which case {@code awayMillis} is above 0
      */
     record State(
             MonitoredSpace space,
             @Nullable SpaceJobs jobs,
             long awayMillis,
             long entries,
-            List<SpaceOverview.Alert> alerts) {}
+            List<SpaceOverview.Alert> alerts,
+            List<SpaceOverview.Alert> doubts,
+            boolean isLoading) {}
 
     SpacePoller poller() {
         return poller;
@@ -82,12 +88,23 @@ final class MonitoredSpace {
 
     State state() {
         SpaceOverview last = poller.overview();
-        if (last == null || last.awayMillis() == 0 && poller.ageMillis() > STALE_MILLIS) {
+        boolean isStale = last != null && last.awayMillis() == 0 && poller.ageMillis() > STALE_MILLIS;
+        long waited = Math.max(1, polling.runningMillis());
+        if (waited < lateMillis && (last == null || isStale || last.loading())) {
+            return new State(this, poller.jobs(), waited, 0, List.of(), List.of(), true);
+        } else if (last == null || isStale) {
             var late = new SpaceOverview.Alert(
                     WaitDiagnosis.WARN, "The space " + poller.name() + " has not answered yet.", "", "");
-            return new State(this, poller.jobs(), Math.max(1, polling.runningMillis()), 0, List.of(late));
+            return new State(this, poller.jobs(), waited, 0, List.of(late), List.of(), false);
         }
-        return new State(this, poller.jobs(), last.awayMillis(), last.figures().entries(), poller.otherAlerts());
+        return new State(
+                this,
+                poller.jobs(),
+                last.awayMillis(),
+                last.figures().entries(),
+                poller.otherAlerts(),
+                last.doubts(),
+                false);
     }
 
     /** Starts to update the advice for the open jobs and the latest others. */

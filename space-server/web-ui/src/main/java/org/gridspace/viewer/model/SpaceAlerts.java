@@ -48,7 +48,6 @@ final class SpaceAlerts {
         addDisk(space, figures, alerts);
         addFollowersDisks(space, hosts, alerts);
         addHeap(space, figures, alerts);
-        addDeadEntries(space, figures, alerts);
         clients.forEach(client -> addListeners(client, figures.nowMillis(), alerts));
         transactions.stream().filter(each -> !each.holder().connected()).forEach(each -> alerts.add(orphan(each)));
         waits.stream()
@@ -106,15 +105,13 @@ final class SpaceAlerts {
         return line.sinceMillis() < 0 ? " is waiting" : " has waited " + QuantityFormat.time(line.sinceMillis());
     }
 
-    private static void addDeadEntries(String space, Answer.Figures figures, List<SpaceOverview.Alert> alerts) {
-        long dead = figures.types().stream().mapToLong(Answer.TypeFigures::dead).sum();
-        if (dead > 0) {
-            alerts.add(new SpaceOverview.Alert(
-                    WaitDiagnosis.WARN,
-                    "The space " + space + " has " + QuantityFormat.count(dead, "dead entry.", "dead entries."),
-                    "No program receives a dead entry. `gridspace dead " + space + "` shows the reasons.",
-                    ""));
-        }
+    /** Returns a doubt if waiting requests have not been proven to be normal. */
+    static List<SpaceOverview.Alert> doubtfulWaits(SpaceOverview.Figures figures) {
+        boolean isProven = figures.hopeless() > 0;
+        int count = isProven ? figures.hopeless() : figures.doubtful();
+        String says = QuantityFormat.count(count, "waiting request", "waiting requests")
+                + (isProven ? " may never be satisfied." : " could not be fully analyzed yet.");
+        return count == 0 ? List.of() : List.of(new SpaceOverview.Alert("", says, "", "waits"));
     }
 
     private static void addListeners(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {

@@ -10,6 +10,7 @@ import org.gridspace.insight.Answer;
  * @param now space time in milliseconds
  * @param last the highest entry ID issued so far
  * @param alerts the current problems, most severe first
+ * @param doubts the findings that may be harmless, but rule out the statement that all is well
  * @param figures sizes and rates
  * @param classes the entry classes, with the most entries first
  * @param shared the shared objects, with the most waiting threads first
@@ -17,22 +18,26 @@ import org.gridspace.insight.Answer;
  * @param transactions transactions that have held entries for some time, oldest first
  * @param awayMillis how long the space has not been responding, in which case the other values are stale; 0 if it
  *     responds
+ * @param loading whether the space has never responded, but is not late yet
  */
 public record SpaceOverview(
         String space,
         long now,
         long last,
         List<Alert> alerts,
+        List<Alert> doubts,
         Figures figures,
         List<ClassFigures> classes,
         List<Shared> shared,
         List<Host> hosts,
         List<TransactionSummary> transactions,
-        long awayMillis) {
+        long awayMillis,
+        boolean loading) {
     /** Copies the lists. */
     public SpaceOverview {
         transactions = List.copyOf(transactions);
         alerts = List.copyOf(alerts);
+        doubts = List.copyOf(doubts);
         classes = List.copyOf(classes);
         shared = List.copyOf(shared);
         hosts = List.copyOf(hosts);
@@ -41,7 +46,7 @@ public record SpaceOverview(
     /**
      * A problem that needs attention.
      *
-     * @param level {@code bad} or {@code warn}
+     * @param level {@code bad} or {@code warn}; empty for a doubt
      * @param says a description of the problem
      * @param more its consequences
      * @param to the page with details, such as {@code waits/17} or {@code jobs/ID}; may be empty
@@ -64,7 +69,7 @@ public record SpaceOverview(
      * @param clients the number of open sessions
      * @param waits the number of blocked requests
      * @param hopeless how many of them cannot be served in the current state
-     * @param doubtful how many might never be served: the hopeless ones, and those that have not been fully analyzed
+     * @param doubtful how many might never be served: the hopeless ones, and older ones that are not fully analyzed
      * @param transactions the number of open transactions
      * @param locks the number of locks that are held or awaited
      */

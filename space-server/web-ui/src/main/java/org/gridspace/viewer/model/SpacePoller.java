@@ -1,6 +1,7 @@
 package org.gridspace.viewer.model;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +16,6 @@ import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.PolicyDenied;
-import org.gridspace.grid.LockToken;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
@@ -35,6 +35,9 @@ public final class SpacePoller implements AutoCloseable {
     /** The interval at which a space that does not respond is looked up again, in case it has been replaced. */
     private static final long LOOKUP_MILLIS = 10_000;
 
+    /** The time after which the first answer of a space is late. A host that has just started needs a few seconds. */
+    private static final long FIRST_ANSWER_MILLIS = 10_000;
+
     private final String name;
     private final SpaceDirectory spaceDirectory;
     private final ClientNameCache names = new ClientNameCache();
@@ -47,6 +50,7 @@ public final class SpacePoller implements AutoCloseable {
     private final OperationCounter counter = new OperationCounter();
     private final OperationRateMeter rateMeter = new OperationRateMeter();
     private final JobInspector inspector = new JobInspector(names);
+    private final QueueMonitor queues = new QueueMonitor();
     private long startedNanos;
     private long lookedUpAt;
     private int round;
@@ -163,7 +167,9 @@ public final class SpacePoller implements AutoCloseable {
      */
     public List<BlockedRequestSummary> allWaits() {
         for (int round = 0; round < MAX_ROUNDS && !waits.isComplete(); round++) {
-            refresh();
+            if (refresh().awayMillis() > 0) {
+                break;
+            }
         }
         return waits.lines();
     }
@@ -259,40 +265,44 @@ public final class SpacePoller implements AutoCloseable {
                         : SpaceAlerts.denied(name, denial));
         otherAlerts = alerts;
         jobs = denial == null ? jobs : null;
-        return last == null
-                ? nothing(alerts, hosts, awayMillis)
+        return last == null || last.loading()
+                ? nothing(alerts, hosts, awayMillis, denial == null && awayMillis < FIRST_ANSWER_MILLIS)
                 : new SpaceOverview(
                         name,
                         last.now(),
                         last.last(),
                         alerts,
+                        List.of(),
                         last.figures(),
                         last.classes(),
                         last.shared(),
                         last.hosts(),
                         last.transactions(),
-                        awayMillis);
+                        awayMillis,
+                        false);
     }
 
     /** Returns the empty overview that is shown to a user who may not read the space. */
     public SpaceOverview deniedBy(PolicyDenied denial) {
-        return nothing(List.of(SpaceAlerts.denied(name, denial)), List.of(), 1);
+        return nothing(List.of(SpaceAlerts.denied(name, denial)), List.of(), 1, false);
     }
 
     private SpaceOverview nothing(
-            List<SpaceOverview.Alert> alerts, List<SpaceOverview.Host> itsHosts, long awayMillis) {
+            List<SpaceOverview.Alert> alerts, List<SpaceOverview.Host> itsHosts, long awayMillis, boolean isLoading) {
         var figures = new SpaceOverview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         return new SpaceOverview(
                 name,
                 System.currentTimeMillis(),
                 0,
                 alerts,
+                List.of(),
                 figures,
                 List.of(),
                 List.of(),
                 itsHosts,
                 List.of(),
-                awayMillis);
+                awayMillis,
+                isLoading);
     }
 
     private SpaceOverview poll() throws Exception {
@@ -316,12 +326,16 @@ public final class SpacePoller implements AutoCloseable {
         List<Integer> numbers =
                 figures.types().stream().map(Answer.TypeFigures::type).toList();
         boolean hasCounted = rateMeter.update(counter, numbers, nanos, figures.nowMillis());
-        List<SpaceOverview.ClassFigures> classes = classes(space, figures, numbers);
+        Map<Integer, EntryType> types = get(space.onlooker().typesOf(numbers));
+        List<SpaceOverview.ClassFigures> classes = classes(figures, types);
         SpaceOverview.Figures sums = sums(figures, classes);
         if (hasCounted) {
             history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
         }
-        otherAlerts = SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all());
+        var problems = new ArrayList<>(SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all()));
+        var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
+        queues.update(space, figures, types).forEach(alert -> (alert.level().isEmpty() ? doubts : problems).add(alert));
+        otherAlerts = List.copyOf(problems);
         jobs = found;
         List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(
                 otherAlerts, found.unfinished(found.hasOpenJobs() ? spaceDirectory.workers() : List.of()));
@@ -330,17 +344,17 @@ public final class SpacePoller implements AutoCloseable {
                 figures.nowMillis(),
                 figures.lastEntry(),
                 alerts,
+                doubts,
                 sums,
                 classes,
                 heaps.first().stream().map(SpaceOverview.Shared::of).toList(),
                 hosts,
                 transactions,
-                0);
+                0,
+                false);
     }
 
-    private List<SpaceOverview.ClassFigures> classes(SpaceClient space, Answer.Figures figures, List<Integer> numbers)
-            throws Exception {
-        Map<Integer, EntryType> types = get(space.onlooker().typesOf(numbers));
+    private List<SpaceOverview.ClassFigures> classes(Answer.Figures figures, Map<Integer, EntryType> types) {
         var versions = new ClassVersionLabeler(types.values());
         return figures.types().stream()
                 .map(type -> classFigures(type, types.getOrDefault(type.type(), EntryType.ANY), versions))
@@ -364,7 +378,7 @@ public final class SpacePoller implements AutoCloseable {
                 rates.written(),
                 rates.taken(),
                 versions.of(type),
-                type.isJobEntry() || type.className().equals(LockToken.class.getName()));
+                ClassState.isInternal(type));
     }
 
     private SpaceOverview.Figures sums(Answer.Figures figures, List<SpaceOverview.ClassFigures> classes) {

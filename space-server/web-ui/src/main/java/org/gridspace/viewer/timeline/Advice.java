@@ -24,6 +24,8 @@ public record Advice(String kind, String says, String evidence, String remedy) {
     /** A few tasks take much longer than the others. */
     public static final String STRAGGLERS = "stragglers";
 
+    /** A consumer has ended with failed attempts. This finding replaces the verdict that the job has failed. */
+    public static final String FAILED_ATTEMPTS = "failed-attempts";
     /** The tasks are so short that handling them costs more than running them. */
     public static final String SMALL_TASKS = "small-tasks";
 }

@@ -46,7 +46,11 @@ final class AdviceRules {
     /** Returns the advice for a job, most important first; empty for a healthy job. */
     static List<Advice> apply(JobFacts job, JobTimeline timeline) {
         JobDetails details = timeline.details();
-        return details == null ? List.of() : new AdviceRules(job, timeline, details).all();
+        if (details == null) {
+            return List.of();
+        }
+        List<Advice> all = new AdviceRules(job, timeline, details).all();
+        return details.submissions().isOfConsumer() ? ConsumerAdvice.adapt(all, job) : all;
     }
 
     private List<Advice> all() {

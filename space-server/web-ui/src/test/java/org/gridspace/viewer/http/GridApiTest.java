@@ -207,13 +207,25 @@ class GridApiTest {
     }
 
     @Test
+    void firstAnswer_thatIsPending_isLoadingAndNoProblem() {
+        try (var directory = new WithHangingSpace();
+                var monitor = new GridMonitor(directory, JobAdvisor.NONE, Duration.ofSeconds(1))) {
+            GridOverview view = monitor.view();
+            assertThat(view.spaces().get(0).loading()).isTrue();
+            assertThat(view.problems()).noneMatch(problem -> problem.space().equals("attic"));
+        }
+    }
+
+    @Test
     void spaceThatHangs_isAProblemAndHoldsUpNothing() {
         try (var directory = new WithHangingSpace();
                 var monitor = new GridMonitor(directory, JobAdvisor.NONE, Duration.ofMillis(200))) {
             GridOverview view = await().atMost(PATIENCE)
                     .until(monitor::view, seen -> !seen.jobs().isEmpty());
             assertThat(view.jobs()).extracting(JobSummary::name).containsExactly("render");
-            assertThat(view.problems()).anyMatch(problem -> problem.space().equals("attic"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(monitor.view().problems())
+                            .anyMatch(problem -> problem.space().equals("attic")));
             assertThat(new GridApi(monitor, new JobTimelineApi(new JobTimelines()))
                             .visibleTo(guest(Role.USER))
                             .problems())

@@ -14,6 +14,7 @@ import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.Owner;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.viewer.diagnosis.WaitDiagnosis;
+import org.gridspace.viewer.timeline.Advice;
 import org.gridspace.viewer.timeline.WorkCounts;
 import org.junit.jupiter.api.Test;
 
@@ -243,6 +244,11 @@ class JobExplainerTest {
 
         assertThat(advised.verdict().cause()).isEqualTo(JobVerdict.FAILED);
         assertThat(advised.notes()).containsExactly(ADVICE);
+
+        var ofConsumer = new JobVerdict(Advice.FAILED_ATTEMPTS, "warn", "1 of 10 attempts failed.", "", "");
+        JobSummary consumer = first(List.of(worker()), ended).withAdvice(List.of(ofConsumer));
+        assertThat(consumer.verdict()).isEqualTo(ofConsumer);
+        assertThat(consumer.notes()).isEmpty();
     }
 
     private String causeOfEnded(int returned, int failed, int cancelled) {

@@ -12,6 +12,7 @@ import net.jini.core.lease.Lease;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Answer;
+import org.gridspace.job.ControlEntry;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -50,9 +51,38 @@ class SpacePollerTest {
     }
 
     @Test
+    void waits_thatAreNewOrInternal_areNoDoubtAndInternalOnesComeLast() throws Exception {
+        try (SpaceServer server = shop();
+                SpaceClient client = SpaceClient.connect(server.address());
+                var sight = new SpacePoller("shop", new ServedSpace(server))) {
+            client.take(new ControlEntry(), Long.MAX_VALUE);
+            client.take(new Bell(), Long.MAX_VALUE);
+            client.take(new Bell(), 0).future().get();
+
+            assertThat(sight.refresh().doubts()).isEmpty();
+            assertThat(sight.waits())
+                    .extracting(BlockedRequestSummary::isRoutine)
+                    .containsExactly(false, true);
+        }
+    }
+
+    @Test
+    void space_thatHasNeverAnswered_isLoadingButOneThatStopsIsNot() throws Exception {
+        SpaceServer server = shop();
+        try (var early = new SpacePoller("shop", new ServedSpace(server));
+                var late = new SpacePoller("shop", new ServedSpace(server))) {
+            assertThat(early.refresh().loading()).isFalse();
+            server.close();
+
+            assertThat(late.refresh().loading()).isTrue();
+            assertThat(early.refresh().loading()).isFalse();
+        }
+    }
+
+    @Test
     void waitInVain_ofUnknownAge_isAnAlert() {
         var figures = new Answer.Figures(1, 1, 0, 0, 0, 0, 0, 1, 1, 0, 0, List.of());
-        var line = new BlockedRequestSummary(7, 1, "billing", "take Bell", -1, -1, WaitDiagnosis.BAD, "No such class.");
+        var line = new BlockedRequestSummary(7, 1, "billing", "take Bell", -1, -1, WaitDiagnosis.BAD, "No such class.", false);
         assertThat(SpaceAlerts.of("shop", figures, List.of(), List.of(line), List.of(), List.of()))
                 .extracting(SpaceOverview.Alert::more)
                 .containsExactly("billing is waiting for a match and has no timeout.");

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.gridspace.job.JobDetails;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -52,6 +53,18 @@ class AdviceRulesTest {
                 none(
                         "large tasks that run long",
                         job().on("elm").carrying(2 * MB, 9, 20).run(100, 200)));
+    }
+
+    private static SimulatedJob consumer(SimulatedJob job) {
+        return job.submitted(JobDetails.Submissions.OF_CONSUMER, 1, 0, 8);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> apply_jobOfAConsumer_givesAdviceAboutEntries() {
+        return Stream.of(
+                none("short handlers", consumer(job().evenly(5_000, 0.1))),
+                only(Advice.STRAGGLERS, consumer(usual().on("oak").run(1, 9_000)), "task 40", "wall-time"),
+                only(Advice.FAILED_ATTEMPTS, consumer(usual().on("oak").as(THREW).run(1, 100)), "1 of 41", "gridspace dead"));
     }
 
     @TestFactory

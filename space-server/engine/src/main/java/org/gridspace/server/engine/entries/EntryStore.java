@@ -31,6 +31,7 @@ public final class EntryStore {
     private final IndexedEntrySet dead;
     private final List<IndexedEntrySet> sets; // in the order of their indexes
     private final AttemptTable attempts = new AttemptTable();
+    private final ReturnedEntries returns = new ReturnedEntries();
     private final Long2ObjectOpenHashMap<EntryLock> locks = new Long2ObjectOpenHashMap<>();
     private final AddedEntryFeed arrivals = new AddedEntryFeed();
     private final DeadlineQueue deadlines = new DeadlineQueue(table);
@@ -93,6 +94,11 @@ public final class EntryStore {
         return sets.stream().mapToLong(set -> set.count(type)).sum();
     }
 
+    /** Returns the entries that have recently come back after a take. */
+    public ReturnedEntries returns() {
+        return returns;
+    }
+
     /** Returns the failed attempts and due times of the entries. */
     public AttemptTable attempts() {
         return attempts;
@@ -104,6 +110,11 @@ public final class EntryStore {
      */
     public void setAttempts(long id, AttemptTable.Row row) {
         attempts.put(id, row);
+        if (row.isDead()) {
+            returns.forget(id);
+        } else if (row.failedAttempts() > 0) {
+            returns.failed(id);
+        }
         removeFromSet(id);
         if (!row.isReady()) {
             addToSet(id);

@@ -123,6 +123,11 @@ public final class IndexedEntrySet {
         return type.partition(part).queue();
     }
 
+    /** Returns this set's oldest entry of exactly the given type, or -1 if there is none. */
+    public long oldest(TypeNode type) {
+        return queue(type).next(0, present);
+    }
+
     /** Returns the number of this set's entries of exactly the given type. */
     public int count(TypeNode type) {
         return type.partition(part).queue().size();

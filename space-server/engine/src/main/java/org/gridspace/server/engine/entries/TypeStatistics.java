@@ -1,5 +1,8 @@
 package org.gridspace.server.engine.entries;
 
+import it.unimi.dsi.fastutil.longs.Long2LongLinkedOpenHashMap;
+import it.unimi.dsi.fastutil.longs.Long2LongMap;
+
 /**
  * Counts the operations on the entries of one type. Inspection clients, such as the web console, display the counts. No
  * behavior depends on the counts. From feature level 3, writes and takes are counted from the time the space reached
@@ -9,10 +12,19 @@ public final class TypeStatistics {
     /** The feature level from which snapshots contain the write and take counts. */
     public static final int MIN_FEATURE_LEVEL = 3;
 
+    /** The maximum number of sessions that are remembered as takers. */
+    public static final int MAX_TAKERS = 64;
+
     private long written;
     private long taken;
     private long read;
     private long bytes;
+    private long listed;
+    private long takenMillis;
+    private long refilledMillis;
+    private final Long2LongLinkedOpenHashMap takers = new Long2LongLinkedOpenHashMap(0);
+    private long lastTaker;
+    private long askedMillis;
 
     /** Sets the write and take counts, from which counting continues. */
     public void resume(long writes, long takes) {
@@ -26,8 +38,49 @@ public final class TypeStatistics {
     }
 
     /** Counts a take. */
-    public void take() {
+    public void take(long nowMillis) {
         taken++;
+        takenMillis = nowMillis;
+    }
+
+    /** Records that a session has asked to take an entry of this type or its subtypes. */
+    public void askedBy(long session, long nowMillis) {
+        if (session != lastTaker || nowMillis != askedMillis) {
+            lastTaker = session;
+            askedMillis = nowMillis;
+            takers.putAndMoveToLast(session, nowMillis);
+            if (takers.size() > MAX_TAKERS) {
+                takers.removeFirstLong();
+            }
+        }
+    }
+
+    /** Returns the time at which each of the latest takers last asked for an entry, by session. */
+    public Long2LongMap takers() {
+        return takers;
+    }
+
+    /** Returns the time of the last take, or 0. */
+    public long takenMillis() {
+        return takenMillis;
+    }
+
+    /** Records that a delayed or dead entry has become the only available one, so that none has waited for longer. */
+    public void refilled(long nowMillis) {
+        refilledMillis = nowMillis;
+    }
+
+    public long refilledMillis() {
+        return refilledMillis;
+    }
+
+    /** Counts an entry that a client has received in a match set or an event. */
+    public void list() {
+        listed++;
+    }
+
+    public long timesListed() {
+        return listed;
     }
 
     /** Counts a read. */

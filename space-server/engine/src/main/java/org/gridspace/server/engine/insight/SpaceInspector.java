@@ -78,6 +78,8 @@ public final class SpaceInspector {
                     page.stream().map(each -> describe(each, metadata)).toList(), isLast(page));
         } else if (question instanceof Question.Locks locks) {
             return locks(locks.after());
+        } else if (question instanceof Question.Queues) {
+            return new QueueInspector(state, metadata).queues();
         } else if (question instanceof Question.Heaps) {
             return heaps();
         } else if (question instanceof Question.Time) {

@@ -14,6 +14,7 @@ import org.gridspace.server.engine.entries.QuotaUsage;
  */
 public final class ApplyContext {
     private long nowMillis;
+    private long termSinceMillis; // only for inspection
     private int level = FeatureLevel.FIRST;
     private long talliedSinceMillis;
     private Completions completions = (request, outcome) -> {};
@@ -72,5 +73,15 @@ public final class ApplyContext {
     /** Returns the party (grid member) whose quota a session's entries are charged to, or 0 for none. */
     public long partyOf(Session session) {
         return level() < QuotaUsage.MIN_FEATURE_LEVEL ? 0 : session.id().party();
+    }
+
+    /** Records that a leader's term starts now. */
+    public void beginTerm() {
+        termSinceMillis = nowMillis;
+    }
+
+    /** Returns the start of the latest term that this replica has applied, or 0. Snapshots do not contain it. */
+    public long termSinceMillis() {
+        return termSinceMillis;
     }
 }

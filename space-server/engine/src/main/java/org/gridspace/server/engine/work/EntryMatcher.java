@@ -84,6 +84,9 @@ public final class EntryMatcher {
         if (request.holdMillis() > 0 && transactions.isFull()) {
             return new Outcome.Refused(Refusal.LIMIT, "too many transactions");
         }
+        if (parameters.takes()) {
+            pattern.type().statistics().askedBy(session.number(), context.nowMillis());
+        }
         long id = store.find(pattern, parameters.takes(), transaction);
         if (id >= 0) {
             return deliver(parameters, session, transaction, id);
@@ -102,6 +105,7 @@ public final class EntryMatcher {
             List<CompiledTemplate> patterns,
             Session session,
             @Nullable Transaction transaction) {
+        patterns.forEach(each -> each.type().statistics().askedBy(session.number(), context.nowMillis()));
         EntryBatch batch = take(parameters, patterns, session, transaction);
         if (!batch.isEmpty()) {
             return deliver(parameters, session, transaction, batch);
@@ -343,6 +347,7 @@ public final class EntryMatcher {
     /** Ends a blocked request with the given outcome. */
     void end(BlockedRequest wait, Outcome outcome) {
         waits.remove(wait);
+        noteTaker(wait);
         context.complete(wait, outcome);
     }
 
@@ -357,9 +362,16 @@ public final class EntryMatcher {
         context.complete(wait, outcome);
     }
 
+    private void noteTaker(BlockedRequest wait) {
+        for (int i = 0; wait.parameters().takes() && i < wait.patternCount(); i++) {
+            wait.pattern(i).type().statistics().askedBy(wait.session().number(), context.nowMillis());
+        }
+    }
+
     private void satisfy(BlockedRequest wait, long id) {
         List<LockOwnership> guards = wait.guards();
         waits.remove(wait);
+        noteTaker(wait);
         Outcome.Found found = deliver(wait.parameters(), wait.session(), wait.transaction(), id);
         Transaction held = guards.isEmpty() ? null : transactions.get(found.transaction());
         if (held != null) {
@@ -471,7 +483,7 @@ public final class EntryMatcher {
     }
 
     private void takeOut(@Nullable Transaction transaction, long id) {
-        store.typeOf(id).statistics().take();
+        store.typeOf(id).statistics().take(context.nowMillis());
         if (transaction == null) {
             beforeRemoval(id);
             store.remove(id);

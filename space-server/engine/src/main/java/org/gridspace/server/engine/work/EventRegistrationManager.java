@@ -328,6 +328,9 @@ public final class EventRegistrationManager {
     private void sendEvent(Registration registration, long id, AvailabilityCause cause) {
         Session session = registration.session();
         FoundEntry entry = registration.kind() == EventKind.WRITTEN ? null : store.found(id);
+        if (entry != null) {
+            store.typeOf(id).statistics().list();
+        }
         var event = new Completions.Event(
                 session.number(),
                 session.events().nextNumber(),

@@ -56,6 +56,7 @@ public final class LeaderTermHandler {
 
     /** Starts a term. Must be called before deadlines are processed. */
     public void begin(ServiceCommand.BeginTerm term) {
+        context.beginTerm();
         scopes.key(term.secret());
         for (Session session : sessions.all()) {
             detach(session, session.attachment());

@@ -76,6 +76,7 @@ public final class MatchSetManager {
         while (!more && (id = entries.next()) >= 0 && id <= set.upToEntry()) {
             if (page.hasRoomFor(store.table().fields(id))) {
                 page.add(store.found(id), 0);
+                store.typeOf(id).statistics().list();
                 matcher.readUnder(transaction, id);
                 lastOfPage = id;
             } else {

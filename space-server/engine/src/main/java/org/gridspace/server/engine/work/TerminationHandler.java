@@ -30,6 +30,11 @@ import org.jspecify.annotations.Nullable;
  * everything that they held.
  */
 public final class TerminationHandler {
+    /** Limits the returns that one abort counts, so that a large batch does not displace all other entries. */
+    private static final int MAX_COUNTED_RETURNS = 16;
+
+    private static final String SESSION_ENDED = "the program that had taken it ended or lost its connection";
+
     private final EntryStore store;
     private final BlockedRequestTable waits;
     private final TransactionTable transactions;
@@ -116,7 +121,7 @@ public final class TerminationHandler {
         var returned = new LongRBTreeSet();
         do {
             AttemptTable.Row row = store.attempts().get(id);
-            store.setAttempts(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), AttemptTable.Row.READY));
+            makeReady(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), AttemptTable.Row.READY));
             (row.reason().isEmpty() ? written : returned).add(id);
         } while ((id = store.attempts().deadlines().pollDue(context.nowMillis())) >= 0);
         announce(returned, AvailabilityCause.RETURNED);
@@ -125,9 +130,16 @@ public final class TerminationHandler {
         matcher.offer(written); // together, so that an ordered request gets the lowest of all
     }
 
+    private void makeReady(long id, AttemptTable.Row row) {
+        if (store.visible().count(store.typeOf(id)) == 0) {
+            store.typeOf(id).statistics().refilled(context.nowMillis());
+        }
+        store.setAttempts(id, row);
+    }
+
     /** Makes dead entries available again, with all their attempts. */
     void revive(LongList ids) {
-        ids.forEach(id -> store.setAttempts(id, AttemptTable.Row.NONE));
+        ids.forEach(id -> makeReady(id, AttemptTable.Row.NONE));
         available(ids, AvailabilityCause.RETURNED);
     }
 
@@ -254,6 +266,9 @@ public final class TerminationHandler {
     void abort(Transaction transaction) {
         endScopes(transaction, true);
         close(transaction);
+        if (transaction.claim() == null && !transaction.taken().isEmpty()) {
+            countReturns(transaction.taken(), causeOfAbort(transaction), transaction.session());
+        }
         for (long id : transaction.written()) {
             matcher.beforeRemoval(id);
             store.remove(id);
@@ -270,6 +285,26 @@ public final class TerminationHandler {
             }
         }
         available(freed, AvailabilityCause.RETURNED);
+    }
+
+    private String causeOfAbort(Transaction transaction) {
+        Session session = transaction.session();
+        if (session != null && sessions.get(session.number()) == null) {
+            return SESSION_ENDED;
+        }
+        return transaction.expiresAtMillis() <= context.nowMillis()
+                ? "its transaction expired"
+                : "its transaction was aborted";
+    }
+
+    private void countReturns(LongCollection ids, String cause, @Nullable Session session) {
+        LongIterator each = ids.iterator();
+        for (int i = 0; i < MAX_COUNTED_RETURNS && each.hasNext(); i++) {
+            long id = each.nextLong();
+            if (store.table().contains(id) && !store.typeOf(id).isJobEntry()) {
+                store.returns().returned(id, cause, session == null ? 0 : session.number(), context.nowMillis());
+            }
+        }
     }
 
     /** Commits a transaction together with the entries in {@code lastWrites}, and returns the IDs of those entries. */
@@ -318,7 +353,9 @@ public final class TerminationHandler {
         locks.onSessionEnded(session);
         heaps.onSessionEnded(session, !restoring);
         if (restoring) {
-            available(takes.restore(session), AvailabilityCause.RETURNED);
+            LongRBTreeSet restored = takes.restore(session);
+            countReturns(restored, SESSION_ENDED, session);
+            available(restored, AvailabilityCause.RETURNED);
         } else {
             takes.confirmAll(session);
         }

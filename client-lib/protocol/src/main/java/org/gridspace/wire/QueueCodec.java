@@ -1,0 +1,57 @@
+package org.gridspace.wire;
+
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.QueueFigures;
+import org.gridspace.vocabulary.RequestLimits;
+
+/** Encodes and decodes the results of the inspection queries about queues. Stateless. */
+final class QueueCodec {
+    private QueueCodec() {}
+
+    static void write(Answer.Queues queues, WireWriter out) {
+        out.number(queues.sinceMillis());
+        InspectionCodec.list(queues.types(), QueueCodec::queue, out);
+    }
+
+    static Answer.Queues readQueues(WireReader in) throws WireFormatException {
+        return new Answer.Queues(in.number(), InspectionCodec.list(in, QueueCodec::queue));
+    }
+
+    private static void queue(QueueFigures queue, WireWriter out) {
+        out.number(queue.type());
+        out.number(queue.oldestEntry());
+        out.number(queue.readySinceMillis());
+        out.number(queue.takenMillis());
+        out.number(queue.reads());
+        InspectionCodec.list(queue.consumers(), (client, to) -> to.number(client), out);
+        failure(queue.returning(), out);
+        failure(queue.dead(), out);
+    }
+
+    private static QueueFigures queue(WireReader in) throws WireFormatException {
+        return new QueueFigures(
+                in.number(Integer.MAX_VALUE, "type"),
+                in.number(),
+                in.number(),
+                in.number(),
+                in.number(),
+                InspectionCodec.list(in, WireReader::number),
+                failure(in),
+                failure(in));
+    }
+
+    private static void failure(QueueFigures.Failure failure, WireWriter out) {
+        out.number(failure.entry());
+        out.number(failure.count());
+        out.string(failure.reason());
+        out.string(failure.client());
+    }
+
+    private static QueueFigures.Failure failure(WireReader in) throws WireFormatException {
+        return new QueueFigures.Failure(
+                in.number(),
+                in.number(Integer.MAX_VALUE, "count"),
+                in.string(RequestLimits.REASON_CHARS, "reason"),
+                InspectionCodec.name(in));
+    }
+}
