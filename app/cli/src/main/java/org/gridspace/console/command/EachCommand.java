@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.gridspace.cache.CacheSettings;
 import org.gridspace.cache.SavedFailure;
 import org.gridspace.console.each.EachRun;
+import org.gridspace.console.each.ExportedFunctions;
 import org.gridspace.console.each.Halt;
 import org.gridspace.console.each.Inputs;
 import org.gridspace.console.each.Report;
@@ -204,7 +205,8 @@ public final class EachCommand extends BaseCommand {
     @Option(
             names = "--env",
             paramLabel = "NAME",
-            description = "On a grid, give commands this environment variable. May be repeated. Default: none.")
+            description =
+                    "On a grid, give commands this environment variable or exported function. May be repeated. Default: none.")
     private List<String> variables = new ArrayList<>();
 
     @Option(
@@ -355,10 +357,8 @@ public final class EachCommand extends BaseCommand {
     }
 
     private int runOnGrid(EachRun run, List<String> command, @Nullable Workers workers) throws Exception {
-        JobOptions.Builder options = options(run, command)
-                .slots(cores)
-                .env(variables.toArray(String[]::new))
-                .trustedWorkersOnly();
+        JobOptions.Builder options =
+                options(run, command).slots(cores).env(variablesToSend(command)).trustedWorkersOnly();
         if (programMemory != null) {
             options.programMemory(programMemory);
         }
@@ -375,6 +375,18 @@ public final class EachCommand extends BaseCommand {
                 GridExecutor pool = grid.executor(name, options.build())) {
             return run.run(pool, false, showsProgress || ProgressBar.isTerminal());
         }
+    }
+
+    /** Warns about a function that is not sent, because a program with its name would run instead. */
+    private String[] variablesToSend(List<String> command) {
+        ExportedFunctions.calledBy(String.join(" ", command)).keySet().stream()
+                .filter(name -> !variables.contains(name))
+                .forEach(name -> err().println("gridspace each: the exported function " + name
+                        + " is not sent to the workers; to send it, add --env " + name));
+        err().flush();
+        return variables.stream()
+                .map(name -> ExportedFunctions.variableOf(name).orElse(name))
+                .toArray(String[]::new);
     }
 
     private int runOnLaunched(EachRun run, GridExecutor pool, CloseOnShutdown<EmbeddedGrid> own) throws Exception {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.cache.CacheSettings;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,11 @@ final class CommandKeys implements CacheSettings.Rules {
     public Object keyOf(@Nullable Object element) {
         var command = (ShellCommand) Objects.requireNonNull(element);
         Map<String, String> variables = new TreeMap<>(command.settings().variables());
-        ShellWords.variablesIn(command.line())
+        String text = command.line()
+                + ExportedFunctions.calledBy(command.line()).entrySet().stream()
+                        .map(function -> "\n" + function.getKey() + " " + function.getValue())
+                        .collect(Collectors.joining());
+        ShellWords.variablesIn(text)
                 .forEach(name -> variables.putIfAbsent(
                         name,
                         name.equals("PARALLEL_SEQ")
@@ -47,12 +52,12 @@ final class CommandKeys implements CacheSettings.Rules {
         String directory = transfers.isHere() ? Path.of("").toAbsolutePath().toString() : "";
         return new @Nullable Object[] {
             FORMAT,
-            command.line(),
+            text,
             command.part(),
             command.folder(),
             variables,
             directory,
-            filesOf(command).toArray()
+            filesOf(command, text).toArray()
         };
     }
 
@@ -60,7 +65,7 @@ final class CommandKeys implements CacheSettings.Rules {
      * A word does not count if it is a folder such as {@code .} or {@code /}, or holds the declared output. Nor does
      * a file inside that output, which {@link #canReuse} checks.
      */
-    private List<Path> filesOf(ShellCommand command) {
+    private List<Path> filesOf(ShellCommand command, String text) {
         List<String> given = arguments.apply(command.number());
         List<Path> declared = transfers.declared(given, command.number()).stream()
                 .flatMap(CommandKeys::pathOf)
@@ -72,7 +77,7 @@ final class CommandKeys implements CacheSettings.Rules {
         Stream.concat(given.stream(), transfers.inputsHere(given, command.number()).stream())
                 .flatMap(CommandKeys::pathOf)
                 .forEach(files::add);
-        pathsIn(command.line())
+        pathsIn(text)
                 .filter(path -> Files.isDirectory(path)
                         || declared.stream().map(CommandKeys::absolute).noneMatch(absolute(path)::startsWith))
                 .filter(path -> inner.stream().noneMatch(each -> each.startsWith(absolute(path))))
@@ -121,11 +126,14 @@ final class CommandKeys implements CacheSettings.Rules {
         try {
             for (int i = 0; i < done.outputs().size(); i++) {
                 Path target = Path.of(names.get(i));
-                OutputWatch.Output output = Objects.requireNonNull(done.outputs().get(i));
+                OutputWatch.Output output =
+                        Objects.requireNonNull(done.outputs().get(i));
                 boolean isSharedFile = transfers.isHere()
                         && number > 1
                         && transfers.isReturnedByAll(i)
-                        && !Objects.requireNonNull(output.files().get("")).digest().equals(OutputWatch.FOLDER);
+                        && !Objects.requireNonNull(output.files().get(""))
+                                .digest()
+                                .equals(OutputWatch.FOLDER);
                 if (isSharedFile || !OutputSaver.canRestore(output, target, transfers.sent(given, number))) {
                     return false;
                 }
@@ -140,6 +148,13 @@ final class CommandKeys implements CacheSettings.Rules {
     public Object reused(@Nullable Object result) {
         var done = (ShellCommand.Result) Objects.requireNonNull(result);
         return new ShellCommand.Result(
-                done.exitCode(), done.startMillis(), done.ranMillis(), done.out(), null, done.outputs(), List.of(), true);
+                done.exitCode(),
+                done.startMillis(),
+                done.ranMillis(),
+                done.out(),
+                null,
+                done.outputs(),
+                List.of(),
+                true);
     }
 }

@@ -127,6 +127,23 @@ class EnvironmentIT {
     }
 
     @Test
+    void each_withACacheAndAChangedFunctionOrItsInput_runsAgain() throws Exception {
+        assertThat(run("""
+        outer() { inner; echo >> runs.$1; }; inner() { cat rate; }; export -f outer inner
+        once() { "$0" each --cache outer ::: a; }
+        echo 1 > rate; once; once; echo 2 > rate; once; inner() { echo 3; }; once; wc -l < runs.a
+        """)).isEqualToIgnoringWhitespace("1 1 2 3 3");
+    }
+
+    @Test
+    void each_onAWorker_sendsOnlyTheFunctionsThatEnvNames() throws Exception {
+        assertThat(run("""
+        sum() { echo "own $1"; }; other() { :; }; export -f sum other
+        "$0" each --launch-with 'env -i PATH=/usr/bin:/bin HOME='"$PWD sh" --java "$(command -v java)" --env sum 'sum {}; other' ::: a 2>&1
+        """)).contains("own a", "--env other", "other: command not found");
+    }
+
+    @Test
     void each_withManyCommands_runsThemAll() throws Exception {
         assertThat(run("seq 1000 | \"$0\" each -j20 echo | wc -l")).isEqualToIgnoringWhitespace("1000");
     }
