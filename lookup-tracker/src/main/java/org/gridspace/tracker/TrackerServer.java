@@ -199,8 +199,7 @@ public final class TrackerServer implements AutoCloseable {
      */
     public URI http() {
         if (http == null) {
-            throw new IllegalStateException(
-                    "the tracker has no HTTP server, which requires Jackson");
+            throw new IllegalStateException("the tracker has no HTTP server, which requires Jackson");
         }
         return http;
     }

@@ -46,7 +46,8 @@ class FailedOutputTest {
     }
 
     private String[] line(String command, String... arguments) {
-        return Stream.concat(Stream.of(command, "--tracker", tracker.address().toString(), "shop"), Stream.of(arguments))
+        return Stream.concat(
+                        Stream.of(command, "--tracker", tracker.address().toString(), "shop"), Stream.of(arguments))
                 .toArray(String[]::new);
     }
 

@@ -98,7 +98,8 @@ class LenderRetriesIT {
     void map_lenderFailsOrGarblesBatches_oneRetrySuffices(Role role, String owner, ResultEntry.Kind kind)
             throws Exception {
         start(role, owner);
-        try (GridExecutor pool = grid.executor("map", JobOptions.builder().retries(1).build())) {
+        try (GridExecutor pool =
+                grid.executor("map", JobOptions.builder().retries(1).build())) {
             var results = new FutureTask<>(() -> pool.map(NUMBERS, Work::slowly).toList());
             new Thread(results).start();
 

@@ -22,7 +22,11 @@ class SecuredHttpTest {
         return HttpClient.newBuilder()
                 .sslContext(context)
                 .build()
-                .send(HttpRequest.newBuilder(page).timeout(SecuredGrid.TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
+                .send(
+                        HttpRequest.newBuilder(page)
+                                .timeout(SecuredGrid.TIMEOUT)
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
     }
 
     @Test
@@ -33,10 +37,12 @@ class SecuredHttpTest {
             http.serve("/page", LocalHttp.Page.of("text/plain", content.getBytes(US_ASCII)));
             URI page = http.uri().resolve("/page");
             SSLContext stranger = SSLContext.getInstance(Tls.PROTOCOL);
-            stranger.init(null, new TrustManager[] {new Tls.VerifyingTrustManager((chain, engine, isServer) -> {})}, null);
+            stranger.init(
+                    null, new TrustManager[] {new Tls.VerifyingTrustManager((chain, engine, isServer) -> {})}, null);
 
             assertThat(page).hasScheme("https");
-            assertThat(get(page, secured.admin().credentials().context()).body()).isEqualTo(content);
+            assertThat(get(page, secured.admin().credentials().context()).body())
+                    .isEqualTo(content);
             assertThat(get(page, stranger).statusCode()).isEqualTo(403);
         } finally {
             secured.close();

@@ -98,8 +98,8 @@ class FailOnWarningsIT {
     void submit_valueOfANamedMapModifiedByTheTask_fails() {
         Map<String, AtomicLong> visits = grid.map("visits");
 
-        assertThatThrownBy(strict.submit(() -> visits.computeIfAbsent("home", key -> new AtomicLong())
-                        .incrementAndGet())::get)
+        assertThatThrownBy(strict.submit(() ->
+                        visits.computeIfAbsent("home", key -> new AtomicLong()).incrementAndGet())::get)
                 .hasMessageContainingAll(OPTION, "This task changes", "AtomicLong");
     }
 

@@ -147,7 +147,8 @@ public final class Onlooker {
      * @param receiver runs on another thread, and may block. If it throws an exception, the future fails with it, and
      *     the entry returns to its position when the client is closed
      */
-    public PendingMatch<PackedEntry> takeInto(PackedEntry template, long timeoutMillis, Consumer<PackedEntry> receiver) {
+    public PendingMatch<PackedEntry> takeInto(
+            PackedEntry template, long timeoutMillis, Consumer<PackedEntry> receiver) {
         return new MatchCall<PackedEntry>(
                         client.session(),
                         MatchKind.TAKE,

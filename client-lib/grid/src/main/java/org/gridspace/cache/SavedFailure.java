@@ -114,9 +114,8 @@ public record SavedFailure(Path folder) {
 
     private static void deleteOld() throws IOException {
         Instant oldest = Instant.now().minus(RETENTION);
-        List<Path> all = folders()
-                .filter(each -> OwnFolders.holdsOnly(each, FILES))
-                .toList();
+        List<Path> all =
+                folders().filter(each -> OwnFolders.holdsOnly(each, FILES)).toList();
         all.stream()
                 .filter(each -> KeptFolders.usageOf(each).used().isBefore(oldest))
                 .forEach(TreeDeleter::tryDelete);

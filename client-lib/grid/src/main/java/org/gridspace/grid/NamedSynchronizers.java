@@ -149,8 +149,9 @@ final class NamedSynchronizers {
                 return each.root;
             }
         }
-        throw new IllegalArgumentException("cannot keep or remove this " + handle.getClass().getName()
-                + "; pass the object that map, queue, atomicLong or atomicReference of this grid returns");
+        throw new IllegalArgumentException(
+                "cannot keep or remove this " + handle.getClass().getName()
+                        + "; pass the object that map, queue, atomicLong or atomicReference of this grid returns");
     }
 
     /**

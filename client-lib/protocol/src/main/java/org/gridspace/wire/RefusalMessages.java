@@ -235,7 +235,8 @@ final class RefusalMessages {
             case "the space doesn't know holders yet" ->
                 "the space does not support garbage collection of shared objects at its current feature level; upgrade"
                         + " all hosts of the space";
-            case "no such heap, or no longer" -> "the shared objects of this job or name do not exist, have expired or were removed";
+            case "no such heap, or no longer" ->
+                "the shared objects of this job or name do not exist, have expired or were removed";
             case "no name of a heap" -> "the name of a shared heap must have 1 to " + HeapLimits.NAME + " characters";
             case "the heap that is proposed is there already" ->
                 "the ID that was proposed for a new shared heap is already in use";

@@ -103,7 +103,8 @@ class DebuggerRelayIT {
                     .createBreakpointRequest(echo.get(0).location())
                     .enable();
             send(round);
-            var hit = (BreakpointEvent) debugger.eventQueue().remove().iterator().next();
+            var hit =
+                    (BreakpointEvent) debugger.eventQueue().remove().iterator().next();
             assertThat(hit.thread().frame(0).getArgumentValues()).hasToString("[" + round + "]");
             hit.thread().suspend();
             debugger.suspend();

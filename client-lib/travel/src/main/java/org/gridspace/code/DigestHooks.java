@@ -53,7 +53,10 @@ final class DigestHooks implements WriteHooks {
      * @param task decides which fields are written
      * @param large digests a large value by itself, so that it need not be written for each task; null within such a value
      */
-    DigestHooks(TaskWriteHooks task, NamedFiles namedFiles, @Nullable BiFunction<Object, TaskWriteHooks, ValueDigest> large) {
+    DigestHooks(
+            TaskWriteHooks task,
+            NamedFiles namedFiles,
+            @Nullable BiFunction<Object, TaskWriteHooks, ValueDigest> large) {
         this.task = task;
         this.namedFiles = namedFiles;
         this.large = large;

@@ -155,7 +155,10 @@ public final class FieldReachability {
         classes.capturingClasses().forEach(home -> loaders.add(loaderOf(home)));
         for (Member lambda : classes.lambdas()) {
             for (ClassLoader loader : loaders) {
-                calls.merge(lambda, loader, (first, next) -> ClassFile.load(lambda.owner(), first).isPresent() ? first : next);
+                calls.merge(
+                        lambda,
+                        loader,
+                        (first, next) -> ClassFile.load(lambda.owner(), first).isPresent() ? first : next);
                 pending.add(() -> call(lambda.owner(), lambda.name(), lambda.descriptor(), loader));
             }
         }

@@ -91,7 +91,8 @@ public final class TaskDigester {
         /** Returns whether the code asks for the number of its task. */
         public boolean usesTaskNumber() {
             return analysis.reachability().calls().keySet().stream()
-                    .anyMatch(call -> call.name().equals("taskNumber") && call.owner().startsWith("org/gridspace/task/"));
+                    .anyMatch(call ->
+                            call.name().equals("taskNumber") && call.owner().startsWith("org/gridspace/task/"));
         }
 
         /** Returns how the code reaches files or servers that none of its values names, if it does. */

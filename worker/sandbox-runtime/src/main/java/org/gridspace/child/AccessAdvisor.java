@@ -170,7 +170,9 @@ final class AccessAdvisor {
     /** Returns the path that a name or a {@code file:} URI stands for, if the sandbox replaces it by scratch space. */
     private @Nullable Path scratchPathOf(String text) {
         String name = text.startsWith("file:/") ? text.substring("file:".length()) : text;
-        boolean mayBeScratch = isIsolated && name.startsWith("/") && (name.contains("/tmp/") || name.contains("/shm/") || name.startsWith(scratchName));
+        boolean mayBeScratch = isIsolated
+                && name.startsWith("/")
+                && (name.contains("/tmp/") || name.contains("/shm/") || name.startsWith(scratchName));
         Path path = mayBeScratch ? FileCalls.pathOf(name) : null;
         return path != null && watchesCalls() && isInScratch(path) ? path : null;
     }
@@ -219,7 +221,10 @@ final class AccessAdvisor {
         boolean hasWritten = inScratch.keySet().stream().anyMatch(this::isOwn);
         for (Path path : examined.keySet()) {
             if (scratchFolders.contains(path)) {
-                warn(hasWritten || hasTemporary ? null : isIsolated ? hiddenFolder(path) : adviceInScratch(path, Use.READ));
+                warn(
+                        hasWritten || hasTemporary
+                                ? null
+                                : isIsolated ? hiddenFolder(path) : adviceInScratch(path, Use.READ));
             } else if (!isOwn(path) && (isNamedByProgram(path) || !hasWritten && !isNamedAfterTemporary(path))) {
                 warn(adviceInScratch(path, Use.READ));
             }

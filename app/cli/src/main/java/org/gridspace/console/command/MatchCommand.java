@@ -64,7 +64,8 @@ abstract class MatchCommand extends BaseCommand {
                 err().println("The space has no class " + className + " yet" + types.hint(className));
                 types = KnownEntryTypes.awaitNamed(client, className, left(deadline));
             }
-            if (types.named(className).isEmpty() || !printMatch(client, template(client, types, wanted), left(deadline))) {
+            if (types.named(className).isEmpty()
+                    || !printMatch(client, template(client, types, wanted), left(deadline))) {
                 throw new CommandFailedException(ExitCode.FAILED, noMatchMessage(types));
             }
             return ExitCode.DONE.number();

@@ -79,7 +79,9 @@ public final class ReplayCommand extends BaseCommand {
             err().println("gridspace replay: running "
                     + saved.getOrDefault(Key.WHAT.name(), "").toLowerCase(Locale.ROOT)
                     + " of " + DeathCertificate.cleaned(job, job.length()) + " without a sandbox"
-                    + (debugger == null ? "" : "; attach a debugger, as with: jdb -attach 127.0.0.1:" + debugger.port()));
+                    + (debugger == null
+                            ? ""
+                            : "; attach a debugger, as with: jdb -attach 127.0.0.1:" + debugger.port()));
             err().flush();
             if (debugger != null) {
                 out().println(debugger.announcement());

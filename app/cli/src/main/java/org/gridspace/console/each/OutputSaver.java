@@ -45,7 +45,8 @@ final class OutputSaver {
 
     /** Such a file is only a copy of the user's, which may have changed since it was sent. */
     private static boolean isUntouchedInput(State file, Path place, List<Path> inputs) {
-        return !file.isChanged() && inputs.stream().anyMatch(place.toAbsolutePath().normalize()::startsWith);
+        return !file.isChanged()
+                && inputs.stream().anyMatch(place.toAbsolutePath().normalize()::startsWith);
     }
 
     /** Saves the files of a command that has succeeded, under the declared names. Returns the problems. */
@@ -61,7 +62,8 @@ final class OutputSaver {
             } else if (content != null) {
                 try {
                     if (result.isReused() || !transfers.isHere()) {
-                        problems.addAll(save(content, output.files(), Path.of(names.get(i)), inputs, result.isReused()));
+                        problems.addAll(
+                                save(content, output.files(), Path.of(names.get(i)), inputs, result.isReused()));
                     }
                 } finally {
                     content.release();
@@ -88,13 +90,15 @@ final class OutputSaver {
             Files.createDirectories(realParent(place));
             if (file.digest().equals(OutputWatch.FOLDER)) {
                 if (!Files.isDirectory(place)) {
-                    Files.createDirectory(place, Os.mode(place, "rwx" + file.mode().substring("rwx".length())));
+                    Files.createDirectory(
+                            place, Os.mode(place, "rwx" + file.mode().substring("rwx".length())));
                 }
             } else if (!claim(realParent(place).resolve(place.getFileName()), file.digest())) {
                 problems.add("its " + target.resolve(name) + " is not saved, because another command has returned"
                         + " other content under that name; give each its own name, such as {}.out");
             } else if (!stays) {
-                GridFile source = name.isEmpty() ? content : GridFile.of(content.path().resolve(name));
+                GridFile source =
+                        name.isEmpty() ? content : GridFile.of(content.path().resolve(name));
                 FileSaver.saveAs(source.content().withMode(file.mode()), source.name(), place);
             }
         }
@@ -108,6 +112,7 @@ final class OutputSaver {
 
     /** Returns false if another command has returned other content for a file. */
     private boolean claim(Path place, String digest) {
-        return transfers.isHere() || saved.computeIfAbsent(place, unused -> digest).equals(digest);
+        return transfers.isHere()
+                || saved.computeIfAbsent(place, unused -> digest).equals(digest);
     }
 }

@@ -43,8 +43,8 @@ final class ShellWords {
                 .flatMap(word -> addReadings(word, new LinkedHashSet<>()).stream())
                 .flatMap(word -> Stream.of(word, word.substring(word.indexOf('=') + 1)))
                 .flatMap(word -> Stream.of(word, withValues(VARIABLE, word)))
-                .flatMap(word ->
-                        Stream.concat(Stream.of(word), SEPARATOR.splitAsStream(word).filter(ShellWords::isNoFolder)))
+                .flatMap(word -> Stream.concat(
+                        Stream.of(word), SEPARATOR.splitAsStream(word).filter(ShellWords::isNoFolder)))
                 .map(word -> word.startsWith("~/") ? UserFolder.base() + word.substring(1) : word)
                 .distinct();
     }
@@ -63,8 +63,7 @@ final class ShellWords {
     }
 
     private static String withValues(Pattern variable, String word) {
-        return variable.matcher(word)
-                .replaceAll(found -> Matcher.quoteReplacement(valueOf(found.group(1))));
+        return variable.matcher(word).replaceAll(found -> Matcher.quoteReplacement(valueOf(found.group(1))));
     }
 
     private static String valueOf(String variable) {

@@ -58,16 +58,14 @@ public final class Template {
         List<String> expanded = new ArrayList<>();
         for (String word : words) {
             int programEnd = expanded.isEmpty() ? programEnd(word) : 0;
-            String text = REPLACEMENT
-                    .matcher(word)
-                    .replaceAll(found -> {
-                        boolean quotes = quotesArguments && found.start() >= programEnd;
-                        String value = replace(found, arguments, number, quotes);
-                        boolean redirects = word.startsWith("<", found.end()) || word.startsWith(">", found.end());
-                        // The shell takes a number before < or > as a file descriptor.
-                        boolean isDescriptor = quotes && redirects && value.matches("(?s)(.*\0)?\\d+");
-                        return Matcher.quoteReplacement(isDescriptor ? value + "''" : value);
-                    });
+            String text = REPLACEMENT.matcher(word).replaceAll(found -> {
+                boolean quotes = quotesArguments && found.start() >= programEnd;
+                String value = replace(found, arguments, number, quotes);
+                boolean redirects = word.startsWith("<", found.end()) || word.startsWith(">", found.end());
+                // The shell takes a number before < or > as a file descriptor.
+                boolean isDescriptor = quotes && redirects && value.matches("(?s)(.*\0)?\\d+");
+                return Matcher.quoteReplacement(isDescriptor ? value + "''" : value);
+            });
             for (String part : text.split(SEPARATOR, -1)) {
                 expanded.add(quotesWords ? ShellText.quote(part) : part);
             }

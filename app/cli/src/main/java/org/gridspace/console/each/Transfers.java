@@ -144,7 +144,8 @@ public final class Transfers {
                     .map(name -> Path.of(name).toAbsolutePath().normalize())
                     .toList();
             List<String> named = CommandKeys.pathsIn(line)
-                    .filter(path -> roots.stream().anyMatch(path.toAbsolutePath().normalize()::startsWith))
+                    .filter(path ->
+                            roots.stream().anyMatch(path.toAbsolutePath().normalize()::startsWith))
                     .map(Path::toString)
                     .toList();
             return new ShellCommand.Folder(List.of(), outputs, named, false);

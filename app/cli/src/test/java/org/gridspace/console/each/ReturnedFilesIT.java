@@ -92,7 +92,8 @@ class ReturnedFilesIT {
         try (var report = new Report(false, aside.resolve("log").toString(), ":")) {
             var run = new EachRun(plan, Inputs.of(List.of(), words, false, InputStream.nullInputStream()), report);
             try (GridExecutor pool = grid.executor(
-                    "each", JobOptions.builder().cache(run.cacheSettings("each")).build())) {
+                    "each",
+                    JobOptions.builder().cache(run.cacheSettings("each")).build())) {
                 return run.run(pool, true, false);
             }
         }

@@ -15,8 +15,19 @@ class TemplateTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                ">{}.out echo", "<{} wc", ">>{} echo", "2>{} ls", "&>{} ls", "cat<<<{}", "cat<{}", "$(cat<{})",
-                "`<{}`", "ls|{}", "ls;{}", "ls&&{}", "A={} ls"
+                ">{}.out echo",
+                "<{} wc",
+                ">>{} echo",
+                "2>{} ls",
+                "&>{} ls",
+                "cat<<<{}",
+                "cat<{}",
+                "$(cat<{})",
+                "`<{}`",
+                "ls|{}",
+                "ls;{}",
+                "ls&&{}",
+                "A={} ls"
             })
     void expand_argumentAfterAnOperator_isQuoted(String command) {
         assertThat(expand(command, "a $(b)")).isEqualTo(command.replace("{}", "'a $(b)'"));

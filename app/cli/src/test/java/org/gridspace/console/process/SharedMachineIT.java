@@ -199,8 +199,8 @@ class SharedMachineIT {
         program.process().getOutputStream().close();
         outputOf(program);
 
-        Launched replay = as(
-                OWNER, "exec gridspace replay --debug $(gridspace replay | grep -om1 '^[0-9a-f]*/[0-9]*') 2>&1");
+        Launched replay =
+                as(OWNER, "exec gridspace replay --debug $(gridspace replay | grep -om1 '^[0-9a-f]*/[0-9]*') 2>&1");
         await().atMost(Launched.LONGEST)
                 .until(() -> sockets("tcp", "tcp6").stream()
                         .anyMatch(row -> row[1].endsWith(":138D") && row[3].equals("0A")));

@@ -64,16 +64,17 @@ class UserFilesIT {
     private Path folder;
 
     private Launched start(String script) {
-        return Launched.shell(List.of("env", "--default-signal=INT"), """
+        return Launched.shell(
+                List.of("env", "--default-signal=INT"),
+                """
                 set -e
                 cd '%s'
                 export JAVA_HOME='%s' GRIDSPACE_DIR="$PWD/state" XDG_CACHE_HOME="$PWD/cache" TMPDIR="$PWD/tmp"
                 export JAVA_TOOL_OPTIONS="-Djava.io.tmpdir=$TMPDIR -Dgridspace.cache.max-size=10m"
                 gs='%s'
-                """.formatted(
-                                folder, System.getProperty("java.home"), SourceCheckout.file("gridspace"))
-                + NAMES
-                + script);
+                """.formatted(folder, System.getProperty("java.home"), SourceCheckout.file("gridspace"))
+                        + NAMES
+                        + script);
     }
 
     /** Returns all that a script has printed. */

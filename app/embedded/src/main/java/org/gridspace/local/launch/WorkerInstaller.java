@@ -139,7 +139,8 @@ final class WorkerInstaller {
      * @param onAnswer runs as soon as the shell has answered
      * @param onNotice gets each warning for the user
      */
-    void install(Shell shell, LaunchSettings settings, Runnable onAnswer, Consumer<String> onNotice) throws IOException {
+    void install(Shell shell, LaunchSettings settings, Runnable onAnswer, Consumer<String> onNotice)
+            throws IOException {
         if (settings.has(Key.SETUP)) { // commands such as module exist only in a login shell
             shell.run("say LOGIN\ncommand -v bash > /dev/null && exec bash -l\nexec sh -l");
             shell.answer();

@@ -371,7 +371,8 @@ class ResultReuseTest {
     @Test
     @SetSystemProperty(key = "gridspace.cache.max-size", value = "100k")
     void resultLargerThanTheCache_evictsNothing() throws Exception {
-        CacheRuns.Program<byte[]> small = pool -> pool.submit(() -> bytes(60_000)).get();
+        CacheRuns.Program<byte[]> small =
+                pool -> pool.submit(() -> bytes(60_000)).get();
         runs.run(grid, small);
 
         assertThat(runs.run(grid, pool -> pool.submit(() -> bytes(200_000)).get())
@@ -383,7 +384,8 @@ class ResultReuseTest {
     @Test
     @SetSystemProperty(key = "gridspace.cache.max-size", value = "100k")
     void resultOfMostOfTheCache_evictsEnoughToBeStored() throws Exception {
-        CacheRuns.Program<byte[]> large = pool -> pool.submit(() -> bytes(80_000)).get();
+        CacheRuns.Program<byte[]> large =
+                pool -> pool.submit(() -> bytes(80_000)).get();
         runs.run(grid, pool -> pool.submit(() -> bytes(30_000)).get());
         runs.run(grid, large);
 
@@ -445,9 +447,11 @@ class ResultReuseTest {
     void outsideCall_throughASubtype_isNotCached() throws Exception {
         File parent = folder.toFile();
 
-        assertThat(printedFor(() -> none(Pool.class).isPresent() && none(Pool.class).get().getConnection() == null))
+        assertThat(printedFor(() ->
+                        none(Pool.class).isPresent() && none(Pool.class).get().getConnection() == null))
                 .contains("opens connections (with ResultReuseTest$Pool.getConnection)");
-        assertThat(printedFor(() -> none(Both.class).isPresent() && none(Database.class).get().getConnection() == null))
+        assertThat(printedFor(() -> none(Both.class).isPresent()
+                        && none(Database.class).get().getConnection() == null))
                 .contains("opens connections (with ResultReuseTest$Database.getConnection)");
         assertThat(printedFor(() -> new Folder(parent).getParentFile().getName()))
                 .contains("opens files by name");
@@ -480,7 +484,8 @@ class ResultReuseTest {
         List<String> many = Stream.concat(numbers(2_000).stream().map(n -> "word " + n), Stream.of(name))
                 .toList();
         List<String> relative = many.stream()
-                .map(each -> each.replace(name, Path.of("").toAbsolutePath().relativize(file).toString()))
+                .map(each -> each.replace(
+                        name, Path.of("").toAbsolutePath().relativize(file).toString()))
                 .toList();
         Program<List<String>> reading = pool -> List.of(
                 pool.submit(() -> rootOf(name)).get(),

@@ -215,11 +215,7 @@ public final class JobKeys {
             Optional<String> access = settings.dataVersion() == null ? kind.outsideAccess() : Optional.empty();
             code = access.isPresent()
                     ? new Code(Digest.NONE, List.of(), false, withAdvice(access.get()))
-                    : new Code(
-                            identify(kind, future),
-                            filesNamedIn(kind),
-                            kind.usesTaskNumber(),
-                            null);
+                    : new Code(identify(kind, future), filesNamedIn(kind), kind.usesTaskNumber(), null);
             codes.put(kind, code);
             report.onChangedValues(
                     access.isPresent() ? List.of() : history.changesIn(values.variablesOf(function, kind)));

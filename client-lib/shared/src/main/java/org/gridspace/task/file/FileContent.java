@@ -55,7 +55,8 @@ public final class FileContent implements Serializable {
     private final @Nullable Map<String, String> modes;
 
     /** Creates content that a task has made. */
-    FileContent(char kind, long size, byte @Nullable [] bytes, @Nullable String blob, @Nullable Map<String, String> modes) {
+    FileContent(
+            char kind, long size, byte @Nullable [] bytes, @Nullable String blob, @Nullable Map<String, String> modes) {
         this(null, kind, size, bytes, blob, null, modes);
     }
 

@@ -181,9 +181,7 @@ public final class Cell extends HeapObject implements Woven {
      */
     public void watch(Object key, @Nullable Object element, BooleanSupplier isStored) {
         ObjectNode its = node;
-        if (its != null
-                && element != null
-                && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
+        if (its != null && element != null && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
             own(ValueWatcher.class, () -> {
                         var watcher = new ValueWatcher(its.heap);
                         atEnd(watcher::checkAll);

@@ -53,7 +53,8 @@ final class ValueWatcher {
     void watch(Object key, Object value, BooleanSupplier isStored) {
         latestKey.set(key);
         Watch earlier = watches.get(key);
-        byte[] serialized = earlier != null && (earlier.value == value || earlier.isChanged()) ? null : serialize(value);
+        byte[] serialized =
+                earlier != null && (earlier.value == value || earlier.isChanged()) ? null : serialize(value);
         if (serialized != null) {
             var watch = new Watch(value, isStored, serialized);
             watches.compute(key, (same, present) -> present == earlier ? watch : present);

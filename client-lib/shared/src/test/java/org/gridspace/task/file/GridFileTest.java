@@ -121,7 +121,8 @@ class GridFileTest {
     @Test
     void failure_withControlCharactersInAName_doesNotRepeatThem() {
         assertThatThrownBy(() -> file("a", "x").saveAs(folder.resolve("\033[2J" + "y".repeat(300))))
-                .satisfies(e -> assertThat(e + " " + e.getCause()).contains("yyy").doesNotContain("\033"));
+                .satisfies(
+                        e -> assertThat(e + " " + e.getCause()).contains("yyy").doesNotContain("\033"));
     }
 
     @Test
@@ -145,7 +146,8 @@ class GridFileTest {
         Files.createSymbolicLink(Files.createDirectory(folder.resolve("d")).resolve("link"), mine);
 
         assertThat(List.of(made, made.named("mine"), file("d", "new"), file("d/link", "new")))
-                .allSatisfy(each -> assertThatThrownBy(() -> each.replaceIn(folder)).hasMessageContaining("link"));
+                .allSatisfy(
+                        each -> assertThatThrownBy(() -> each.replaceIn(folder)).hasMessageContaining("link"));
         assertThat(folder.resolve("d/link")).isSymbolicLink().hasContent("old");
     }
 

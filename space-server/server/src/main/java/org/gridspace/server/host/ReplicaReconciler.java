@@ -134,7 +134,8 @@ final class ReplicaReconciler implements AutoCloseable {
         for (FoundMember found : discovery.members(MemberQuery.SPACES.with(WANTED))) {
             MemberInfo space = found.info();
             String replicas = space.attributes().getOrDefault("replicas", "1");
-            if (!space.id().equals(own.spaceId()) && !replicas.equals(space.attributes().get(WANTED))) {
+            if (!space.id().equals(own.spaceId())
+                    && !replicas.equals(space.attributes().get(WANTED))) {
                 askToRecruit(space, deadline);
             }
         }
@@ -169,7 +170,9 @@ final class ReplicaReconciler implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.log(Level.WARNING, "space " + own.name() + " may still lack replicas; its host keeps adding them: " + e);
+            LOG.log(
+                    Level.WARNING,
+                    "space " + own.name() + " may still lack replicas; its host keeps adding them: " + e);
         } catch (RejectedExecutionException | CancellationException e) {
             LOG.log(Level.TRACE, "no replica is added because the host has stopped", e);
         }

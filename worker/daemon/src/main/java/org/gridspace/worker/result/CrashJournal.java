@@ -157,7 +157,9 @@ public final class CrashJournal implements AutoCloseable {
         List<Crash> found = new ArrayList<>();
         try {
             if (folder != null && OwnFolders.isOwn(folder)) {
-                OwnFolders.find(folder, "(" + prefix + ".+|[0-9a-f]{1,8}-" + OwnFolders.UUID + ")\\.(lock|running|crashed)")
+                OwnFolders.find(
+                                folder,
+                                "(" + prefix + ".+|[0-9a-f]{1,8}-" + OwnFolders.UUID + ")\\.(lock|running|crashed)")
                         .forEach(each -> examine(each, found));
             }
         } catch (RuntimeException e) {
