@@ -20,9 +20,9 @@ import org.gridspace.code.TaskOutline;
 import org.gridspace.code.TaskRebuilder;
 import org.gridspace.code.digest.FileDigests;
 import org.gridspace.common.JvmArguments;
+import org.gridspace.debug.DebuggerRelay;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.TreeDeleter;
-import org.gridspace.keys.DebuggerRelay;
 import org.gridspace.travel.JvmOptionListCodec;
 import org.jspecify.annotations.Nullable;
 

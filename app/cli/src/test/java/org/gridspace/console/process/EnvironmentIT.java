@@ -83,6 +83,7 @@ class EnvironmentIT {
     }
 
     @Test
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the program prints
     void run_withFiftyVariablesAndAFunction_givesThemToItsProgram() throws Exception {
         Files.writeString(folder.resolve("Show.java"), """
                 public class Show {

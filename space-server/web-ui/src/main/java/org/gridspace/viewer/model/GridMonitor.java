@@ -200,8 +200,8 @@ public final class GridMonitor implements AutoCloseable {
         });
         var unpolled = new TreeSet<>(grid.unwatched);
         places.forEach(space -> unpolled.remove(space.name()));
-        unpolled.forEach(
-                name -> places.add(new GridOverview.Space(name, 0, GridOverview.Space.NOT_POLLED, 0, false, List.of())));
+        unpolled.forEach(name ->
+                places.add(new GridOverview.Space(name, 0, GridOverview.Space.NOT_POLLED, 0, false, List.of())));
         List<WorkerSummary> workers = roster.summaries(current, current.size() == states.size(), now);
         problems.addAll(GridProblems.ofWorkers(workers, jobs.stream().anyMatch(JobSummary::isOpen)));
         if (!hasTracker) {

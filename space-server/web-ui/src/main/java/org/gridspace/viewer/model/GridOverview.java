@@ -48,7 +48,12 @@ public record GridOverview(
      * @param doubts as in {@link SpaceOverview#doubts}
      */
     public record Space(
-            String name, long awayMillis, long entries, int openJobs, boolean loading, List<SpaceOverview.Alert> doubts) {
+            String name,
+            long awayMillis,
+            long entries,
+            int openJobs,
+            boolean loading,
+            List<SpaceOverview.Alert> doubts) {
         /** The number of entries of a space about which only its registration is known. */
         public static final long NOT_POLLED = -1;
     }

@@ -100,8 +100,10 @@ final class QueueAlerts {
         if (oldest == null || state.ready() == 0 || taken == 0 && reads > 0) {
             return Optional.empty();
         }
-        long lastTake =
-                state.queues().stream().mapToLong(QueueFigures::takenMillis).max().orElse(0);
+        long lastTake = state.queues().stream()
+                .mapToLong(QueueFigures::takenMillis)
+                .max()
+                .orElse(0);
         long idle = nowMillis - Math.max(Math.max(sinceMillis, lastTake), oldest.readySinceMillis());
         if (idle < IDLE_MILLIS) {
             return Optional.empty();

@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.common.JvmArguments;
-import org.gridspace.keys.DebuggerRelay;
-import org.gridspace.keys.SocketOwners;
+import org.gridspace.debug.DebuggerRelay;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,8 +61,7 @@ final class DiagnosticOptions {
         for (int i = 0; i < changed.size(); i++) {
             if (JvmArguments.isDebugger(changed.get(i))) {
                 closeRelay();
-                relay = DebuggerRelay.open(
-                        changed.get(i), SocketOwners.isThisUser(SocketOwners.ROOT) ? String.valueOf(user) : null);
+                relay = DebuggerRelay.open(changed.get(i), String.valueOf(user));
                 if (relay != null) {
                     changed.set(i, relay.option());
                     System.getLogger(DiagnosticOptions.class.getName())

@@ -48,6 +48,7 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.gridspace.common",
                         "org.gridspace.failure", // describes why a process died
                         "org.gridspace.disk", // file locks
+                        "org.gridspace.debug",
                         "org.gridspace.vocabulary",
                         "org.gridspace.wire",
                         "org.gridspace.policy",

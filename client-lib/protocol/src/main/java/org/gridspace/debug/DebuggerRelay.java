@@ -1,4 +1,4 @@
-package org.gridspace.keys;
+package org.gridspace.debug;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -10,6 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.SocketOwners;
+import org.gridspace.keys.Sockets;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +45,7 @@ public final class DebuggerRelay implements AutoCloseable {
      * Opens the port that a JVM's debugger option names, or returns null if the option makes the JVM open no port.
      *
      * @param option an option that starts with {@code -agentlib:jdwp=} or {@code -Xrunjdwp:}
-     * @param jvmUser the user ID that the JVM may have instead of this process's, or null
+     * @param jvmUser the user ID that the JVM may have if this process is root's, or null
      */
     public static @Nullable DebuggerRelay open(String option, @Nullable String jvmUser) throws IOException {
         Map<String, String> settings = new LinkedHashMap<>();
@@ -56,7 +59,8 @@ public final class DebuggerRelay implements AutoCloseable {
             return null;
         }
         var relay = new DebuggerRelay(settings);
-        DaemonThreads.start("gridspace-debugged", () -> relay.run(jvmUser));
+        DaemonThreads.start(
+                "gridspace-debugged", () -> relay.run(SocketOwners.isThisUser(SocketOwners.ROOT) ? jvmUser : null));
         return relay;
     }
 

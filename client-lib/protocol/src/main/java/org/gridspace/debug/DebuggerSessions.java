@@ -1,4 +1,4 @@
-package org.gridspace.keys;
+package org.gridspace.debug;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.gridspace.keys.Sockets;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package org.gridspace.keys;
+package org.gridspace.debug;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
