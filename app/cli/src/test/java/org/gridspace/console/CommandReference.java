@@ -38,7 +38,8 @@ final class CommandReference {
             new OptionGroup("Output", List.of("OutputOptions")),
             new OptionGroup("Network", List.of("BindOptions")),
             new OptionGroup("Discovery", List.of("NetworkOptions")),
-            new OptionGroup("Connection", List.of("LookupOptions")),
+            new OptionGroup("Connection", List.of("ConnectionOptions")),
+            new OptionGroup("Local", List.of("LocalGridOptions")),
             new OptionGroup("Storage", List.of("StorageOptions")),
             new OptionGroup("Worker", List.of("WorkerOptions", "WorkerSharingOptions")));
 

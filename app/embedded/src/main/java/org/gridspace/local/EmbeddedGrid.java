@@ -29,6 +29,8 @@ import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.local.console.LocalConsole;
 import org.gridspace.local.launch.LaunchedWorkers;
+import org.gridspace.local.registry.LocalGridRecord;
+import org.gridspace.local.registry.LocalGridRegistry;
 import org.gridspace.local.worker.GridWorkers;
 import org.gridspace.local.worker.SupervisedWorker;
 import org.gridspace.local.worker.TemporaryJarCopies;
@@ -46,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain #launch launched} ones. Each slot of a worker uses a separate sandbox process.
  *
  * <p>The grid is bound to the loopback interface, and admits only the Unix user of this process. It has no tracker until {@link #uri} or {@link #network} is called.
+ * Commands such as {@code gridspace jobs} find it through the {@link LocalGridRegistry}.
  * If the worker process dies, it is replaced. Closing the grid stops all of its parts, except that a {@link LocalConsole}
  * may keep the space. The worker process also exits when this process exits, for whatever reason.
  *
@@ -61,6 +64,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
     private final SpaceServer space;
     private final HostedGrid grid;
     private final LocalConsole console;
+    private final Runnable unregister;
     private final Object trackerLock = new Object();
     private @Nullable OnDemandTracker tracker; // guarded by trackerLock, as is the next field
     private boolean closed;
@@ -74,6 +78,8 @@ public final class EmbeddedGrid extends ForwardingGrid {
         this.grid = open.grid();
         this.console = console;
         this.files = files;
+        this.unregister = LocalGridRegistry.ofThisUser()
+                .register(() -> LocalGridRecord.of(open.server().address(), identity, worker.members()));
     }
 
     /**
@@ -303,6 +309,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
     }
 
     private void stopSpace() {
+        unregister.run();
         endSession();
         synchronized (trackerLock) {
             if (tracker != null) {

@@ -92,7 +92,7 @@ public record NodeCard(
     public static void recordMachine(Path home) throws IOException {
         PrivateFiles.replace(
                 folderIn(home).resolve(MACHINE),
-                (MachineName.read() + "\n" + machineId() + "\n").getBytes(StandardCharsets.UTF_8),
+                (MachineName.read() + "\n" + MachineName.instanceId() + "\n").getBytes(StandardCharsets.UTF_8),
                 "rw-r--r--");
     }
 
@@ -105,22 +105,11 @@ public record NodeCard(
         List<String> recorded = Files.isReadable(file) ? Files.readAllLines(file) : List.of();
         if (recorded.size() != 2
                 || recorded.get(0).equals(MachineName.read())
-                || !recorded.get(1).isEmpty() && recorded.get(1).equals(machineId())) {
+                || !recorded.get(1).isEmpty() && recorded.get(1).equals(MachineName.instanceId())) {
             return false;
         }
         return ExclusiveFileLock.isLocked(claimIn(home))
                 || Files.isDirectory(UserFolder.machineDirectory().resolveSibling(""));
-    }
-
-    /** Returns a value that only processes with the same loopback interface and host name share, even after a renaming. It is empty except on Linux. */
-    private static String machineId() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip()
-                    + Files.readSymbolicLink(Path.of("/proc/self/ns/net"))
-                    + Files.readSymbolicLink(Path.of("/proc/self/ns/uts"));
-        } catch (IOException | SecurityException e) {
-            return "";
-        }
     }
 
     /**

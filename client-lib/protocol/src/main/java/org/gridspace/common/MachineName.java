@@ -18,6 +18,17 @@ public final class MachineName {
         }
     }
 
+    /** Returns a value that only processes with the same loopback interface and host name share, even after a renaming. It is empty except on Linux. */
+    public static String instanceId() {
+        try {
+            return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip()
+                    + Files.readSymbolicLink(Path.of("/proc/self/ns/net"))
+                    + Files.readSymbolicLink(Path.of("/proc/self/ns/uts"));
+        } catch (IOException | SecurityException e) {
+            return "";
+        }
+    }
+
     private static String fromEnvironment() {
         try {
             return Objects.requireNonNullElse(System.getenv("COMPUTERNAME"), ""); // Windows

@@ -77,7 +77,7 @@ public final class GridSpaceDirectory implements SpaceDirectory {
         return SpaceSelection.unwatched(listed.members());
     }
 
-    /** Returns the names of the spaces of nodes that say they hold no jobs. */
+    @Override
     public Set<String> idle() {
         return SpaceSelection.idle(listed.members());
     }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class AccessCommand extends BaseCommand {
     @Mixin
-    private LookupOptions network;
+    private ConnectionOptions network;
 
     @Mixin
     private OutputOptions output;
@@ -52,7 +52,7 @@ public final class AccessCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         String next = file == null ? "" : readAndValidate(file);
-        try (GridLookup grid = network.lookup(err());
+        try (TrackerLookup grid = network.findTracker(err());
                 SpaceClient client = grid.connect(space)) {
             String text = client.onlooker().access(next).get();
             AccessRules.splitLimits(text).forEach(mistake -> err().println("gridspace access: " + mistake));

@@ -37,7 +37,7 @@ final class BackgroundRunRegistry {
 
     private static final Duration RETENTION = Duration.ofDays(7);
     private static final String RUN_FILE_SUFFIX = ".run";
-    private static final String TRACKER_FILE_SUFFIX = ".tracker";
+    private static final String TRACKER_FILE_SUFFIX = ".tracker"; // written by earlier releases
     private static final int SHORT_ID_LENGTH = 8;
     private static final int MIN_ID_PREFIX_LENGTH = 4;
 
@@ -64,16 +64,6 @@ final class BackgroundRunRegistry {
         /** Returns the program's process if it is still running. */
         Optional<ProcessHandle> alive() {
             return ProcessHandle.of(process).filter(its -> its.isAlive() && startMillis(its) == startMillis);
-        }
-
-        /** Returns the tracker of the grid that the program has launched, if any. */
-        Optional<String> tracker() {
-            try {
-                return Optional.of(Files.readString(output.resolveSibling(id + TRACKER_FILE_SUFFIX)))
-                        .filter(address -> !address.isEmpty());
-            } catch (IOException e) {
-                return Optional.empty();
-            }
         }
 
         /** Returns the prefix of the ID that is shown to users. */
@@ -129,14 +119,6 @@ final class BackgroundRunRegistry {
     /** Returns whether a command waits until this process registers itself. */
     static boolean isAwaited() {
         return System.getProperty(RUN_ID_PROPERTY) != null;
-    }
-
-    /** Records the tracker of the grid that this process has launched, if the process was started in the background. */
-    void recordTracker(String address) throws IOException {
-        String id = System.getProperty(RUN_ID_PROPERTY);
-        if (id != null) {
-            Files.writeString(folder.resolve(id + TRACKER_FILE_SUFFIX), address);
-        }
     }
 
     /** Returns the run with the given ID, or empty if its program has not started yet. */

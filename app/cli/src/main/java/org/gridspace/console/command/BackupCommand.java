@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class BackupCommand extends BaseCommand {
     @Mixin
-    private LookupOptions network;
+    private ConnectionOptions network;
 
     @Mixin
     private OutputOptions output;
@@ -79,7 +79,7 @@ public final class BackupCommand extends BaseCommand {
         if (Files.exists(target) && !overwrites) {
             throw UsageErrors.of(file + " already exists; choose another name or add --overwrite");
         }
-        try (GridLookup grid = network.lookup(err())) {
+        try (TrackerLookup grid = network.findTracker(err())) {
             UUID id = grid.awaitSpace(space).address().spaceId();
             SpaceControl host = BackupDownloader.among(grid.members(), id)
                     .map(text -> JeriReference.to(

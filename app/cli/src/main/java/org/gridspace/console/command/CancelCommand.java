@@ -7,11 +7,12 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.gridspace.client.RemoteSpace;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.JobCanceller;
+import org.gridspace.viewer.model.JobInspector;
 import org.gridspace.viewer.model.JobSummary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -75,40 +76,40 @@ public final class CancelCommand extends BaseCommand {
             printResult(run.get().id(), run.get().shortId(), run.get().name(), process.isPresent());
             return ExitCode.DONE.number();
         }
-        try (GridLookup grid = network.lookup(err())) {
-            JobListing jobs = JobListing.in(grid, space, this::warn);
+        try (JobSearch search = network.jobs(space, JobAdvisor.NONE, this)) {
+            JobListing jobs = search.listing();
             JobSummary chosen = jobs.named(job);
-            if (!chosen.isOpen()) {
+            Optional<LocalGridLookup> local = search.localGridOf(chosen);
+            if (!chosen.isOpen() || local.isPresent() && chosen.name().equals(JobInspector.shown(job))) {
                 jobs.requireComplete(); // a running job may have the same name
             }
-            end(chosen, grid);
+            local.ifPresent(grid -> warn("using the local grid " + grid));
+            end(chosen, search);
             printResult(chosen.job(), jobs.shortId(chosen), chosen.name(), chosen.isOpen());
         }
         return ExitCode.DONE.number();
     }
 
-    private void end(JobSummary chosen, GridLookup grid) throws InterruptedException, RemoteException {
+    private void end(JobSummary chosen, JobSearch search) throws InterruptedException, RemoteException {
         if (chosen.isOpen()) {
-            RemoteSpace at = grid.awaitSpace(chosen.space()).proxy();
-            JobCanceller.cancel(at.typed(), chosen, Duration.ofMillis(timeoutMillis));
+            JobCanceller.cancel(search.spaceOf(chosen).typed(), chosen, Duration.ofMillis(timeoutMillis));
         }
     }
 
     /**
-     * Stops a background program. Its job in this grid, if any, is cancelled first, because workers would otherwise
+     * Stops a background program. Its job, if any, is cancelled first, because workers would otherwise
      * keep running the tasks for a while. Most programs then exit by themselves.
      */
     private void end(BackgroundRunRegistry.Run run, ProcessHandle process) throws Exception {
-        run.tracker().ifPresent(network::preferTracker);
-        try (GridLookup grid = network.lookup(err())) {
-            for (JobSummary its : JobListing.in(grid, null, this::warn).all()) {
+        try (JobSearch search = network.jobs(null, JobAdvisor.NONE, this)) {
+            for (JobSummary its : search.listing().all()) {
                 if (its.job().equals(run.id())) {
-                    end(its, grid);
+                    end(its, search);
                     awaitExit(process, timeoutMillis);
                 }
             }
         } catch (GridUnavailable e) {
-            // The program uses its own embedded grid, or none.
+            // The program uses a grid that cannot be reached, or none.
         }
         process.destroy();
         if (!awaitExit(process, EXIT_MILLIS)) {

@@ -13,6 +13,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.ProcessCredentials;
@@ -45,6 +46,9 @@ public final class ConsoleCommand extends BaseCommand {
     @Mixin
     private NetworkOptions network;
 
+    @Mixin
+    private LocalGridOptions local;
+
     @Option(
             names = "--http",
             paramLabel = "PORT",
@@ -71,16 +75,28 @@ public final class ConsoleCommand extends BaseCommand {
             return printLink(link);
         }
         MetricsToken token = metrics.token();
+        int port = PortValidator.check("--http", http);
+        LocalGridLookup chosen = local.finder(network, WaitLimit.standard(), this).localGrid(null);
+        if (chosen != null) {
+            Identity onlyThisUser = Identity.ANONYMOUS.asPrivate();
+            ConsoleServer own = ConsoleServer.start(GridNetwork.LOOPBACK, port, chosen.consoleSpaces(), onlyThisUser, token);
+            CloseOnShutdown.of(own);
+            return serve(own, "URL that opens the console: ");
+        }
         GridNetwork grid = network.network();
-        ConsoleServer console = ConsoleServer.start(
-                grid.host(), PortValidator.check("--http", http), new GridSpaceDirectory(grid), grid.identity(), token);
+        ConsoleServer console =
+                ConsoleServer.start(grid.host(), port, new GridSpaceDirectory(grid), grid.identity(), token);
         CloseOnShutdown.of(console);
         MemberCredentials keys = grid.identity().credentials();
         if (keys != null && "https".equals(console.uri().getScheme())) {
             HostNameCertifier.certify(keys, grid.advertisedHost()).ifPresent(this::warnUncertified);
         }
+        return serve(console, "URL that also allows changes: ");
+    }
+
+    private int serve(ConsoleServer console, String linkLabel) throws Exception {
         return ServiceLifecycle.serve(out(), "console - " + console.uri(), () -> {
-            out().println("URL that also allows changes: " + console.unlockedUri());
+            out().println(linkLabel + console.unlockedUri());
             out().flush();
             new CountDownLatch(1).await();
         });
@@ -128,7 +144,7 @@ public final class ConsoleCommand extends BaseCommand {
     }
 
     private List<URI> registered() throws InterruptedException {
-        try (GridLookup grid = GridLookup.open(network.network(), WaitLimit.standard(), err())) {
+        try (TrackerLookup grid = TrackerLookup.open(network.network(), WaitLimit.standard(), err())) {
             return registered(grid, null);
         }
     }
@@ -138,7 +154,7 @@ public final class ConsoleCommand extends BaseCommand {
      *
      * @param space a space that the consoles must show, or null for any
      */
-    static List<URI> registered(GridLookup grid, @Nullable String space) throws InterruptedException {
+    static List<URI> registered(TrackerLookup grid, @Nullable String space) throws InterruptedException {
         return grid.members(MemberQuery.ofKind(MemberInfo.CONSOLE)).stream()
                 .filter(member -> space == null
                         || space.equals(member.info().attributes().getOrDefault(SpaceDirectory.ONLY_SPACE, space)))

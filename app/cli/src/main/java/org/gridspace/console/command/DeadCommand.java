@@ -86,7 +86,7 @@ public final class DeadCommand extends BaseCommand {
             throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
         }
         ConditionArguments wanted = ConditionArguments.parse(conditions);
-        try (GridLookup grid = network.lookup(err());
+        try (GridLookup grid = network.lookup(space, this);
                 var sight = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
             startNanos = System.nanoTime();

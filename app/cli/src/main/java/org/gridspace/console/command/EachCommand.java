@@ -59,7 +59,7 @@ public final class EachCommand extends BaseCommand {
     private static final Map<String, Integer> SECONDS = Map.of("", 1, "s", 1, "m", 60, "h", 3_600, "d", 86_400);
 
     @Mixin
-    private LookupOptions network;
+    private ConnectionOptions network;
 
     @Mixin
     private LaunchOptions launch;
@@ -313,7 +313,7 @@ public final class EachCommand extends BaseCommand {
         if (launch.isGiven()) {
             throw UsageErrors.of("--halt soon requires -j here, because the number of workers can change");
         }
-        try (GridLookup lookup = network.lookup(err())) {
+        try (TrackerLookup lookup = network.findTracker(err())) {
             long slots = lookup.workers().stream()
                     .mapToLong(worker ->
                             Math.min(MAX_JOBS, JobNeeds.number(worker.info().attributes(), "slots")) / cores)

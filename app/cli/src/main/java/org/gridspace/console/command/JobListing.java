@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.outcome.SpellingSuggester;
@@ -19,11 +20,11 @@ import org.gridspace.discovery.FoundSpace;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
-import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.model.GridWorker;
 import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.JobInspector;
 import org.gridspace.viewer.model.JobSummary;
+import org.gridspace.viewer.model.SpaceDirectory;
 import org.gridspace.viewer.model.SpaceJobs;
 import org.jspecify.annotations.Nullable;
 
@@ -47,12 +48,10 @@ final class JobListing {
         this.isComplete = isComplete;
     }
 
-    /** Reads the jobs of one space, or of all spaces if {@code space} is null. Warns of those that do not answer. */
-    static JobListing in(GridLookup grid, @Nullable String space, Consumer<String> warnings) throws Exception {
-        return in(grid, space, warnings, JobAdvisor.NONE);
-    }
-
-    /** Like {@link #in(GridLookup, String, Consumer)}, but adds advice to the first open jobs of each space. */
+    /**
+     * Reads the jobs of one space, or of all spaces if {@code space} is null, with advice for the first open jobs of
+     * each. Warns of the spaces that do not answer.
+     */
     static JobListing in(GridLookup grid, @Nullable String space, Consumer<String> warnings, JobAdvisor advisor)
             throws Exception {
         List<GridWorker> workers = grid.workers().stream()
@@ -80,7 +79,7 @@ final class JobListing {
     /** Returns the spaces to read, and adds the names of those that may have jobs but do not answer to {@code silent}. */
     private static List<FoundSpace> answeringSpaces(GridLookup grid, Set<String> silent) throws InterruptedException {
         List<FoundSpace> spaces = new ArrayList<>(grid.spaces());
-        GridSpaceDirectory directory = grid.consoleSpaces();
+        SpaceDirectory directory = grid.consoleSpaces();
         Set<String> unwatched = directory.unwatched();
         spaces.removeIf(found -> unwatched.contains(found.address().name()));
         spaces.forEach(found -> silent.add(found.address().name()));
@@ -118,6 +117,12 @@ final class JobListing {
             throw new GridUnavailable(
                     "the result is unknown, because not every space answers; try again, or run `gridspace doctor`");
         }
+    }
+
+    /** Returns the jobs of this listing, followed by those of another. */
+    JobListing and(JobListing other) {
+        return new JobListing(
+                Stream.concat(lines.stream(), other.lines.stream()).toList(), isComplete && other.isComplete);
     }
 
     /** Returns all jobs. */
@@ -167,9 +172,13 @@ final class JobListing {
         List<JobSummary> found = lines.stream().filter(meant).toList();
         if (found.size() > 1) {
             throw UsageErrors.of("several jobs match '" + typed + "'; use one of these IDs: "
-                    + found.stream().map(this::shortId).collect(Collectors.joining(", ")));
+                    + found.stream().map(this::origin).collect(Collectors.joining(", ")));
         }
         return found.stream().findFirst();
+    }
+
+    private String origin(JobSummary job) {
+        return shortId(job) + (job.client().isEmpty() ? "" : " (from " + job.client() + ")");
     }
 
     private String hint(String typed) {

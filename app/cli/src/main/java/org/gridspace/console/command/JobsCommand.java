@@ -51,10 +51,6 @@ public final class JobsCommand extends BaseCommand {
         List<BackgroundRunRegistry.Run> runs = BackgroundRunRegistry.ofThisUser().all().stream()
                 .filter(run -> space == null && run.alive().isPresent())
                 .toList();
-        runs.stream()
-                .flatMap(run -> run.tracker().stream())
-                .reduce((older, later) -> later)
-                .ifPresent(network::preferTracker);
         JobListing jobs = jobs(runs);
         List<JobSummary> shown =
                 jobs.all().stream().filter(job -> all || job.isOpen()).toList();
@@ -81,8 +77,8 @@ public final class JobsCommand extends BaseCommand {
 
     /** Reads the grid's jobs. An unreachable grid is not an error if there are background programs to list. */
     private JobListing jobs(List<BackgroundRunRegistry.Run> runs) throws Exception {
-        try (GridLookup grid = network.lookup(err())) {
-            return JobListing.in(grid, space, this::warn, new TimelineAdvisor(new JobTimelines()));
+        try (JobSearch search = network.jobs(space, new TimelineAdvisor(new JobTimelines()), this)) {
+            return search.listing();
         } catch (GridUnavailable e) {
             if (runs.isEmpty()) {
                 throw e;

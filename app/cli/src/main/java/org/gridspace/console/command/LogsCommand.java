@@ -18,6 +18,7 @@ import org.gridspace.job.JobEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
+import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.JobSummary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -77,8 +78,8 @@ public final class LogsCommand extends BaseCommand {
             new BackgroundRunLog(run.get()).print(out(), output.json(), follow);
             return ExitCode.DONE.number();
         }
-        try (GridLookup grid = network.lookup(err())) {
-            JobSummary chosen = JobListing.in(grid, space, this::warn).named(job);
+        try (JobSearch search = network.jobs(space, JobAdvisor.NONE, this)) {
+            JobSummary chosen = search.listing().named(job);
             if (task != null
                     && (task < 0 || !chosen.isOpen() && chosen.submitted() >= 0 && task >= chosen.submitted())) {
                 throw new CommandFailedException(
@@ -86,7 +87,7 @@ public final class LogsCommand extends BaseCommand {
                         "job " + chosen.name() + " has no task " + task + "; it has "
                                 + QuantityFormat.count(chosen.submitted(), "task", "tasks") + ", numbered from 0");
             }
-            show(grid.awaitSpace(chosen.space()).proxy().typed(), chosen);
+            show(search.spaceOf(chosen).typed(), chosen);
         }
         return ExitCode.DONE.number();
     }

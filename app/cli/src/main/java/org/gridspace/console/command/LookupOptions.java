@@ -1,39 +1,29 @@
 package org.gridspace.console.command;
 
 import java.io.PrintWriter;
-import org.gridspace.discovery.WaitLimit;
+import org.gridspace.viewer.model.JobAdvisor;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
-/** Declares the options with which short-lived commands find a grid, including the connection timeout. */
-final class LookupOptions extends NetworkOptions {
-    @Option(
-            names = "--connect-timeout",
-            paramLabel = "TIME",
-            description = {
-                "Duration to wait for the tracker and the space, even if they have not"
-                        + " started yet, such as 90s or 5m; the unit is required. Default: 1m if"
-                        + " they are slow, 15s if they do not respond at all, and 5s if the"
-                        + " connection is refused or the space is unknown."
-            })
-    private @Nullable String connectTimeout;
+/** Declares the options of the commands that inspect a grid, which may also be one that a program has started for itself. */
+@SuppressWarnings("NullAway.Init") // picocli sets the mixin
+final class LookupOptions extends ConnectionOptions {
+    @Mixin
+    private LocalGridOptions local;
 
-    @Override
-    boolean isService() {
-        return false;
+    /** Finds the one grid that a command works on, given the space that it names, if any. */
+    GridLookup lookup(@Nullable String space, BaseCommand command) throws Exception {
+        LocalGridLookup chosen = local.finder(this, limit(), command).localGrid(space);
+        return chosen == null ? findTracker(command.err()) : chosen;
     }
 
-    /** Finds a tracker. A timeout fails the command with exit code 4. */
+    /** Finds the standing grid. */
     GridLookup lookup(PrintWriter err) throws InterruptedException {
-        return GridLookup.open(network(), limit(), err);
+        return findTracker(err);
     }
 
-    /** Returns the lookup timeouts. */
-    WaitLimit limit() {
-        String text = connectTimeout;
-        return text == null
-                ? WaitLimit.standard()
-                : WaitLimit.of(UsageErrors.checking("--connect-timeout", WaitLimit::parse)
-                        .apply(text));
+    /** Reads the jobs of all grids that the options allow, in one space or in all. */
+    JobSearch jobs(@Nullable String space, JobAdvisor advisor, BaseCommand command) throws Exception {
+        return local.finder(this, limit(), command).jobs(space, advisor);
     }
 }

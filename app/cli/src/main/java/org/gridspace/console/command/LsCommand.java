@@ -43,7 +43,7 @@ public final class LsCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        try (GridLookup grid = network.lookup(err())) {
+        try (GridLookup grid = network.lookup(space, this)) {
             if (space == null) {
                 printSpaces(grid.spaces());
             } else {

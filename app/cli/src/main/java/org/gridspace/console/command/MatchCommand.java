@@ -56,7 +56,7 @@ abstract class MatchCommand extends BaseCommand {
             throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
         }
         List<FieldArgument> wanted = FieldArgument.parseTemplate(fields);
-        try (GridLookup grid = network.lookup(err());
+        try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
             long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
             var types = new KnownEntryTypes(FutureAwaiter.await(client.census()));

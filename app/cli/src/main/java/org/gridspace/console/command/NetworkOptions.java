@@ -66,9 +66,7 @@ class NetworkOptions extends BindOptions {
 
     /** Returns this machine's node, if the command only queries a grid and the options do not select one. */
     final Optional<NodeCard> node() {
-        boolean isGridSpecified =
-                isNamed() || !groups().equals(GridNetwork.PUBLIC_GROUP) || !host().equals(GridNetwork.LOOPBACK);
-        return isGridSpecified || isService()
+        return isLocated() || isService()
                 ? Optional.empty()
                 : NodeCard.find().filter(card -> card.insecureNetwork() || !insecureNetwork());
     }
@@ -98,10 +96,17 @@ class NetworkOptions extends BindOptions {
         return !trackers.isEmpty() || !peers.isEmpty();
     }
 
-    /** Selects the tracker of a launched grid, unless the options, a node or credentials select another grid. */
-    final void preferTracker(String address) {
-        if (!isNamed() && NodeCard.find().isEmpty() && ProcessCredentials.ofProcess() == null) {
-            trackers = List.of(address);
-        }
+    /** Returns whether any option says which grid is meant. */
+    final boolean isSpecified() {
+        return isLocated() || insecureNetwork();
+    }
+
+    private boolean isLocated() {
+        return isNamed() || !groups().equals(GridNetwork.PUBLIC_GROUP) || !host().equals(GridNetwork.LOOPBACK);
+    }
+
+    /** Returns whether a node or this machine's credentials name a grid, so that its absence is a fault. */
+    final boolean expectsGrid() {
+        return NodeCard.find().isPresent() || !network().trackers().isEmpty();
     }
 }

@@ -26,14 +26,14 @@ import picocli.CommandLine.Mixin;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class PeersCommand extends BaseCommand {
     @Mixin
-    private LookupOptions network;
+    private ConnectionOptions network;
 
     @Mixin
     private OutputOptions output;
 
     @Override
     public Integer call() throws Exception {
-        try (GridLookup grid = network.lookup(err())) {
+        try (TrackerLookup grid = network.findTracker(err())) {
             List<FoundMember> members = grid.members().stream()
                     .sorted(Comparator.comparing((FoundMember m) -> m.info().kind())
                             .thenComparing(m -> m.info().name())

@@ -29,7 +29,7 @@ record ProgramConsole(@Nullable ConsoleServer served) implements AutoCloseable {
      * @param space the space that the console must show
      * @param isSpaceHere whether the space ends with this process
      */
-    static ProgramConsole ifRequested(GridLookup grid, String space, boolean isSpaceHere, PrintWriter err)
+    static ProgramConsole ifRequested(TrackerLookup grid, String space, boolean isSpaceHere, PrintWriter err)
             throws IOException, InterruptedException {
         int port = LocalConsole.requestedPort();
         if (port == ConsoleProvider.NO_PORT) {
@@ -48,7 +48,7 @@ record ProgramConsole(@Nullable ConsoleServer served) implements AutoCloseable {
     }
 
     /** Returns a link from the first registered console that shows the space and admits this member. */
-    private static Optional<ConsoleLoginLink> logIn(GridLookup grid, String space) throws InterruptedException {
+    private static Optional<ConsoleLoginLink> logIn(TrackerLookup grid, String space) throws InterruptedException {
         MemberCredentials keys = grid.network().identity().credentials();
         if (keys != null) {
             for (URI console : ConsoleCommand.registered(grid, space)) {

@@ -53,9 +53,9 @@ final class ProgramGridSelector implements AutoCloseable {
      * @param err receives messages about what the command is waiting for
      * @throws GridUnavailable if no tracker responds or the space does not exist
      */
-    static ProgramGridSelector join(String command, LookupOptions network, @Nullable String space, PrintWriter err)
+    static ProgramGridSelector join(String command, ConnectionOptions network, @Nullable String space, PrintWriter err)
             throws Exception {
-        return join(command, network.lookup(err), network, space, err);
+        return join(command, network.findTracker(err), network, space, err);
     }
 
     /** Starts a grid with workers on other machines. If none can be started, the process exits, because no program on that grid can finish. */
@@ -71,9 +71,7 @@ final class ProgramGridSelector implements AutoCloseable {
             DaemonThreads.start("gridspace-exit", () -> System.exit(ExitCode.UNREACHABLE.number()));
             return null;
         });
-        var selector = new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
-        BackgroundRunRegistry.ofThisUser().recordTracker(selector.tracker());
-        return selector;
+        return new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
     }
 
     private static boolean failsAtOnce(EmbeddedGrid grid, LaunchSettings settings) {
@@ -86,10 +84,10 @@ final class ProgramGridSelector implements AutoCloseable {
     }
 
     /** Joins a grid without naming a space, or starts a local grid with two workers if no tracker responds. */
-    static ProgramGridSelector joinOrStart(LookupOptions network, PrintWriter err) throws Exception {
-        GridLookup lookup;
+    static ProgramGridSelector joinOrStart(ConnectionOptions network, PrintWriter err) throws Exception {
+        TrackerLookup lookup;
         try {
-            lookup = network.lookup(err);
+            lookup = network.findTracker(err);
         } catch (GridUnavailable e) {
             err.println(MESSAGE_PREFIX + NodeCard.whyNot().orElse(e.getMessage())
                     + ". Starting a temporary grid on this machine with " + LOCAL_WORKERS + " workers");
@@ -101,9 +99,9 @@ final class ProgramGridSelector implements AutoCloseable {
     }
 
     private static ProgramGridSelector join(
-            String command, GridLookup found, LookupOptions network, @Nullable String space, PrintWriter err)
+            String command, TrackerLookup found, ConnectionOptions network, @Nullable String space, PrintWriter err)
             throws Exception {
-        try (GridLookup lookup = found) {
+        try (TrackerLookup lookup = found) {
             String named =
                     space != null ? space : network.node().map(NodeCard::space).orElse("");
             if (space != null || !named.isEmpty()) {
@@ -134,7 +132,7 @@ final class ProgramGridSelector implements AutoCloseable {
                 || !network.isLoopback() && keys.member().roles().contains(Role.ADMIN);
     }
 
-    private static String onlySpace(GridLookup lookup) throws InterruptedException {
+    private static String onlySpace(TrackerLookup lookup) throws InterruptedException {
         List<String> names = lookup.members(MemberQuery.STANDALONE_SPACES).stream()
                 .map(space -> space.info().name())
                 .toList();
@@ -148,7 +146,7 @@ final class ProgramGridSelector implements AutoCloseable {
     }
 
     private static ProgramGridSelector joined(
-            String command, GridLookup lookup, String name, @Nullable CloseOnShutdown<?> own, PrintWriter err)
+            String command, TrackerLookup lookup, String name, @Nullable CloseOnShutdown<?> own, PrintWriter err)
             throws IOException, InterruptedException {
         lookup.awaitSpace(name);
         if (!name.equals("local")) { // an embedded grid starts its own workers

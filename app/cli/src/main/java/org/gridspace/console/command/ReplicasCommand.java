@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class ReplicasCommand extends BaseCommand {
     @Mixin
-    private LookupOptions network;
+    private ConnectionOptions network;
 
     @Mixin
     private OutputOptions output;
@@ -56,7 +56,7 @@ public final class ReplicasCommand extends BaseCommand {
         if (replacement != null && hostToReplace == null) {
             throw UsageErrors.of("--with " + replacement + " requires --replace HOST");
         }
-        try (GridLookup grid = network.lookup(err())) {
+        try (TrackerLookup grid = network.findTracker(err())) {
             SpaceLeaderClient leader = SpaceLeaderClient.query(grid, space, err());
             KnownHosts hosts = leader.hosts();
             ReplicaSet replicaSet = leader.replicaSet();

@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
+import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.JobSummary;
 import org.gridspace.viewer.model.TimelineAdvisor;
 import org.gridspace.viewer.timeline.JobFacts;
@@ -68,12 +69,12 @@ public final class ReportCommand extends BaseCommand {
         if (file != null) {
             check(file);
         }
-        try (GridLookup grid = network.lookup(err())) {
-            JobSummary chosen = JobListing.in(grid, space, this::warn).named(job);
+        try (JobSearch search = network.jobs(space, JobAdvisor.NONE, this)) {
+            JobSummary chosen = search.listing().named(job);
             if (chosen.overMillis() >= 0 && chosen.overMillis() < LAST_TIMINGS_MILLIS) {
                 Thread.sleep(LAST_TIMINGS_MILLIS - chosen.overMillis());
             }
-            RemoteSpace at = grid.awaitSpace(chosen.space()).proxy();
+            RemoteSpace at = search.spaceOf(chosen);
             var timelines = new JobTimelines();
             JobSummary advised = chosen.withAdvice(new TimelineAdvisor(timelines).advise(chosen, at));
             JobFacts facts = TimelineAdvisor.facts(advised);

@@ -60,7 +60,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     private static final String ESCAPE = "\0";
 
     @Mixin
-    private LookupOptions network;
+    private ConnectionOptions network;
 
     @Mixin
     private OutputOptions output;

@@ -42,7 +42,7 @@ public final class SharesCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         List<MemberInfo> workers;
-        try (GridLookup grid = network.lookup(err())) {
+        try (GridLookup grid = network.lookup(null, this)) {
             workers = grid.workers().stream()
                     .map(FoundMember::info)
                     .sorted(Comparator.comparing(MemberInfo::id))

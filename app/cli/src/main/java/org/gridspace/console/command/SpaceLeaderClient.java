@@ -32,7 +32,7 @@ record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet
      * Finds the leader and fetches its list of replica hosts. Waits for a busy leader, and retries if the leader has
      * stepped down or exited, because a new one is elected soon.
      */
-    static SpaceLeaderClient query(GridLookup grid, String name, PrintWriter err) throws InterruptedException {
+    static SpaceLeaderClient query(TrackerLookup grid, String name, PrintWriter err) throws InterruptedException {
         long start = System.nanoTime();
         while (true) {
             SpaceAddress at = grid.awaitSpace(name).address();
@@ -66,7 +66,7 @@ record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet
         }
     }
 
-    private static ReplicaSet query(GridLookup grid, SpaceAddress at, HostPeer host, PrintWriter err)
+    private static ReplicaSet query(TrackerLookup grid, SpaceAddress at, HostPeer host, PrintWriter err)
             throws IOException {
         var answered = SlowWaitNotice.schedule(err, host.address() + ", the leader of " + at.name() + ", to respond");
         try {

@@ -18,6 +18,7 @@ import org.gridspace.console.output.Json;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.LogEntry;
+import org.gridspace.viewer.model.JobAdvisor;
 import org.gridspace.viewer.model.JobSummary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -62,14 +63,14 @@ public final class StackCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        try (GridLookup grid = network.lookup(err())) {
-            JobSummary chosen = JobListing.in(grid, space, this::warn).named(job);
+        try (JobSearch search = network.jobs(space, JobAdvisor.NONE, this)) {
+            JobSummary chosen = search.listing().named(job);
             if (!chosen.isOpen()) {
                 throw new CommandFailedException(
                         ExitCode.FAILED,
                         "job " + chosen.name() + " has finished; for its output, use `gridspace logs`");
             }
-            show(grid.awaitSpace(chosen.space()).proxy().typed(), chosen);
+            show(search.spaceOf(chosen).typed(), chosen);
         }
         if (printed == 0) {
             throw new CommandFailedException(

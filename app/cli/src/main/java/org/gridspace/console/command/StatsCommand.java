@@ -12,8 +12,8 @@ import org.gridspace.console.output.Json;
 import org.gridspace.console.output.Table;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
-import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
+import org.gridspace.viewer.model.SpaceDirectory;
 import org.gridspace.viewer.model.SpaceOverview;
 import org.gridspace.viewer.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +49,8 @@ public final class StatsCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        try (GridLookup grid = network.lookup(err())) {
-            GridSpaceDirectory spaces = grid.consoleSpaces();
+        try (GridLookup grid = network.lookup(space, this)) {
+            SpaceDirectory spaces = grid.consoleSpaces();
             List<String> names = space == null
                     ? grid.spaces().stream()
                             .map(found -> found.address().name())

@@ -51,7 +51,7 @@ public final class TransactionsCommand extends BaseCommand {
         if (yes && transactionToAbort == null) {
             throw UsageErrors.of("--yes requires --abort TRANSACTION");
         }
-        try (GridLookup grid = network.lookup(err());
+        try (GridLookup grid = network.lookup(space, this);
                 var sight = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
             List<TransactionSummary> open = sight.transactions();

@@ -48,7 +48,7 @@ public final class WatchCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         List<FieldArgument> wanted = FieldArgument.parseTemplate(fields);
-        try (GridLookup grid = network.lookup(err());
+        try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
             var known = new KnownEntryTypes(FutureAwaiter.await(client.census()));
             if (known.named(className).isEmpty()) {

@@ -59,7 +59,7 @@ public final class WhyCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        try (GridLookup grid = network.lookup(err());
+        try (GridLookup grid = network.lookup(space, this);
                 var sight = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
             sight.space();

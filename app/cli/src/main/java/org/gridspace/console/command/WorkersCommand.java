@@ -37,7 +37,7 @@ public final class WorkersCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         List<WorkerSummary> workers;
-        try (GridLookup grid = network.lookup(err());
+        try (GridLookup grid = network.lookup(null, this);
                 var monitor = new GridMonitor(grid.consoleSpaces(), JobAdvisor.NONE, PATIENCE)) {
             workers = grid.workers().isEmpty() ? List.of() : monitor.view().workers();
         }

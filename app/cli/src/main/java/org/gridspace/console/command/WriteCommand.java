@@ -58,7 +58,7 @@ public final class WriteCommand extends BaseCommand {
             throw UsageErrors.of("--lease " + leaseMillis + ": must be at least 1 ms");
         }
         List<FieldArgument> values = FieldArgument.parseAll(fields);
-        try (GridLookup grid = network.lookup(err());
+        try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
             var known = new KnownEntryTypes(FutureAwaiter.await(client.census()));
             EntryType type = known.named(className).isEmpty()

@@ -184,8 +184,6 @@ class SshIT {
         try (Launched run = lab.gridspace("run", "--ssh", "m1", "--detach", "primes", "--limit", "1e11")) {
             assertThat(run.awaitExit(Lab.PATIENCE)).as("%s", run.err()).isZero();
             String id = run.out().get(0).split(" ")[0];
-            await().until(() -> Files.exists(lab.work().resolveSibling("home/runs"))
-                    && !lab.run("cat ../home/runs/*.tracker 2> /dev/null").isEmpty());
             await().untilAsserted(() -> {
                 try (Launched jobs = lab.gridspace("jobs")) {
                     jobs.awaitExit(Lab.PATIENCE);

@@ -22,6 +22,11 @@ public interface SpaceDirectory extends MemberDirectory {
         return Set.of();
     }
 
+    /** Returns the names of the spaces of nodes that say they hold no jobs. */
+    default Set<String> idle() {
+        return Set.of();
+    }
+
     /**
      * Opens a new session with a space.
      *
