@@ -31,8 +31,8 @@ public final class ProcessTree implements AutoCloseable {
     private static final long GRACE_MILLIS = 300;
     private static final long LOWEST_MARK = 1L << 60;
 
-    /** The exit codes after SIGHUP, SIGINT, SIGQUIT and SIGTERM. A shell's background processes ignore a terminal's SIGINT and SIGQUIT. */
-    private static final Set<Integer> INTERRUPTED = Set.of(129, 130, 131, 143);
+    /** The exit codes after SIGINT, SIGQUIT and SIGTERM. A shell's background processes ignore a terminal's SIGINT and SIGQUIT. */
+    private static final Set<Integer> INTERRUPTED = Set.of(130, 131, 143);
 
     private static final Pattern LIMIT = Pattern.compile("Max file locks +(\\d+)");
     private static final Set<ProcessTree> RUNNING = ConcurrentHashMap.newKeySet();
@@ -97,9 +97,19 @@ public final class ProcessTree implements AutoCloseable {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
         }
         Set<ProcessHandle> killed = new HashSet<>();
-        for (Set<ProcessHandle> found = asked; killed.addAll(found); found = processesOf(trees)) {
-            found.forEach(ProcessHandle::destroyForcibly);
+        kill(asked, killed);
+        for (boolean more = true; more; ) {
+            more = kill(processesOf(trees), killed);
         }
+    }
+
+    /** Returns whether a further process was killed. Those of another user, as under sudo, cannot be. */
+    private static boolean kill(Set<ProcessHandle> found, Set<ProcessHandle> killed) {
+        boolean any = false;
+        for (ProcessHandle each : found) {
+            any |= killed.add(each) && each.destroyForcibly();
+        }
+        return any;
     }
 
     /** Returns the shells first, so that none goes on with its next command when a child ends. */

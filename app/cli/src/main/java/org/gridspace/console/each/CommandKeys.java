@@ -8,12 +8,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.cache.CacheSettings;
 import org.jspecify.annotations.Nullable;
@@ -39,16 +37,11 @@ final class CommandKeys implements CacheSettings.Rules {
     public Object keyOf(@Nullable Object element) {
         var command = (ShellCommand) Objects.requireNonNull(element);
         Map<String, String> variables = new TreeMap<>(command.settings().variables());
-        String text = command.line()
-                + ExportedFunctions.calledBy(command.line()).entrySet().stream()
-                        .map(function -> "\n" + function.getKey() + " " + function.getValue())
-                        .collect(Collectors.joining());
-        ShellWords.variablesIn(text)
-                .forEach(name -> variables.putIfAbsent(
+        String text = ExportedFunctions.withDefinitions(command.line());
+        ShellWords.namesIn(text)
+                .forEach(name -> variables.computeIfAbsent(
                         name,
-                        name.equals("PARALLEL_SEQ")
-                                ? Long.toString(command.number())
-                                : Optional.ofNullable(System.getenv(name)).toString()));
+                        same -> name.equals("PARALLEL_SEQ") ? Long.toString(command.number()) : System.getenv(name)));
         String directory = transfers.isHere() ? Path.of("").toAbsolutePath().toString() : "";
         return new @Nullable Object[] {
             FORMAT,
@@ -57,7 +50,7 @@ final class CommandKeys implements CacheSettings.Rules {
             command.folder(),
             variables,
             directory,
-            filesOf(command, text).toArray()
+            filesOf(command).toArray()
         };
     }
 
@@ -65,7 +58,7 @@ final class CommandKeys implements CacheSettings.Rules {
      * A word does not count if it is a folder such as {@code .} or {@code /}, or holds the declared output. Nor does
      * a file inside that output, which {@link #canReuse} checks.
      */
-    private List<Path> filesOf(ShellCommand command, String text) {
+    private List<Path> filesOf(ShellCommand command) {
         List<String> given = arguments.apply(command.number());
         List<Path> declared = transfers.declared(given, command.number()).stream()
                 .flatMap(CommandKeys::pathOf)
@@ -77,7 +70,7 @@ final class CommandKeys implements CacheSettings.Rules {
         Stream.concat(given.stream(), transfers.inputsHere(given, command.number()).stream())
                 .flatMap(CommandKeys::pathOf)
                 .forEach(files::add);
-        pathsIn(text)
+        pathsIn(command.line())
                 .filter(path -> Files.isDirectory(path)
                         || declared.stream().map(CommandKeys::absolute).noneMatch(absolute(path)::startsWith))
                 .filter(path -> inner.stream().noneMatch(each -> each.startsWith(absolute(path))))
@@ -90,9 +83,9 @@ final class CommandKeys implements CacheSettings.Rules {
         return path.toAbsolutePath().normalize();
     }
 
-    /** Returns the paths that the text of a command may name. */
+    /** Returns the paths that a command, or a function that it calls, may name. */
     static Stream<Path> pathsIn(String line) {
-        return ShellWords.of(line).flatMap(CommandKeys::pathOf);
+        return ShellWords.of(ExportedFunctions.withDefinitions(line)).flatMap(CommandKeys::pathOf);
     }
 
     private static Stream<Path> pathOf(String name) {

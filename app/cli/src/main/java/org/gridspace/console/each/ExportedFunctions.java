@@ -24,6 +24,15 @@ public final class ExportedFunctions {
         return found;
     }
 
+    /** Returns a command, followed by the definitions of the functions that it calls. */
+    static String withDefinitions(String line) {
+        var text = new StringBuilder(line);
+        calledBy(line)
+                .forEach((name, definition) ->
+                        text.append('\n').append(name).append(' ').append(definition));
+        return text.toString();
+    }
+
     private static void addCalled(String text, Map<String, String> found) {
         NO_NAME.splitAsStream(text)
                 .forEach(name -> variableOf(name).map(System::getenv).ifPresent(definition -> {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.gridspace.console.each.OutputWatch.Output;
 import org.gridspace.console.each.OutputWatch.State;
 import org.gridspace.disk.Os;
@@ -19,10 +20,15 @@ import org.gridspace.task.file.FileSaver;
  * from the cache is saved only where there is none. Confined to one thread.
  */
 final class OutputSaver {
+    private static final int LARGE_FOLDER = 2_000;
+    private static final int ADVICE_PERIOD = 500;
+
     private final Transfers transfers;
 
     /** The digests of the files that commands have returned from a grid. */
     private final Map<Path, String> saved = new HashMap<>();
+
+    private boolean hasAdvised;
 
     OutputSaver(Transfers transfers) {
         this.transfers = transfers;
@@ -57,6 +63,7 @@ final class OutputSaver {
         for (int i = 0; i < names.size(); i++) {
             Output output = i < result.outputs().size() ? result.outputs().get(i) : null;
             GridFile content = output == null ? null : output.content();
+            adviseIfLarge(names.get(i), i, number);
             if (output == null) {
                 problems.add("it has not made " + names.get(i));
             } else if (content != null) {
@@ -71,6 +78,24 @@ final class OutputSaver {
             }
         }
         return problems;
+    }
+
+    /** Each local command examines its whole folder, so the time grows with the product of commands and files. */
+    private void adviseIfLarge(String name, int index, long number) throws IOException {
+        if (!hasAdvised
+                && number % ADVICE_PERIOD == 1
+                && transfers.isHere()
+                && transfers.isReturnedByAll(index)
+                && Files.isDirectory(Path.of(name))) {
+            try (Stream<Path> all = Files.list(Path.of(name))) {
+                hasAdvised = all.skip(LARGE_FOLDER).findAny().isPresent();
+            }
+            if (hasAdvised) {
+                Report.say("every command examines all files in " + name
+                        + ", which is slow; name each command's own files instead, as in --return " + name
+                        + "/{/.}.out");
+            }
+        }
     }
 
     /** Several commands may return the same folder, so its files are added. */
@@ -96,6 +121,9 @@ final class OutputSaver {
             } else if (!claim(realParent(place).resolve(place.getFileName()), file.digest())) {
                 problems.add("its " + target.resolve(name) + " is not saved, because another command has returned"
                         + " other content under that name; give each its own name, such as {}.out");
+            } else if (stays && !file.digest().equals(OutputWatch.digestOf(place))) {
+                problems.add("its " + target.resolve(name)
+                        + " is not restored, because other content has appeared there; run it again");
             } else if (!stays) {
                 GridFile source =
                         name.isEmpty() ? content : GridFile.of(content.path().resolve(name));

@@ -20,6 +20,7 @@ final class ShellWords {
     private static final Pattern QUOTED = Pattern.compile("'([^']*+)'|\"([^\"]*+)\"|\\\\(.)", Pattern.DOTALL);
     private static final Pattern QUOTE = Pattern.compile("\\\\*+['\"]");
     private static final Pattern SEPARATOR = Pattern.compile("[\\s,:=@]++");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*+");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]\\w*+)}?");
 
     /** A variable with a default, a range of numbers or letters, or a list in braces. */
@@ -31,9 +32,9 @@ final class ShellWords {
 
     private ShellWords() {}
 
-    /** Returns the names of the variables in a command. */
-    static Stream<String> variablesIn(String line) {
-        return VARIABLE.matcher(line).results().map(found -> found.group(1));
+    /** Returns all that may be the name of a variable. Arithmetic and programs such as awk need no dollar sign. */
+    static Stream<String> namesIn(String line) {
+        return NAME.matcher(line).results().map(MatchResult::group).filter(name -> !name.equals("_"));
     }
 
     /** Returns the words, also those inside quotes, and the values in those that look like {@code --input=FILE}. */

@@ -36,4 +36,10 @@ class ShellWordsTest {
                 .contains("in.txt")
                 .hasSizeLessThan(100_000);
     }
+
+    @Test
+    void namesIn_withoutAPlainDollarSign_findsTheVariables() {
+        assertThat(ShellWords.namesIn("echo $((N*2)) ${#L} ${!R}; awk 'BEGIN {print ENVIRON[\"A\"]}'"))
+                .contains("N", "L", "R", "A");
+    }
 }

@@ -137,6 +137,14 @@ class EnvironmentIT {
     }
 
     @Test
+    void each_withACacheAndAnInputOfAFunctionAmongTheOutputs_runsAgain() throws Exception {
+        assertThat(run("""
+        mkdir made; copy() { cat made/rate > made/$1; }; export -f copy
+        for rate in 1 2; do echo $rate > made/rate; "$0" each --cache --return made copy ::: a; cat made/a; done
+        """)).isEqualToIgnoringWhitespace("1 2");
+    }
+
+    @Test
     void each_onAWorker_sendsOnlyTheFunctionsThatEnvNames() throws Exception {
         assertThat(run("""
         sum() { echo "own $1"; }; other() { :; }; export -f sum other

@@ -108,7 +108,12 @@ public final class FileContent implements Serializable {
         return content;
     }
 
-    Map<String, ?> modes() {
+    /** Returns the modes of private files. Those inside a folder of the program are known only where that folder is. */
+    Map<String, ?> modes() throws IOException {
+        LocalFile file = id != null && kind == FOLDER ? local() : null;
+        if (file != null && file.original() != null) {
+            return Objects.requireNonNullElse(file.modes(true), Objects.requireNonNullElse(modes, Map.of()));
+        }
         return modes == null ? Map.of() : modes;
     }
 

@@ -1,15 +1,19 @@
 package org.gridspace.task.file;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.function.IntPredicate;
 import org.gridspace.disk.Os;
 import org.jspecify.annotations.Nullable;
@@ -61,13 +65,30 @@ final class FileModes {
         }
         String kept = PosixFilePermissions.toString(old.permissions());
         boolean isNewProgram = has(mode, GROUP - 1) && !has(kept, GROUP - 1);
-        boolean hasGroup = takeOwners(copy, made, old);
+        if (old.isRegularFile() && has(kept, GROUP) && !has(kept, OTHERS) && Files.isReadable(target)) {
+            takeAccessList(copy, target);
+        }
+        boolean hasGroup = takeOwners(copy, Objects.requireNonNull(attributesOf(copy)), old);
         setMode(copy, bit -> {
             int from = hasGroup || bit < GROUP ? bit : OTHERS + bit % GROUP;
             return has(kept, from)
                     || (made.isDirectory() && bit < GROUP)
                     || (isNewProgram && ALL.charAt(bit) == 'x' && has(kept, from - from % GROUP));
         });
+    }
+
+    /**
+     * With an access control list, a mode shows the rights of the listed users in place of the group's, so the mode alone would open
+     * the file to its group. Java can read such a list only by copying the file.
+     */
+    private static void takeAccessList(Path copy, Path old) throws IOException {
+        Path heir = Files.copy(
+                old, copy.resolveSibling(".gridspace-" + UUID.randomUUID()), StandardCopyOption.COPY_ATTRIBUTES);
+        setMode(heir, bit -> bit < GROUP);
+        try (OutputStream out = Files.newOutputStream(heir)) {
+            Files.copy(copy, out);
+        }
+        Files.move(heir, copy, StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static boolean has(String mode, int bit) {

@@ -9,6 +9,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.gridspace.disk.AtomicFiles;
@@ -72,12 +73,13 @@ public final class FileSaver {
     private static Path save(FileContent content, String name, Path target, Placement placement) throws IOException {
         Path hidden = hiddenBeside(target);
         try {
-            Path copy = content.modes().isEmpty() && !Files.exists(target)
+            Map<String, ?> modes = content.modes();
+            Path copy = modes.isEmpty() && !Files.exists(target)
                     ? hidden
                     : Files.createDirectory(hidden, Os.mode(hidden, "rwx------"))
                             .resolve("new");
             content.copyTo(copy, name);
-            setModes(content, copy, copy, target);
+            setModes(modes, copy, copy, target);
             placement.move(copy);
             return target;
         } finally {
@@ -85,11 +87,11 @@ public final class FileSaver {
         }
     }
 
-    private static void setModes(FileContent content, Path root, Path copy, Path target) throws IOException {
+    private static void setModes(Map<String, ?> modes, Path root, Path copy, Path target) throws IOException {
         for (Path child : Files.isDirectory(copy) ? childrenOf(copy) : List.<Path>of()) {
-            setModes(content, root, child, target.resolve(copy.relativize(child)));
+            setModes(modes, root, child, target.resolve(copy.relativize(child)));
         }
-        FileModes.apply(copy, content.modes().get(Os.relativeName(root, copy)), target);
+        FileModes.apply(copy, modes.get(Os.relativeName(root, copy)), target);
     }
 
     private static boolean moveIfAbsent(Path from, Path to) throws IOException {

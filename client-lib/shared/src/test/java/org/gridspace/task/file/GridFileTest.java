@@ -2,6 +2,7 @@ package org.gridspace.task.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -177,5 +178,30 @@ class GridFileTest {
         assertThat(bytes.toString(StandardCharsets.ISO_8859_1)).doesNotContain(folder.toString());
         assertThat(copy).isEqualTo(file);
         assertThatThrownBy(copy::open).hasMessageContaining("not on this machine");
+    }
+
+    @Test
+    void saveAs_folderOfTheProgram_keepsItsPrivateFilePrivate(@TempDir Path work) throws IOException {
+        Path source = Os.setMode(Files.createDirectory(work.resolve("source")), "rwxr-xr-x");
+        Os.setMode(Files.writeString(source.resolve("key"), "secret"), "rw-------");
+
+        GridFile.of(source).saveAs(work.resolve("copy"));
+
+        assertThat(Os.hasAtMostPermissions(work.resolve("copy/key"), "rw-------"))
+                .isTrue();
+    }
+
+    /** Linux stores an access control list as an extended attribute. */
+    @Test
+    void saveAs_overAFileThatOnlySomeMayRead_keepsItsExtendedAttributes(@TempDir Path work) throws IOException {
+        assumeTrue(Os.isLinux() && Files.getFileStore(work).supportsFileAttributeView("user"));
+        Path target = Os.setMode(Files.writeString(work.resolve("target"), "the old text"), "rw-r-----");
+        Files.setAttribute(target, "user:readers", new byte[] {7});
+
+        GridFile.of(Files.writeString(work.resolve("source"), "new")).saveAs(target);
+
+        assertThat(target).hasContent("new");
+        assertThat(Files.getAttribute(target, "user:readers")).isEqualTo(new byte[] {7});
+        assertThat(Files.getPosixFilePermissions(target)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
     }
 }
