@@ -8,6 +8,7 @@
   import { Poll } from './lib/poll.svelte';
   import { choose, paint, theme } from './lib/theme';
   import { short, time } from './lib/words';
+  import Dead from './pages/Dead.svelte';
   import Entries from './pages/Entries.svelte';
   import GridPage from './pages/GridPage.svelte';
   import JobPage from './pages/JobPage.svelte';
@@ -96,7 +97,7 @@
   let title: string = $derived(pages.find((each) => each.isCurrent)?.name ?? (onGrid ? 'Grid' : 'Overview'));
 
   function page(name: string, icon: string, of: string, to: string, count?: number, hot: boolean = false): Page {
-    const isCurrent: boolean = here.space === of && (here.page === 'job' ? 'jobs' : here.page) === to;
+    const isCurrent: boolean = here.space === of && ({ job: 'jobs', dead: 'entries' }[here.page] ?? here.page) === to;
     return { name, icon, href: address(of, to), isCurrent, count: count === undefined ? '' : short(count), hot };
   }
 
@@ -238,6 +239,8 @@
         <p class="hint">Loading …</p>
       {:else if here.page === 'entries' && !onGrid}
         {#key space}<Entries {space} frame={live.frame} {unlocked} away={trouble !== ''} />{/key}
+      {:else if here.page === 'dead' && live.frame}
+        {#key `${space} ${here.detail}`}<Dead {space} className={here.detail} frame={live.frame} {unlocked} />{/key}
       {:else if here.page === 'waits' && !onGrid}
         {#key space}<Waits {space} frame={live.frame} {unlocked} />{/key}
       {:else if !onGrid}

@@ -15,6 +15,8 @@ export interface ClassRow {
   entries: number;
   bytes: number;
   held: number;
+  delayed: number;
+  dead: number;
   isAll: boolean;
   isInternal: boolean;
 }
@@ -45,7 +47,9 @@ function sum(className: string, of: ClassFigures[]): ClassRow {
     version: '',
     entries: add((each) => each.entries),
     bytes: add((each) => each.bytes),
-    held: add((each) => each.held),
+    held: add((each) => each.held - each.delayed - each.dead),
+    delayed: add((each) => each.delayed),
+    dead: add((each) => each.dead),
     isAll: false,
     isInternal: of.some((each) => each.internal),
   };

@@ -6,7 +6,7 @@ export function findWith(its: string): void {
 }
 
 /** Quotes an argument for a POSIX shell. */
-function quoted(argument: string): string {
+export function quoted(argument: string): string {
   return /^[\w.,:=/+-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", String.raw`'\''`)}'`;
 }
 

@@ -35,7 +35,10 @@ export interface ClassFigures {
   name: string;
   className: string;
   entries: number;
+  /** Includes the delayed and the dead entries. */
   held: number;
+  delayed: number;
+  dead: number;
   bytes: number;
   written: number;
   taken: number;
@@ -52,6 +55,22 @@ export interface Holder {
   machine: string;
   life: string;
   connected: boolean;
+}
+
+/** One of the user's classes as a queue. Unknown numbers are -1. */
+export interface Queue {
+  name: string;
+  className: string;
+  ready: number;
+  held: number;
+  delayed: number;
+  dead: number;
+  oldestMillis: number;
+  oldestAtLeast: boolean;
+  in: number;
+  out: number;
+  leftMillis: number;
+  consumers: Holder[] | null;
 }
 
 export interface Transaction {
@@ -90,6 +109,7 @@ export interface Overview {
   doubts: Alert[];
   figures: Figures;
   classes: ClassFigures[];
+  queues: Queue[];
   shared: Shared[];
   hosts: Host[];
   transactions: Transaction[];
@@ -137,6 +157,9 @@ export interface Line {
   /** The ID of the transaction that holds the entry; empty if there is none. */
   held: string;
   holder: Holder | null;
+  /** The failed attempts of a delayed or dead entry, and the reason for the last one. */
+  attempts: number;
+  reason: string;
 }
 
 export interface FieldName {

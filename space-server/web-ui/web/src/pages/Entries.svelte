@@ -3,7 +3,7 @@
   import { get, post } from '../lib/api';
   import { ANY, type ClassRow, rowsOf } from '../lib/classes';
   import { command } from '../lib/commands.svelte';
-  import { adjust, place } from '../lib/place.svelte';
+  import { address, adjust, place } from '../lib/place.svelte';
   import type { FieldName, Filter, Line, Overview, Test } from '../lib/types';
   import { count } from '../lib/words';
   import ClassList from '../parts/ClassList.svelte';
@@ -93,6 +93,10 @@
             <span class="grow"></span>
             {#if lost}<span class="dim" role="alert">{lost}</span>{/if}
             {#if here?.held}<span class="dim wide">{count(here.held)} held</span>{/if}
+            {#if here?.delayed}<span class="dim wide">{count(here.delayed)} delayed</span>{/if}
+            {#if here?.dead}
+              <a class="link" href={address(space, 'dead', here.isAll ? '' : className)}>{count(here.dead)} dead</a>
+            {/if}
           </div>
           <EntryTable
             {space}

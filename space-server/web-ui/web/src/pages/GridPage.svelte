@@ -15,6 +15,8 @@
   const MOST_WORKERS: number = 48;
   let problems = $derived(current ? grid.problems : []);
   let doubts = $derived(grid.spaces.flatMap(({ name, doubts: its }) => its.map((each) => ({ ...each, space: name }))));
+  /** A user who has only spaces sees nothing about jobs and workers. */
+  let computes: boolean = $derived(grid.jobs.length + grid.workers.length > 0);
   let hiddenJobs: number = $derived(Math.max(0, grid.jobs.length - MOST_JOBS) + grid.moreJobs);
   let verdict: Statement = $derived.by((): Statement => {
     if (!current) {
@@ -39,7 +41,9 @@
     const unwatched: number = grid.spaces.filter((space) => space.entries < 0).length;
     const more: string = unwatched > 0 ? ` The console does not watch ${count(unwatched)} of the spaces.` : '';
     const summary: string = doubts.length > 0 || unwatched > 0 ? 'No alerts' : 'All is well';
-    return { level: 'ok', says: `${summary}: ${jobs} in progress.`, evidence: `The grid has ${parts}.${more}` };
+    return computes
+      ? { level: 'ok', says: `${summary}: ${jobs} in progress.`, evidence: `The grid has ${parts}.${more}` }
+      : { level: 'ok', says: `${summary}.`, evidence: `The grid has ${counted(grid.spaces.length, 'space')}.${more}` };
   });
 
   function linkOf(problem: Grid['problems'][number] | undefined): string {
@@ -60,43 +64,43 @@
       {#each doubts.slice(0, MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
     {/if}
   </Headline>
-  <section class="card">
-    <header>
-      <h2 class="grow">Jobs</h2>
-      <a class="link" href={address('', 'jobs')}>{hiddenJobs > 0 ? `${count(hiddenJobs)} more` : 'All jobs'}</a>
-    </header>
-    <JobTable jobs={grid.jobs.slice(0, MOST_JOBS)} />
-    {#if grid.jobs.length === 0}
-      <p class="empty">No jobs yet. A job appears here when a program submits its first task.</p>
-    {/if}
-  </section>
-  <div class="two">
-    <section class="card">
+  {#if computes}<section class="card">
       <header>
-        <h2>Workers</h2>
-        <span class="faint grow">{slotsInUse(grid)}</span>
-        <a class="link" href={address('', 'workers')}>
-          {grid.workers.length > MOST_WORKERS ? `${count(grid.workers.length - MOST_WORKERS)} more` : 'All workers'}
-        </a>
+        <h2 class="grow">Jobs</h2>
+        <a class="link" href={address('', 'jobs')}>{hiddenJobs > 0 ? `${count(hiddenJobs)} more` : 'All jobs'}</a>
       </header>
-      {#if grid.workers.length === 0}
-        <p class="empty">No workers yet. <code class="mono">gridspace worker</code> starts one.</p>
-      {:else}
-        <div class="cells">
-          {#each grid.workers.slice(0, MOST_WORKERS) as worker, at (at)}
-            <a class="worker" class:gone={worker.state === 'gone'} href={address('', 'workers')} title={worker.says}>
-              <span class="row">
-                <b class="grow cut">{worker.machine}</b>
-                <small class="num">
-                  {worker.state === 'working' && worker.busy > 0 ? `${worker.busy} of ${worker.slots}` : worker.state}
-                </small>
-              </span>
-              <Slots {worker} />
-            </a>
-          {/each}
-        </div>
+      <JobTable jobs={grid.jobs.slice(0, MOST_JOBS)} />
+      {#if grid.jobs.length === 0}
+        <p class="empty">No jobs yet. A job appears here when a program submits its first task.</p>
       {/if}
-    </section>
+    </section>{/if}
+  <div class:two={computes}>
+    {#if computes}<section class="card">
+        <header>
+          <h2>Workers</h2>
+          <span class="faint grow">{slotsInUse(grid)}</span>
+          <a class="link" href={address('', 'workers')}>
+            {grid.workers.length > MOST_WORKERS ? `${count(grid.workers.length - MOST_WORKERS)} more` : 'All workers'}
+          </a>
+        </header>
+        {#if grid.workers.length === 0}
+          <p class="empty">No workers yet. <code class="mono">gridspace worker</code> starts one.</p>
+        {:else}
+          <div class="cells">
+            {#each grid.workers.slice(0, MOST_WORKERS) as worker, at (at)}
+              <a class="worker" class:gone={worker.state === 'gone'} href={address('', 'workers')} title={worker.says}>
+                <span class="row">
+                  <b class="grow cut">{worker.machine}</b>
+                  <small class="num">
+                    {worker.state === 'working' && worker.busy > 0 ? `${worker.busy} of ${worker.slots}` : worker.state}
+                  </small>
+                </span>
+                <Slots {worker} />
+              </a>
+            {/each}
+          </div>
+        {/if}
+      </section>{/if}
     <section class="card">
       <header><h2>Spaces</h2></header>
       {#if grid.spaces.length === 0}

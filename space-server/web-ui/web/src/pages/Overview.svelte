@@ -1,13 +1,12 @@
 <script lang="ts">
   import { get, of } from '../lib/api';
-  import { rowsOf } from '../lib/classes';
-  import { command } from '../lib/commands.svelte';
-  import { address, addressOfAlert } from '../lib/place.svelte';
+  import { addressOfAlert } from '../lib/place.svelte';
   import type { Overview, Point } from '../lib/types';
   import { bytes, count, counted, lagOf, rate, time } from '../lib/words';
   import Alert from '../parts/Alert.svelte';
   import Chart from '../parts/Chart.svelte';
   import Previews from '../parts/Previews.svelte';
+  import QueueTable from '../parts/QueueTable.svelte';
   import Shares from '../parts/Shares.svelte';
   import Transactions from '../parts/Transactions.svelte';
 
@@ -21,7 +20,6 @@
   let { space, frame, current, unlocked }: Props = $props();
 
   const HOUR: number = 3_600_000;
-  const MOST_CLASSES: number = 6;
   let points: Point[] = $state.raw([]);
 
   void remember();
@@ -48,9 +46,6 @@
   });
 
   let figures = $derived(frame?.figures);
-  let classes = $derived(rowsOf(frame).filter((row) => !row.isAll && row.version === ''));
-  let own = $derived(classes.filter((row) => !row.isInternal));
-  let internal = $derived(classes.filter((row) => row.isInternal));
   let grown = $derived.by((): number => {
     const then: Point | undefined = points.find((point) => point.at >= (frame?.now ?? 0) - 60_000);
     return then && figures ? figures.entries - then.entries : 0;
@@ -113,50 +108,11 @@
         </section>
       {/if}
     </div>
-    <div class="two">
-      <section class="card">
-        <header><h2>Operations per second</h2></header>
-        <Chart {points} lag={lagOf(frame.now + frame.awayMillis)} />
-      </section>
-      <section class="card">
-        <header>
-          <h2 class="grow">Entries by class</h2>
-          <a class="link" href={address(space, 'entries')}>Browse entries</a>
-        </header>
-        <table>
-          <thead class="sr"><tr><th>Class</th><th>Entries</th><th>Size</th></tr></thead>
-          <tbody>
-            {#each own.slice(0, MOST_CLASSES) as each (each.key)}
-              <tr>
-                <td class="cut">
-                  <a href={address(space, 'entries', each.className)} title={each.className}><b>{each.name}</b></a>
-                </td>
-                <td class="right num">{count(each.entries)}</td>
-                <td class="right num dim wide">{bytes(each.bytes)}</td>
-              </tr>
-            {:else}
-              <tr>
-                <td class="dim" colspan="3">
-                  No entries of your own classes yet. <code class="mono">
-                    {command('write', space, 'Message text=string:hello')}
-                  </code> writes one.
-                </td>
-              </tr>
-            {/each}
-            {#if own.length > MOST_CLASSES}
-              <tr><td class="dim" colspan="3">and {count(own.length - MOST_CLASSES)} more</td></tr>
-            {/if}
-            {#if internal[0]}
-              <tr class="internal dim">
-                <td><a href={address(space, 'entries', internal[0].className)}>Internal to the grid</a></td>
-                <td class="right num">{count(internal.reduce((sum, row) => sum + row.entries, 0))}</td>
-                <td class="right num wide">{bytes(internal.reduce((sum, row) => sum + row.bytes, 0))}</td>
-              </tr>
-            {/if}
-          </tbody>
-        </table>
-      </section>
-    </div>
+    <QueueTable {space} {frame} />
+    <section class="card">
+      <header><h2>Operations per second</h2></header>
+      <Chart {points} lag={lagOf(frame.now + frame.awayMillis)} />
+    </section>
     {#if frame.shared.length > 0}
       <section class="card">
         <header><h2>Shared objects</h2></header>

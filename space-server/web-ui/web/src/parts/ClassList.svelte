@@ -29,7 +29,9 @@
       {#if !row.isAll}
         {#if !row.version}
           <small class="cut wide">{packageOf(row)}</small>
-          <small class="num right wide">{bytes(row.bytes)}</small>
+          <small class="num right wide" class:dead={row.dead > 0}>
+            {row.dead > 0 ? `${short(row.dead)} dead` : bytes(row.bytes)}
+          </small>
         {/if}
         <span class="bar wide"><i style:width="{Math.max(0.8, (row.entries / most) * 100)}%"></i></span>
       {/if}
@@ -78,6 +80,9 @@
   }
   .class[aria-current] small {
     color: var(--dim);
+  }
+  .class small.dead {
+    color: var(--bad);
   }
   .bar {
     grid-column: 1 / -1;

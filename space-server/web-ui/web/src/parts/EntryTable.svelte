@@ -164,7 +164,9 @@
             </span>
           {/each}
           <span class="right dim">
-            {#if line.keeping}<span class="tag warn">{line.keeping === 'token' ? 'lock' : 'held'}</span>
+            {#if line.keeping === 'dead'}<span class="tag bad">dead</span>
+            {:else if line.keeping === 'delayed'}<span class="tag">delayed</span>
+            {:else if line.keeping}<span class="tag warn">{line.keeping === 'token' ? 'lock' : 'held'}</span>
             {:else if line.expires < 0}–{:else}{time(Math.max(0, line.expires - now))}{/if}
           </span>
         </div>

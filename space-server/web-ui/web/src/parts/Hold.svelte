@@ -1,7 +1,8 @@
 <script lang="ts">
   import type { Line } from '../lib/types';
-  import { time, whereabouts } from '../lib/words';
+  import { counted, time, whereabouts } from '../lib/words';
   import Abort from './Abort.svelte';
+  import Revive from './Revive.svelte';
 
   /** Shows which client holds an entry and how, with a button to abort its transaction. */
   interface Props {
@@ -19,6 +20,8 @@
     unconfirmed: 'Taken by a client that has disconnected',
     read: 'Read under a transaction',
     token: 'Represents a held lock',
+    delayed: 'Delayed',
+    dead: 'Dead',
   };
   let who = $derived(line.holder);
 </script>
@@ -33,7 +36,17 @@
   {:else if line.held}
     <span class="dim">by a client that has not been seen since the space’s host started</span>
   {/if}
-  {#if line.until > 0}
+  {#if line.reason}
+    <span class="reason">
+      {#if line.attempts > 0}<span class="dim">after {counted(line.attempts, 'failed attempt')}:</span>{/if}
+      <bdi>{line.reason}</bdi>
+    </span>
+  {/if}
+  {#if line.keeping === 'dead'}
+    {#if unlocked}<Revive {space} entries={[line.entry]} what="{line.name} {line.entry}" {done} />{/if}
+  {:else if line.keeping === 'delayed'}
+    <span class="dim">Ready in {time(Math.max(0, line.until - now))}.</span>
+  {:else if line.until > 0}
     <span class="dim">Released in at most {time(Math.max(0, line.until - now))}, unless renewed.</span>
   {/if}
   {#if line.held}
@@ -45,6 +58,9 @@
 </span>
 
 <style>
+  .reason {
+    overflow-wrap: anywhere;
+  }
   .hold {
     display: grid;
     gap: 3px;

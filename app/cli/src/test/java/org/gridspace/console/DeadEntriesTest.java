@@ -254,6 +254,7 @@ class DeadEntriesTest {
                 .contains("no stock", "gridspace dead");
         assertThat(delayedOnly).contains("1 matching entry is delayed").doesNotContain("is dead");
         assertThat(stats).contains("has 2 dead entries").containsPattern("Order +4 .* 2 +2\\R");
+        assertThat(stats).containsPattern("QUEUE +READY +HELD.*\\R(.*\\R)*.*Order +0 +0 ");
     }
 
     @Test

@@ -160,6 +160,30 @@ public sealed interface Answer {
         }
     }
 
+    /**
+     * One page of dead entries.
+     *
+     * @param reached the highest entry ID on this page, from which the next page continues
+     */
+    record Dead(List<DeadGroup> groups, long reached, boolean end) implements Answer {
+        /** Copies the list. */
+        public Dead {
+            groups = List.copyOf(groups);
+        }
+    }
+
+    /**
+     * The IDs of dead entries with the same reason, in ascending order.
+     *
+     * @param reason empty for the remaining entries of a page that has too many different reasons
+     */
+    record DeadGroup(String reason, List<Long> entries) {
+        /** Copies the list. */
+        public DeadGroup {
+            entries = List.copyOf(entries);
+        }
+    }
+
     /** The current time of the space's clock. */
     record Time(long nowMillis) implements Answer {}
 

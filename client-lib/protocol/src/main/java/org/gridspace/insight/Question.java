@@ -56,6 +56,9 @@ public sealed interface Question {
     /** Asks how the entries of each type are being consumed. Result: {@link Answer.Queues}. */
     record Queues() implements Question {}
 
+    /** Groups the next dead entries of exactly one type by reason. Result: {@link Answer.Dead}. */
+    record Dead(int type, long after) implements Question {}
+
     /** Requests the time of the space's clock. This query needs no right. Result: {@link Answer.Time}. */
     record Time() implements Question {
         /** The first protocol version with this query. */

@@ -76,6 +76,10 @@ final class InspectionCodec {
             out.string(locks.after());
         } else if (question instanceof Question.Queues) {
             out.u8(20);
+        } else if (question instanceof Question.Dead dead) {
+            out.u8(21);
+            out.number(dead.type());
+            out.number(dead.after());
         } else if (question instanceof Question.Heaps) {
             out.u8(11);
         } else if (question instanceof Question.Time) {
@@ -101,6 +105,7 @@ final class InspectionCodec {
             case 9 -> new Question.Transactions(in.number());
             case 10 -> new Question.Locks(in.string(RequestLimits.LOCK_NAME, "lock name"));
             case 20 -> new Question.Queues();
+            case 21 -> new Question.Dead(count(in), in.number());
             case 11 -> new Question.Heaps();
             case 12 -> new Question.Time();
             default ->
@@ -147,6 +152,9 @@ final class InspectionCodec {
         } else if (answer instanceof Answer.Queues queues) {
             out.u8(encoding + 20);
             QueueCodec.write(queues, out);
+        } else if (answer instanceof Answer.Dead dead) {
+            out.u8(encoding + 21);
+            QueueCodec.write(dead, out);
         } else if (answer instanceof Answer.Heaps heaps) {
             out.u8(encoding + 10);
             out.number(heaps.count());
@@ -176,6 +184,7 @@ final class InspectionCodec {
             case 8 -> new Answer.Transactions(list(in, InspectionCodec::transaction), flag(in));
             case 9 -> new Answer.Locks(list(in, InspectionCodec::lock), flag(in));
             case 20 -> QueueCodec.readQueues(in);
+            case 21 -> QueueCodec.readDead(in);
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
             case 11 -> new Answer.Time(in.number());
             default ->

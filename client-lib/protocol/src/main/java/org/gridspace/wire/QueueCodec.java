@@ -17,6 +17,26 @@ final class QueueCodec {
         return new Answer.Queues(in.number(), InspectionCodec.list(in, QueueCodec::queue));
     }
 
+    static void write(Answer.Dead dead, WireWriter out) {
+        InspectionCodec.list(dead.groups(), QueueCodec::group, out);
+        out.number(dead.reached());
+        out.flag(dead.end());
+    }
+
+    static Answer.Dead readDead(WireReader in) throws WireFormatException {
+        return new Answer.Dead(InspectionCodec.list(in, QueueCodec::group), in.number(), in.flag());
+    }
+
+    private static void group(Answer.DeadGroup group, WireWriter out) {
+        out.string(group.reason());
+        InspectionCodec.list(group.entries(), (entry, to) -> to.number(entry), out);
+    }
+
+    private static Answer.DeadGroup group(WireReader in) throws WireFormatException {
+        return new Answer.DeadGroup(
+                in.string(RequestLimits.REASON_CHARS, "reason"), InspectionCodec.list(in, WireReader::number));
+    }
+
     private static void queue(QueueFigures queue, WireWriter out) {
         out.number(queue.type());
         out.number(queue.oldestEntry());

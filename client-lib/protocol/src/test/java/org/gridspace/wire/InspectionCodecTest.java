@@ -46,6 +46,7 @@ class InspectionCodecTest {
                 new Question.Transactions(1L << 41),
                 new Question.Locks("scene"),
                 new Question.Queues(),
+                new Question.Dead(2, 77),
                 new Question.Heaps(),
                 new Question.Time());
     }
@@ -57,6 +58,7 @@ class InspectionCodecTest {
                 new Answer.Piece(new byte[] {1, 2}),
                 new Answer.Waiting(List.of(WAIT), true),
                 new Answer.Queues(5, List.of(new QueueFigures(2, 77, 6, 7, 8, List.of(4L), FAILURE, FAILURE))),
+                new Answer.Dead(List.of(new Answer.DeadGroup("no stock", List.of(7L, 77L))), 77, true),
                 new Answer.Gone(),
                 new Answer.Time(90_000),
                 new Answer.Explanation(

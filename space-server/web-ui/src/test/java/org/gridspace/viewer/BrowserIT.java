@@ -9,9 +9,12 @@ import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
 import net.jini.core.transaction.Transaction;
 import net.jini.core.transaction.TransactionFactory;
+import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceTransactions;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
@@ -213,6 +216,37 @@ class BrowserIT {
                 client.take(new Invoice(), Long.MAX_VALUE);
             }
             await(".alert", "waiting requests could not be fully analyzed");
+        }
+    }
+
+    @Test
+    void deadEntries_areFoundFromTheFirstPageAndRetriedByReason() throws Exception {
+        try (SpaceServer depot = SpaceServer.start(
+                        new SpaceServerConfig("depot", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
+                var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(depot), Identity.ANONYMOUS)) {
+            var remote = new RemoteSpace(depot.address());
+            Query<Invoice> invoices = Query.of(Invoice.class);
+            for (String reason : List.of("<b>no</b> year", "<b>no</b> year", "too late")) {
+                remote.typed().write(new Invoice(1), TypedSpace.FOREVER);
+                remote.typed().claim(invoices, Retry.attempts(1), Duration.ZERO).orElseThrow().reject(reason);
+            }
+            chromium.open(viewer.unlockedUri().toString());
+            assertThat(await("main", "3 dead entries").getText()).doesNotContain("Jobs", "Workers");
+            await(".verdict a", "See why").click();
+            await(".group", "<b>no</b> year").findElement(By.tagName("button")).click();
+            assertThat(chromium.violations()).isEmpty();
+            await("dialog", "Retry 2 dead Invoice entries");
+            await("dialog button", "Retry").click();
+            await("main h2", "1 dead Invoice entry");
+            await(".group a", "#3").click();
+            await(".line", "dead");
+            await("aside", "too late");
+            await("aside button", "Remove…").click();
+            await("dialog button", "Remove").click();
+            await("aside", "no longer exists");
+            assertThat(remote.typed().contents(invoices)).hasSize(2);
+            remote.client().close();
+            browser.manage().deleteAllCookies();
         }
     }
 

@@ -3,6 +3,7 @@ package org.gridspace.console.command;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -14,6 +15,8 @@ import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.viewer.diagnosis.QuantityFormat;
 import org.gridspace.viewer.model.SpaceDirectory;
+import org.gridspace.viewer.model.HoldingClient;
+import org.gridspace.viewer.model.QueueSummary;
 import org.gridspace.viewer.model.SpaceOverview;
 import org.gridspace.viewer.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +99,31 @@ public final class StatsCommand extends BaseCommand {
         out.flush();
     }
 
+    private static void printQueues(List<QueueSummary> queues, PrintWriter out) {
+        if (queues.isEmpty()) {
+            return;
+        }
+        var table = new Table("QUEUE", "READY", "HELD", "OLDEST", "OUT/S", "EMPTY IN", "CONSUMERS");
+        for (QueueSummary queue : queues) {
+            List<HoldingClient> consumers = Objects.requireNonNullElse(queue.consumers(), List.of());
+            table.add(
+                    queue.className(),
+                    Long.toString(queue.ready()),
+                    Long.toString(queue.held()),
+                    queue.oldestMillis() <= 0
+                            ? "-"
+                            : (queue.oldestAtLeast() ? "at least " : "") + QuantityFormat.time(queue.oldestMillis()),
+                    queue.out() < 0 ? "-" : Long.toString(Math.round(queue.out())),
+                    queue.leftMillis() <= 0 ? "-" : QuantityFormat.time(queue.leftMillis()),
+                    consumers.isEmpty()
+                            ? "-"
+                            : QuantityFormat.names(
+                                    consumers.stream().map(HoldingClient::name).toList()));
+        }
+        table.print(out);
+        out.println();
+    }
+
     private static void print(SpaceOverview overview, PrintWriter out) {
         SpaceOverview.Figures figures = overview.figures();
         out.println(overview.space() + ": " + QuantityFormat.count(figures.entries(), "entry", "entries") + ", "
@@ -122,6 +150,7 @@ public final class StatsCommand extends BaseCommand {
                         Long.toString(each.dead())));
         table.print(out);
         out.println();
+        printQueues(overview.queues(), out);
         if (!overview.shared().isEmpty()) {
             var shared = new Table("SHARED", "AS", "OBJECTS", "SIZE", "WAITING");
             overview.shared()

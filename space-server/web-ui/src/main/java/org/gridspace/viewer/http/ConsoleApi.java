@@ -75,7 +75,9 @@ final class ConsoleApi {
         }
         reachableView(path.get(1));
         long number = number(path.get(3));
-        if (what.equals("waits") && path.size() == 4) {
+        if (DeadEntryApi.handles(path)) {
+            return DeadEntryApi.list(sight, number, query);
+        } else if (what.equals("waits") && path.size() == 4) {
             overview(sight);
             return sight.diagnose(number);
         } else if (what.equals("entries") && path.size() == 4) {
@@ -118,6 +120,7 @@ final class ConsoleApi {
     /** Returns whether a POST request modifies the space and therefore requires a login. */
     static boolean changes(List<String> path) {
         return GridApi.isCancellation(path)
+                || DeadEntryApi.handles(path)
                 || path.size() == 5
                 || path.size() == 3 && path.get(2).equals("write");
     }
@@ -130,6 +133,9 @@ final class ConsoleApi {
         ConsolePermissions permission = who.in(publisher.rights(path.get(1)));
         permission.require(Right.READ);
         var editor = new SpaceEditor(reachableView(path.get(1)), permission);
+        if (DeadEntryApi.handles(path)) {
+            return DeadEntryApi.change(editor, path.get(3), body);
+        }
         long lease = body.path("leaseMillis").asLong(-1);
         long leaseMillis = lease < 0 ? Long.MAX_VALUE : lease;
         if (path.size() == 3) {
@@ -215,7 +221,7 @@ final class ConsoleApi {
         return CompletableFuture.completedFuture(value);
     }
 
-    private static long number(String text) {
+    static long number(String text) {
         try {
             return Math.max(0, Long.parseLong(text));
         } catch (NumberFormatException e) {

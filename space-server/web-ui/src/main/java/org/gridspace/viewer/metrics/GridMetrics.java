@@ -48,7 +48,10 @@ public final class GridMetrics {
             scrape.set(Metric.SPACE_UP, space.awayMillis() == 0 ? 1 : 0, name);
             if (space.awayMillis() == 0) {
                 monitor.poller(name).reading().ifPresent(reading -> SpaceMetrics.report(scrape, name, reading));
-                monitor.overview(name).ifPresent(overview -> reportHosts(scrape, name, overview.hosts()));
+                monitor.overview(name).ifPresent(overview -> {
+                    reportHosts(scrape, name, overview.hosts());
+                    SpaceMetrics.reportQueues(scrape, name, overview.queues());
+                });
                 reportJobs(
                         scrape,
                         name,

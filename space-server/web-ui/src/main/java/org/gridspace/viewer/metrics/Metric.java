@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /**
  * The metrics of Gridspace. A metric is a counter if its name ends with {@code _total}, and otherwise a gauge. Each label
- * other than {@code space} has a fixed set of values, so jobs, tasks and workers never add series.
+ * other than {@code space} and {@code class} has a fixed set of values, so jobs, tasks and workers never add series.
  */
 public enum Metric {
     PROBLEMS("Problems that the console shows.", "level"),
@@ -34,6 +34,12 @@ public enum Metric {
     SPACE_DISK_FREE_BYTES("Free space on the leader's disk.", "space"),
     SPACE_DISK_SIZE_BYTES("Size of the leader's disk.", "space"),
 
+    CLASS_ENTRIES("Entries of a class.", "space", "class", "state"),
+    CLASS_OLDEST_READY_AGE_SECONDS("Time for which the oldest ready entry of a class has waited.", "space", "class"),
+    CLASS_ENTRIES_PER_SECOND("Rate at which entries of a class enter and leave.", "space", "class", "direction"),
+    CLASS_CONSUMERS("Processes that take entries of a class.", "space", "class"),
+    CLASS_DRAIN_SECONDS("Estimated time until no entry of a class is ready or held.", "space", "class"),
+    CLASS_MOST_RETURNS("The most times that one entry of a class has come back after a take.", "space", "class"),
     TASKS_FINISHED_TOTAL("Tasks that the worker of this process has finished.", "outcome"),
     TASK_PHASE_SECONDS_TOTAL("Time that the worker's slots have spent on finished attempts.", "phase"),
     TASK_LEASES_LOST_TOTAL("Task leases that ended before the worker could store the result."),

@@ -1,11 +1,16 @@
 package org.gridspace.viewer.metrics;
 
+import java.util.List;
 import java.util.function.ToLongFunction;
 import org.gridspace.insight.Answer;
+import org.gridspace.viewer.model.HoldingClient;
 import org.gridspace.viewer.model.OperationCounter;
+import org.gridspace.viewer.model.QueueSummary;
 
 /** Reports the figures of a space, which consoles and hosts export under the same names. Stateless. */
 final class SpaceMetrics {
+    private static final int MAX_CLASSES = 100;
+
     private SpaceMetrics() {}
 
     static void report(Scrape scrape, String space, OperationCounter.Reading reading) {
@@ -25,6 +30,30 @@ final class SpaceMetrics {
         if (figures.diskSize() > 0) {
             scrape.set(Metric.SPACE_DISK_FREE_BYTES, figures.diskFree(), space);
             scrape.set(Metric.SPACE_DISK_SIZE_BYTES, figures.diskSize(), space);
+        }
+    }
+
+    /** Reports the largest classes. Unknown figures are left out. */
+    static void reportQueues(Scrape scrape, String space, List<QueueSummary> queues) {
+        for (QueueSummary queue : queues.subList(0, Math.min(queues.size(), MAX_CLASSES))) {
+            String name = queue.className();
+            List<HoldingClient> consumers = queue.consumers();
+            scrape.set(Metric.CLASS_ENTRIES, queue.ready(), space, name, "ready");
+            scrape.set(Metric.CLASS_ENTRIES, queue.held(), space, name, "held");
+            scrape.set(Metric.CLASS_ENTRIES, queue.delayed(), space, name, "delayed");
+            scrape.set(Metric.CLASS_ENTRIES, queue.dead(), space, name, "dead");
+            setIfKnown(scrape, Metric.CLASS_OLDEST_READY_AGE_SECONDS, queue.oldestMillis() / 1e3, space, name);
+            setIfKnown(scrape, Metric.CLASS_ENTRIES_PER_SECOND, queue.in(), space, name, "in");
+            setIfKnown(scrape, Metric.CLASS_ENTRIES_PER_SECOND, queue.out(), space, name, "out");
+            setIfKnown(scrape, Metric.CLASS_CONSUMERS, consumers == null ? -1 : consumers.size(), space, name);
+            setIfKnown(scrape, Metric.CLASS_DRAIN_SECONDS, queue.leftMillis() / 1e3, space, name);
+            setIfKnown(scrape, Metric.CLASS_MOST_RETURNS, queue.returns(), space, name);
+        }
+    }
+
+    private static void setIfKnown(Scrape scrape, Metric metric, double value, String... labels) {
+        if (value >= 0) {
+            scrape.set(metric, value, labels);
         }
     }
 

@@ -77,6 +77,8 @@ public final class EntryBrowser {
      * @param held the ID of the holding transaction as a string, because JavaScript numbers are too small for it; empty
      *     if there is none
      * @param holder details of the holding client if a single entry was inspected; null if unknown
+     * @param attempts the failed attempts of a delayed or dead entry; otherwise 0
+     * @param reason why the last claim of such an entry was released; otherwise empty
      */
     public record Line(
             long entry,
@@ -91,7 +93,9 @@ public final class EntryBrowser {
             long until,
             int type,
             String held,
-            @Nullable HoldingClient holder) {}
+            @Nullable HoldingClient holder,
+            int attempts,
+            String reason) {}
 
     /**
      * Returns a page of the entries that match a filter, starting after the ID {@code beyond}.

@@ -79,7 +79,9 @@ record EntryListingBuilder(
                 orNever(hold.untilMillis()),
                 row.type(),
                 hold.transaction() == 0 ? "" : Long.toString(hold.transaction()),
-                holder);
+                holder,
+                hold.attempts(),
+                hold.reason());
     }
 
     private static long orNever(long millis) {

@@ -90,7 +90,7 @@ final class QueueAlerts {
                         (dead == 1 ? "The reason is " : "The reason for the oldest is ") + quoted(oldest.reason())
                                 + ". No program receives a dead entry until you retry it, in the console or with"
                                 + " “gridspace dead " + space + "”.",
-                        "entries/#" + oldest.entry()));
+                        "dead/" + state.className()));
     }
 
     private Optional<Alert> idle(ClassState state) {

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import net.jini.core.lease.Lease;
 import net.jini.core.lease.LeaseDeniedException;
 import net.jini.core.lease.UnknownLeaseException;
+import org.gridspace.client.Onlooker;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
@@ -98,7 +99,7 @@ public final class SpaceEditor {
                 case TOKEN -> "It disappears when the owner releases the lock.";
                 case UNCONFIRMED -> "Try again when that client's session has expired.";
                 case DELAYED -> "Try again when it is due.";
-                case DEAD -> "Use `gridspace dead` to retry or remove it.";
+                case DEAD -> "Retry or remove it instead.";
                 case FREE, WRITTEN, TAKEN, READ -> "Wait for the transaction to end, or abort it.";
             };
             throw new IllegalArgumentException(
@@ -110,6 +111,22 @@ public final class SpaceEditor {
         } catch (UnknownLeaseException e) {
             throw entryNotFound(entry);
         }
+    }
+
+    /**
+     * Revives or removes those of the given entries that are still dead, and returns their number. It sends one request
+     * for each, because a range of IDs could include an entry that the user has not seen.
+     */
+    public CompletableFuture<Long> revive(List<Long> entries, boolean removes) throws IOException {
+        permission.require(Right.TAKE);
+        if (!removes) {
+            permission.require(Right.WRITE);
+        }
+        Onlooker onlooker = sight.space().onlooker();
+        List<CompletableFuture<Boolean>> changes =
+                entries.stream().map(entry -> onlooker.revive(entry, removes)).toList();
+        return CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new))
+                .thenApply(all -> changes.stream().filter(CompletableFuture::join).count());
     }
 
     /** Renews the lease of an entry for the given duration from now. */

@@ -13,6 +13,7 @@ import org.gridspace.insight.Answer;
  * @param doubts the findings that may be harmless, but rule out the statement that all is well
  * @param figures sizes and rates
  * @param classes the entry classes, with the most entries first
+ * @param queues the user's classes as queues, with the most entries first
  * @param shared the shared objects, with the most waiting threads first
  * @param hosts the replica hosts, leader first; empty for an in-memory space
  * @param transactions transactions that have held entries for some time, oldest first
@@ -28,6 +29,7 @@ public record SpaceOverview(
         List<Alert> doubts,
         Figures figures,
         List<ClassFigures> classes,
+        List<QueueSummary> queues,
         List<Shared> shared,
         List<Host> hosts,
         List<TransactionSummary> transactions,
@@ -39,6 +41,7 @@ public record SpaceOverview(
         alerts = List.copyOf(alerts);
         doubts = List.copyOf(doubts);
         classes = List.copyOf(classes);
+        queues = List.copyOf(queues);
         shared = List.copyOf(shared);
         hosts = List.copyOf(hosts);
     }

@@ -50,7 +50,7 @@ public final class SpacePoller implements AutoCloseable {
     private final OperationCounter counter = new OperationCounter();
     private final OperationRateMeter rateMeter = new OperationRateMeter();
     private final JobInspector inspector = new JobInspector(names);
-    private final QueueMonitor queues = new QueueMonitor();
+    private final QueueMonitor queues = new QueueMonitor(names, counter);
     private long startedNanos;
     private long lookedUpAt;
     private int round;
@@ -275,6 +275,7 @@ public final class SpacePoller implements AutoCloseable {
                         List.of(),
                         last.figures(),
                         last.classes(),
+                        last.queues(),
                         last.shared(),
                         last.hosts(),
                         last.transactions(),
@@ -297,6 +298,7 @@ public final class SpacePoller implements AutoCloseable {
                 alerts,
                 List.of(),
                 figures,
+                List.of(),
                 List.of(),
                 List.of(),
                 itsHosts,
@@ -334,7 +336,8 @@ public final class SpacePoller implements AutoCloseable {
         }
         var problems = new ArrayList<>(SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all()));
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
-        queues.update(space, figures, types).forEach(alert -> (alert.level().isEmpty() ? doubts : problems).add(alert));
+        QueueMonitor.Result queued = queues.update(space, figures, types);
+        queued.findings().forEach(alert -> (alert.level().isEmpty() ? doubts : problems).add(alert));
         otherAlerts = List.copyOf(problems);
         jobs = found;
         List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(
@@ -347,6 +350,7 @@ public final class SpacePoller implements AutoCloseable {
                 doubts,
                 sums,
                 classes,
+                queued.queues(),
                 heaps.first().stream().map(SpaceOverview.Shared::of).toList(),
                 hosts,
                 transactions,

@@ -96,7 +96,8 @@ class MetricsTest {
     void host_withDelayedAndDeadEntries_countsThem() throws Exception {
         write(1);
         var remote = new RemoteSpace(space.address());
-        try (MetricsServer host = host(null)) {
+        try (MetricsServer host = host(null);
+                var console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space), Identity.ANONYMOUS)) {
             TypedSpace typed = remote.typed();
             typed.claim(Query.of(ConsoleServerTest.Note.class), Retry.attempts(1), PATIENCE)
                     .orElseThrow()
@@ -110,6 +111,15 @@ class MetricsTest {
                             "gridspace_space_entries{" + LABEL + "} 3.0",
                             "gridspace_space_delayed_entries{" + LABEL + "} 2.0",
                             "gridspace_space_dead_entries{" + LABEL + "} 1.0");
+            String note = "{class=\"" + ConsoleServerTest.Note.class.getName() + "\"," + LABEL;
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(scrape(console.uri()))
+                            .contains(
+                                    "gridspace_class_entries" + note + ",state=\"held\"} 0.0",
+                                    "gridspace_class_entries" + note + ",state=\"delayed\"} 2.0",
+                                    "gridspace_class_entries" + note + ",state=\"dead\"} 1.0",
+                                    "gridspace_class_oldest_ready_age_seconds" + note + "} 0.0",
+                                    "gridspace_class_consumers" + note + "} 1.0"));
         } finally {
             remote.client().close();
         }

@@ -3,16 +3,21 @@ package org.gridspace.server.engine.insight;
 import it.unimi.dsi.fastutil.longs.Long2LongMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongSet;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.insight.QueueFigures.Failure;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.CompiledTemplate;
+import org.gridspace.server.engine.entries.EntryScanner;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.ReturnedEntries;
 import org.gridspace.server.engine.entries.TypeNode;
@@ -22,11 +27,13 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.work.SpaceState;
 
 /**
- * Answers one query about how entries are being consumed. The cost depends on the number of types and blocked requests,
- * but not on the number of entries.
+ * Answers one query about how entries are being consumed. The cost of {@link #queues} depends on the number of types and
+ * blocked requests, but not on the number of entries.
  */
 final class QueueInspector {
     private static final int MAX_TYPES = 1024;
+    private static final int DEAD_PER_PAGE = 4096;
+    private static final int REASONS_PER_PAGE = 100;
     private static final int MAX_REASON_CHARS = 200;
     /** The time for which a client counts as a consumer after it has asked for an entry. */
     private static final long CONSUMER_MILLIS = 30_000;
@@ -58,6 +65,25 @@ final class QueueInspector {
                 .map(this::figures)
                 .toList();
         return new Answer.Queues(state.context().termSinceMillis(), types);
+    }
+
+    Answer dead(Question.Dead question) {
+        List<TypeNode> types =
+                Stream.ofNullable(state.types().node(question.type())).toList();
+        var scanner = EntryScanner.through(store, types, List.of(store.dead()), question.after(), false);
+        Map<String, List<Long>> byReason = new LinkedHashMap<>();
+        long reached = question.after();
+        int count = 0;
+        for (long id; count < DEAD_PER_PAGE && (id = scanner.next()) >= 0; count++) {
+            String reason = store.attempts().get(id).reason();
+            boolean hasGroup = byReason.size() < REASONS_PER_PAGE || byReason.containsKey(reason);
+            byReason.computeIfAbsent(hasGroup ? reason : "", absent -> new ArrayList<>())
+                    .add(id);
+            reached = id;
+        }
+        var groups = new ArrayList<Answer.DeadGroup>();
+        byReason.forEach((reason, entries) -> groups.add(new Answer.DeadGroup(reason, entries)));
+        return new Answer.Dead(groups, reached, count < DEAD_PER_PAGE);
     }
 
     private void addWait(BlockedRequest wait) {

@@ -48,6 +48,9 @@ public final class SpaceInspector {
             return new EntryPageScan(browse, state, rowFactory);
         } else if (question instanceof Question.Explain explain) {
             return InspectionTask.thorough(() -> explainer(metadata).explain(explain, rowFactory));
+        } else if (question instanceof Question.Dead dead) { // queued, so that the time budget applies
+            return InspectionTask.thorough(
+                    () -> InspectionTask.answered(new QueueInspector(state, metadata).dead(dead)));
         } else if (question instanceof Question.Foresee foresee) {
             return InspectionTask.thorough(() -> explainer(metadata).explainHypothetical(foresee, rowFactory));
         }

@@ -1,0 +1,50 @@
+package org.gridspace.viewer.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
+import org.gridspace.viewer.model.SpaceEditor;
+import org.gridspace.viewer.model.SpacePoller;
+import org.gridspace.wire.ClaimRequest;
+
+/**
+ * Implements the routes under {@code /api/spaces/NAME/dead}. A change names each of its entries, so it affects only those
+ * that the caller has listed. Stateless.
+ */
+final class DeadEntryApi {
+    private static final int MAX_ENTRIES = 4096;
+
+    private DeadEntryApi() {}
+
+    static boolean handles(List<String> path) {
+        return path.size() == 4 && path.get(0).equals("spaces") && path.get(2).equals("dead");
+    }
+
+    static CompletableFuture<?> list(SpacePoller sight, long type, Map<String, List<String>> query) throws IOException {
+        long after = ConsoleApi.number(query.getOrDefault("after", List.of("0")).get(0));
+        var question = new Question.Dead((int) Math.min(Integer.MAX_VALUE, type), after);
+        return sight.space().version() < ClaimRequest.SINCE
+                ? CompletableFuture.completedFuture(new Answer.Dead(List.of(), after, true))
+                : sight.space().onlooker().look(question, Answer.Dead.class);
+    }
+
+    static CompletableFuture<?> change(SpaceEditor editor, String action, JsonNode body) throws IOException {
+        if (!action.equals("retry") && !action.equals("remove")) {
+            throw ConsoleApi.notFound();
+        }
+        JsonNode listed = body.path("entries");
+        var entries = new ArrayList<Long>();
+        listed.forEach(each -> entries.add(each.isIntegralNumber() && each.canConvertToLong() ? each.asLong() : 0));
+        if (!listed.isArray() || entries.size() > MAX_ENTRIES || entries.stream().anyMatch(each -> each <= 0)) {
+            throw new HttpStatusException(
+                    HttpResponseStatus.BAD_REQUEST, "\"entries\" must list at most " + MAX_ENTRIES + " entry numbers");
+        }
+        return editor.revive(entries, action.equals("remove")).thenApply(count -> Map.of("changed", count));
+    }
+}
