@@ -97,10 +97,15 @@ export function slotsInUse(grid: Grid): string {
 }
 
 /** Returns the counts of a job in elements if it has mappings, and otherwise in tasks. Only tasks are known to run. */
-export function workOf(job: Job): Work & { running: number; waiting: number } {
-  return job.elements
+export function workOf(
+  job: Job,
+  fromCache: number = 0,
+): Work & Record<'running' | 'waiting' | 'computed' | 'reused', number> {
+  const work = job.elements
     ? { ...job.elements, running: 0, waiting: 0 }
     : { ...job, unit: 'tasks', total: job.submitted, totalKnown: true };
+  const reused: number = Math.max(0, Math.min(fromCache, work.returned));
+  return { ...work, computed: work.returned - reused, reused };
 }
 
 /** Returns how much has ended: "7,418 of 10,000 tasks". Cancelled elements do not count, as most were never sent. */

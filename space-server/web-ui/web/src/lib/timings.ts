@@ -74,11 +74,15 @@ export interface Timings {
     buckets: { fromMillis: number; toMillis: number; count: number }[];
   };
   slowest: SlowTask[];
+  /** Labels such as "element 39 (broken.jpg)", by task number. */
+  names: Record<number, string>;
+  /** The number of results that have come from the cache. */
+  reused: number;
   notes: string[];
 }
 
 export interface Failures {
-  groups: { cause: string; message: string; count: number; tasks: number[]; machines: string[]; trace: string }[];
+  groups: { cause: string; message: string; count: number; names: string[]; machines: string[]; trace: string }[];
   notes: string[];
 }
 

@@ -31,6 +31,10 @@
   let median: number = $derived(timings.value?.durations.medianMillis ?? Infinity);
   /** The run time above which a task is marked as slow, which is the limit in the console's StragglerRule. */
   let slowMillis: number = $derived(hasStragglers(job) ? Math.max(4 * median, median + 2000) : Infinity);
+  let names: Record<number, string> = $derived(timings.value?.names ?? {});
+  let runningMillis: number = $derived(
+    timings.value?.slowest.find(({ outcome }) => outcome === 'running')?.runMillis ?? 0,
+  );
   let stream: ReturnType<typeof TaskStream> | undefined = $state();
 </script>
 
@@ -43,17 +47,17 @@
       </div>
     {/each}
   </Headline>
-  <JobProgress {job} {unlocked} />
-  <TaskStream bind:this={stream} job={job.job} {pause} {slowMillis} />
+  <JobProgress {job} reused={timings.value?.reused ?? 0} {unlocked} />
+  <TaskStream bind:this={stream} job={job.job} {pause} {slowMillis} {names} />
   {#if timings.value && timings.value.attempts > 0}
     <div class="halves">
       <Phases timings={timings.value} />
-      <Durations durations={timings.value.durations} {slowMillis} />
+      <Durations durations={timings.value.durations} {runningMillis} {slowMillis} />
     </div>
-    <Notes notes={timings.value.notes} problem={timings.problem} />
+    <Notes notes={[timings.value.notes.join(' ')]} problem={timings.problem} />
   {/if}
   <JobFailures job={job.job} pause={2 * pause} />
-  <SlowestTasks tasks={timings.value?.slowest ?? []} show={(span) => stream?.reveal(span)} />
+  <SlowestTasks {names} tasks={timings.value?.slowest ?? []} show={(span) => stream?.reveal(span)} />
   <JobOutput job={job.job} pause={2 * pause} />
 </div>
 

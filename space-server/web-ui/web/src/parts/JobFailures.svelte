@@ -27,8 +27,9 @@
         <span class="dim">{group.message}</span>
       </summary>
       <p class="faint">
+        {group.count > group.names.length ? 'First in' : 'In'}
+        {#each group.names as name, at (at)}{at > 0 ? ', ' : ''}<bdi class="mono">{name}</bdi>{/each}.
         {#if group.machines.length > 0}On {group.machines.join(', ')}.{/if}
-        {#if group.tasks.length > 0}First in task {group.tasks[0]}.{/if}
       </p>
       {#if group.trace}<pre class="listing mono">{group.trace}</pre>{/if}
     </details>
@@ -49,6 +50,10 @@
   summary {
     cursor: pointer;
   }
+  bdi {
+    color: var(--text);
+  }
+
   details p {
     margin: 4px 0 6px;
     font-size: 11.5px;

@@ -8,9 +8,9 @@
   import ProgressBar, { STATES } from './ProgressBar.svelte';
 
   /** Shows how far a job is, and offers its downloads and its cancellation. */
-  let { job, unlocked }: { job: Job; unlocked: boolean } = $props();
+  let { job, reused, unlocked }: { job: Job; reused: number; unlocked: boolean } = $props();
 
-  const work: ReturnType<typeof workOf> = $derived(workOf(job));
+  const work: ReturnType<typeof workOf> = $derived(workOf(job, reused));
   let asking: boolean = $state(false);
 
   async function cancel(): Promise<void> {
@@ -49,7 +49,7 @@
       {/if}
     </span>
   </div>
-  <ProgressBar {job} />
+  <ProgressBar {job} {reused} />
   <div class="row head">
     <div class="legend num">
       {#each STATES.filter(({ name }) => work[name] > 0) as { name, label, color } (name)}

@@ -1,7 +1,8 @@
 <script lang="ts" module>
   /** The states of tasks in the order of the bar, with their color variables. Waiting tasks are the empty rest. */
   export const STATES = [
-    { name: 'returned', label: 'done', color: 'c1' },
+    { name: 'reused', label: 'reused', color: 'c2' },
+    { name: 'computed', label: 'done', color: 'c1' },
     { name: 'failed', label: 'failed', color: 'red' },
     { name: 'cancelled', label: 'cancelled', color: 'gray' },
     { name: 'running', label: 'running', color: 'pale' },
@@ -12,9 +13,9 @@
   import { type Job, workOf } from '../lib/grid';
 
   /** Shows the work of a job by state, if its total is known. The same numbers always appear as text beside it. */
-  let { job }: { job: Job } = $props();
+  let { job, reused = 0 }: { job: Job; reused?: number } = $props();
 
-  const work: ReturnType<typeof workOf> = $derived(workOf(job));
+  const work: ReturnType<typeof workOf> = $derived(workOf(job, reused));
 </script>
 
 <div aria-hidden="true">

@@ -9,6 +9,7 @@
   interface Props {
     layout: Layout;
     extent: Span;
+    names: Record<number, string>;
     slowMillis: number;
     /** The number of bars that the page holds. */
     bars: number;
@@ -18,7 +19,7 @@
     move: (share: number) => void;
     reset: () => void;
   }
-  let { layout, extent, slowMillis, bars, scale, move, reset }: Props = $props();
+  let { names, layout, extent, slowMillis, bars, scale, move, reset }: Props = $props();
 
   const OUTCOMES: string[] = ['', 'failed', 'running', 'lost with the worker', 'given back or cancelled'];
   const TIP_WIDTH: number = 210;
@@ -144,7 +145,10 @@
       style:left="{Math.max(0, Math.min(pointer.x + 14, layout.width - TIP_WIDTH))}px"
       style:top="{pointer.y + 16}px"
     >
-      <b>{count > 1 ? counted(count, 'task') : `Task ${task}`}{OUTCOMES[outcome] && `: ${OUTCOMES[outcome]}`}</b>
+      <b>
+        {count > 1 ? counted(count, 'task') : (names[task] ?? `Task ${task}`)}{OUTCOMES[outcome] &&
+          `: ${OUTCOMES[outcome]}`}
+      </b>
       <p class="dim cut">{hit.worker.machine}, slot {hit.lane.slot}</p>
       <p class="dim">{duration(end - start)}, from {position(start, step)}</p>
       {#each PHASES as { name, index, color } (name)}

@@ -13,7 +13,12 @@
    * Shows which slot ran which task when. The page holds two responses at most: the whole job in coarse bars, and the
    * last view in detail. A new view is drawn from these at once, and fetched when it has stopped changing.
    */
-  let { job, pause, slowMillis }: { job: string; pause: number; slowMillis: number } = $props();
+  let {
+    job,
+    pause,
+    slowMillis,
+    names,
+  }: { job: string; names: Record<number, string>; pause: number; slowMillis: number } = $props();
 
   const DEBOUNCE_MILLIS: number = 150;
   const MINUTE: number = 60_000;
@@ -114,6 +119,7 @@
         {layout}
         {extent}
         {slowMillis}
+        {names}
         bars={barsOf(stream) + barsOf(detail.latest)}
         {scale}
         {move}

@@ -41,7 +41,7 @@ public record SavedFailure(Path folder) {
         JOB_ID,
         JOB_NAME,
         TASK_NUMBER,
-        /** Such as "Element 9000". */
+        /** Such as "Element 9000 (broken.jpg)". */
         WHAT,
         MACHINE,
         /** The working directory of the program. */

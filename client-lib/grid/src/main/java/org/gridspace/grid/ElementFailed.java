@@ -1,5 +1,7 @@
 package org.gridspace.grid;
 
+import org.gridspace.grid.naming.ValueNamer;
+import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletionException;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.grid.state.FailureCauses;
@@ -14,15 +16,25 @@ public final class ElementFailed extends CompletionException {
     private static final long serialVersionUID = 1L;
 
     private final long index;
+    private final @Nullable String name; // null in the serialized form of earlier releases
 
     /** @param note text that follows the description of the cause */
-    ElementFailed(long index, Throwable cause, String note) {
-        super("element " + index + " failed: " + FailureCauses.describe(cause) + note, cause);
+    ElementFailed(long index, String name, Throwable cause, String note) {
+        super(ValueNamer.label("element", index, name) + " failed: " + FailureCauses.describe(cause) + note, cause);
         this.index = index;
+        this.name = name;
     }
 
     /** Returns the position of the element in the source, starting at 0. */
     public long index() {
         return index;
+    }
+
+    /**
+     * Returns the name of the element, which is its {@code toString()} as one line of at most 120 characters. It is empty
+     * if that method is the one of {@code Object}, throws, or takes more than a second.
+     */
+    public String name() {
+        return name == null ? "" : name;
     }
 }

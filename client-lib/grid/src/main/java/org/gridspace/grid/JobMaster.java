@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import org.gridspace.grid.state.WorkNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -126,6 +127,9 @@ final class JobMaster {
         this.options = settingsOf(wanted, session.workerMonitor() == null);
         this.trusted = new TrustedWorkers(session, job, options.trust());
         this.lifecycle = new JobLifecycle(name, window(session), this::cleanUp);
+        if (!options.sendsOutput()) {
+            names().publishOnlyNumbers();
+        }
         this.outage = new SpaceOutage(client, this::onOutage);
         this.context = new JobContext(job, exactName, options, session, trusted, lifecycle, outage, statusLine::print);
         this.connection = new CurrentConnection(new JobConnection(context, client, new ConnectionEvents()));
@@ -238,6 +242,10 @@ final class JobMaster {
 
     UUID id() {
         return job;
+    }
+
+    WorkNames names() {
+        return lifecycle.statistics().names();
     }
 
     JobProgress progress() {

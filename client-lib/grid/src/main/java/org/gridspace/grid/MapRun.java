@@ -1,5 +1,8 @@
 package org.gridspace.grid;
 
+import org.gridspace.grid.naming.ValueNamer;
+import java.util.Map;
+import java.util.HashMap;
 import static org.gridspace.grid.state.TaskWindow.MAX_MAPPING_BYTES;
 
 import java.util.List;
@@ -70,9 +73,13 @@ final class MapRun implements AutoCloseable {
     private final boolean isBare;
 
     private final MapGenerators generators = new MapGenerators();
+    private final ValueNamer namer = new ValueNamer();
 
     /** The number of exceptions of the elements whose whole batches are being repeated, by index. */
     private final NavigableMap<Long, Integer> exceptions = new TreeMap<>();
+
+    /** The elements whose failures will end this mapping, by index. */
+    private final Map<Long, ElementSlice> failedSlices = new HashMap<>();
 
     /** The end of the first batch of reproducible size, if earlier batches had other sizes. */
     private long firstReproducibleEnd;
@@ -81,6 +88,7 @@ final class MapRun implements AutoCloseable {
     private @Nullable Object reducer;
 
     private long failedIndex = Long.MAX_VALUE;
+    
     private @Nullable IllegalArgumentException unsendable;
     private long resultBytesEach;
     private long done;
@@ -169,9 +177,14 @@ final class MapRun implements AutoCloseable {
     private Part deliverable(Part part) {
         Throwable failure = part.failure();
         if (failure != null && plan.delivery() != Delivery.OUTCOMES) {
-            throw new ElementFailed(part.index(), failure, "");
+            throw failed(part.index(), failure, "");
         }
         return part;
+    }
+
+    private ElementFailed failed(long index, Throwable failure, String note) {
+        ElementSlice slice = failedSlices.get(index);
+        return new ElementFailed(index, slice == null ? "" : namer.nameOf(slice.element(index).values().get(0)), failure, note);
     }
 
     private void reportIfDue() {
@@ -400,7 +413,7 @@ final class MapRun implements AutoCloseable {
             if (part.failure() != null && thrown <= retries) {
                 source.putBack(slice.element(part.index()).afterFailures(thrown, batch.worker()));
             } else {
-                finish(part, batch.resultBytes() / reply.parts().size());
+                finish(slice, part, batch.resultBytes() / reply.parts().size());
             }
         }
         exceptions.subMap(slice.index(), slice.end()).clear();
@@ -444,15 +457,21 @@ final class MapRun implements AutoCloseable {
                 && failure instanceof TaskFailed task
                 && task.certificate().isPresent();
         if (hasDied && plan.delivery() == Delivery.OUTCOMES && ++deaths == MAX_DEATHS) {
-            throw new ElementFailed(
-                    slice.index(),
-                    failure,
+            failedSlices.put(slice.index(), slice);
+            throw failed(slice.index(), failure,
                     "; the mapping was cancelled because " + MAX_DEATHS + " elements have ended their sandbox process");
         } else if (!isOfGrid) { // an exception carries no running time, but it was at most the round trip
             long ranNanos = Math.min(batch.roundTripNanos(), sizer.limitNanos() - 1);
             sizer.onFinished(1, ranNanos, 0, batch.submittedNanos(), System.nanoTime());
         }
-        finish(Part.ofFailure(slice.index(), failure), batch.resultBytes());
+        finish(slice, Part.ofFailure(slice.index(), failure), batch.resultBytes());
+    }
+
+    private void finish(ElementSlice slice, Part part, long bytes) {
+        if (part.failure() != null && plan.delivery() != Delivery.OUTCOMES) {
+            failedSlices.put(part.index(), slice);
+        }
+        finish(part, bytes);
     }
 
     private void finish(Part part, long bytes) {
@@ -463,7 +482,7 @@ final class MapRun implements AutoCloseable {
         if (failure != null && plan.delivery() == Delivery.STREAM) {
             failedIndex = Math.min(failedIndex, part.index());
         } else if (failure != null && plan.delivery() != Delivery.OUTCOMES) {
-            throw new ElementFailed(part.index(), failure, "");
+            throw failed(part.index(), failure, "");
         }
         parts.add(part, bytes);
     }

@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import org.gridspace.grid.naming.ElementDescriber;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link GridExecutor} and the contract of {@code ExecutorService} on top of a {@link JobMaster}.
  * Thread-safe.
  */
-final class SpaceExecutor extends AbstractExecutorService implements GridExecutor, Serializable {
+final class SpaceExecutor extends AbstractExecutorService implements GridExecutor, ElementDescriber.Target, Serializable {
     private static final long serialVersionUID = 1L;
     private static final System.Logger LOG = System.getLogger(SpaceExecutor.class.getName());
 
@@ -72,6 +73,11 @@ final class SpaceExecutor extends AbstractExecutorService implements GridExecuto
      */
     private Object writeReplace() {
         return new PoolInTask.OfJob(master.id());
+    }
+
+    @Override
+    public void describeWith(ElementDescriber describer) {
+        master.names().setDescriber(describer);
     }
 
     @Override

@@ -24,6 +24,8 @@ public class OutputEntry implements Entry {
     public @Nullable String text;
     /**
      * The number of bytes omitted since the task started because it exceeded the worker's output limit; null if none.
+     * A negative value marks an entry without text, which reports that the task is slow. Its complement is the position
+     * of the element at which the task's batch is, or 0. Masters that do not know such entries ignore them.
      */
     public @Nullable Long leftOut;
     /** True if the top-level task has finished and no more output will follow; otherwise null. */

@@ -1,5 +1,7 @@
 package org.gridspace.viewer;
 
+import java.util.Set;
+import org.gridspace.grid.naming.JobNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -68,6 +70,7 @@ class JobPagesIT {
                 1,
                 List.of(new JobDetails.MachineCount("machine" + MARKUP, 1)));
         markupJob = writeJob("name" + MARKUP, "machine" + MARKUP, 40, List.of(failure));
+        write(new JobNames(7, Map.of(0, "slow" + MARKUP), List.of(List.of("element" + MARKUP)), Set.of()).toEntry(markupJob, 1));
         LogEntry output = LogEntry.template(markupJob);
         output.first = 0L;
         output.text = "3 00000000 printed" + MARKUP + "\n4 00000000 second line\n";
@@ -238,7 +241,9 @@ class JobPagesIT {
         browser.await("h1", "name" + MARKUP);
         browser.await(".output", "printed" + MARKUP);
         assertThat(browser.await(".failure", "").getText())
-                .contains("Class" + MARKUP, "message" + MARKUP, "trace" + MARKUP, "machine" + MARKUP);
+                .contains("Class" + MARKUP, "message" + MARKUP, "trace" + MARKUP, "machine" + MARKUP, "element" + MARKUP);
+        browser.await(".slowest", "slow" + MARKUP);
+        browser.await(".progress .legend", "7 reused");
         browser.await(".stream button", "Show as table").click();
         browser.await(".stream td", "machine" + MARKUP);
         assertThat(browser.driver().findElements(By.tagName("img"))).isEmpty();

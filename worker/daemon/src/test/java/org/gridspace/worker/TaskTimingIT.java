@@ -1,5 +1,8 @@
 package org.gridspace.worker;
 
+import org.gridspace.grid.TaskOutput;
+import java.util.stream.Stream;
+import org.gridspace.grid.naming.JobNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.worker.TestGrid.PATIENCE;
@@ -60,6 +63,16 @@ class TaskTimingIT {
             return large::clone;
         }
 
+        static GridFunction<String, String> hangingAtC() {
+            return name -> {
+                while (name.equals("c")) { // a process that prints is never pinged
+                    System.out.println("waiting");
+                    Thread.sleep(200);
+                }
+                return name;
+            };
+        }
+
         static GridCallable<Integer> endless() {
             return () -> {
                 new CountDownLatch(1).await();
@@ -117,12 +130,26 @@ class TaskTimingIT {
     }
 
     /** Keeps the job open until it has details, however quickly its tasks have finished. */
+    @Test
+    void element_hangsInASandbox_isNamedWhileItHangs() {
+        try (GridExecutor pool = grid.executor("hanging", JobOptions.builder().output(TaskOutput.KEPT).build());
+                Stream<String> results = pool.map(List.of("1", "2", "3", "a", "b", "c"), Work.hangingAtC()).batch(3).stream()) {
+            assertThat(results.iterator().next()).isEqualTo("1");
+
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(contents(JobDetailsEntry.template(pool.jobId())).stream()
+                            .flatMap(entry -> JobNames.of(entry).stream())
+                            .map(names -> names.ofTask(1)))
+                    .contains("batch with element 5 (c)"));
+        }
+    }
+
     private JobDetails closeAndReadDetails(GridExecutor pool) {
         await().atMost(PATIENCE).until(() -> !reports(pool.jobId()).isEmpty());
         pool.close();
         return await().atMost(PATIENCE)
                 .until(
                         () -> contents(JobDetailsEntry.template(pool.jobId())).stream()
+                                .filter(entry -> JobNames.of(entry).isEmpty())
                                 .map(entry -> JobDetails.of(entry).orElseThrow())
                                 .toList(),
                         all -> all.size() == 1 && all.get(0).isFinal())

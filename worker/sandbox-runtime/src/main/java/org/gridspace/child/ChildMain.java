@@ -137,6 +137,8 @@ public final class ChildMain {
                 tasks.submit(frame);
             } else if (frame.type() == FrameType.SHOW_STACKS) {
                 out.begin(FrameType.STACKS).text(ThreadStacks.of(tasks)).send();
+            } else if (frame.type() == FrameType.SHOW_POSITION) {
+                out.begin(FrameType.POSITION).number(tasks.position()).send();
             } else if (frame.type() == FrameType.CANCEL) {
                 if (!tasks.cancel(frame.number())) {
                     return;

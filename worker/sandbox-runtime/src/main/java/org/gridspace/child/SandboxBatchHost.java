@@ -1,5 +1,6 @@
 package org.gridspace.child;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -8,10 +9,11 @@ import org.gridspace.travel.batch.BatchHost;
 import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the batches of mappings in a sandbox process. Confined to the task thread, except for {@link #cancel}. */
+/** Serves the batches of mappings in a sandbox process. Confined to the task thread, except for {@link #cancel} and {@link #position}. */
 final class SandboxBatchHost implements BatchHost {
     private final CapturedOutput output;
     private final Runnable cleanup;
+    private final AtomicInteger position = new AtomicInteger();
     private @Nullable JobClassLoader loader;
     private int number = -1; // guarded by this, as is the next field
     private boolean isUnstoppable;
@@ -26,6 +28,7 @@ final class SandboxBatchHost implements BatchHost {
     /** Records that a task of any kind is about to be deserialized, or with -1 that it has ended. */
     synchronized void setTask(int task) {
         number = task;
+        position.lazySet(0);
         isUnstoppable = false;
         isCancelled = false;
     }
@@ -54,6 +57,10 @@ final class SandboxBatchHost implements BatchHost {
         return !isUnstoppable;
     }
 
+    int position() {
+        return position.get();
+    }
+
     @Override
     public boolean isCancelled() {
         return isCancelled;
@@ -72,6 +79,7 @@ final class SandboxBatchHost implements BatchHost {
     @Override
     public void endElement() {
         cleanup.run();
+        position.lazySet(position.get() + 1);
     }
 
     @Override

@@ -77,4 +77,9 @@ final class TaskThread extends Thread {
     boolean cancel(int task) {
         return job.batchHost().cancel(task);
     }
+
+    /** Returns the position of the running element in its batch. */
+    int position() {
+        return job.batchHost().position();
+    }
 }

@@ -1,5 +1,7 @@
 package org.gridspace.console.command;
 
+import org.gridspace.viewer.model.TimelineAdvisor;
+import org.gridspace.viewer.timeline.FailureList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,6 +97,15 @@ final class JobListing {
             return job.withAdvice(advisor.advise(job, space.proxy()));
         } catch (GridException e) { // a job is worth listing without its advice
             return job;
+        }
+    }
+
+    /** Returns one line for each cause of a job's failures, which names the first tasks or elements. */
+    static List<String> failuresOf(JobSummary job, JobSearch search) throws InterruptedException {
+        try {
+            return job.work().failed() <= 0 ? List.of() : FailureList.linesOf(search.spaceOf(job), TimelineAdvisor.facts(job));
+        } catch (GridException e) { // a job is worth showing without them
+            return List.of();
         }
     }
 

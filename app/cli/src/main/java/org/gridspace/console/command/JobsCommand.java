@@ -1,5 +1,6 @@
 package org.gridspace.console.command;
 
+import java.util.ArrayList;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -46,6 +47,8 @@ public final class JobsCommand extends BaseCommand {
     @Option(names = "--all", description = "Include jobs that finished within the last hour. Default: off.")
     private boolean all;
 
+    private final List<String> failures = new ArrayList<>();
+
     @Override
     public Integer call() throws Exception {
         List<BackgroundRunRegistry.Run> runs = BackgroundRunRegistry.ofThisUser().all().stream()
@@ -78,7 +81,13 @@ public final class JobsCommand extends BaseCommand {
     /** Reads the grid's jobs. An unreachable grid is not an error if there are background programs to list. */
     private JobListing jobs(List<BackgroundRunRegistry.Run> runs) throws Exception {
         try (JobSearch search = network.jobs(space, new TimelineAdvisor(new JobTimelines()), this)) {
-            return search.listing();
+            JobListing jobs = search.listing();
+            for (JobSummary job : jobs.all()) {
+                if (!output.json() && (all || job.isOpen())) {
+                    JobListing.failuresOf(job, search).forEach(line -> failures.add(jobs.shortId(job) + " " + job.name() + ": " + line));
+                }
+            }
+            return jobs;
         } catch (GridUnavailable e) {
             if (runs.isEmpty()) {
                 throw e;
@@ -113,6 +122,10 @@ public final class JobsCommand extends BaseCommand {
                 out.println(
                         (jobs.shortId(job) + " " + job.name() + ": " + verdict.says() + " " + verdict.more()).strip());
             }
+        }
+        if (!failures.isEmpty()) {
+            out.println();
+            failures.forEach(out::println);
         }
         out.flush();
     }

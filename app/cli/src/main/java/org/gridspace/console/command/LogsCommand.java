@@ -88,6 +88,9 @@ public final class LogsCommand extends BaseCommand {
                                 + QuantityFormat.count(chosen.submitted(), "task", "tasks") + ", numbered from 0");
             }
             show(search.spaceOf(chosen).typed(), chosen);
+            if (task == null && !output.json()) {
+                JobListing.failuresOf(chosen, search).forEach(line -> err().println("(" + line + ")"));
+            }
         }
         return ExitCode.DONE.number();
     }

@@ -1,5 +1,6 @@
 package org.gridspace.console.each;
 
+import org.gridspace.grid.naming.ValueNamer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
@@ -147,6 +148,7 @@ public final class EachRun {
      */
     public int run(GridExecutor pool, boolean isOwn, boolean showsProgress) throws IOException {
         hasOwnSlots = isOwn;
+        CommandDescriber.install(pool);
         Mapping<ShellCommand.Result> mapping = pool.map(StreamSupport.stream(new Commands(), false), runner(pool))
                 .unordered();
         mapping = plan.jobs() > 0 || !plan.halt().counted().isEmpty() ? mapping.batch(1) : mapping;
@@ -210,8 +212,8 @@ public final class EachRun {
                 String problem = e instanceof UncheckedIOException
                         ? "cannot read " + Objects.requireNonNull(e.getCause()).getMessage()
                         : e.getMessage();
-                admit(describe(input, number, problem));
-                return new ShellCommand(number, "exit 1", null, null, settings);
+                String name = ValueNamer.shortened(admit(describe(input, number, problem)));
+                return new ShellCommand(number, "exit 1 # cannot be sent: " + name, null, null, settings);
             }
         }
     }

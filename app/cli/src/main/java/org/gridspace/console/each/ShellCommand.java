@@ -66,6 +66,12 @@ record ShellCommand(
             boolean isReused)
             implements Serializable {}
 
+    /** Returns the text of the command, by which inspection clients name it. */
+    @Override
+    public String toString() {
+        return line;
+    }
+
     /** Runs the command until it succeeds or has used its attempts. */
     Result run() throws Exception {
         return runWith(List.of());

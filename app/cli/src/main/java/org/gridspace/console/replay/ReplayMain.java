@@ -1,5 +1,8 @@
 package org.gridspace.console.replay;
 
+import org.gridspace.grid.naming.OwnFrames;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +63,9 @@ public final class ReplayMain {
             System.out.println(result.substring(1, result.length() - 1));
             return true;
         } catch (Throwable e) { // A task may throw anything.
-            e.printStackTrace();
+            var trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            System.err.println(OwnFrames.fold(trace.toString()));
             return false;
         }
     }

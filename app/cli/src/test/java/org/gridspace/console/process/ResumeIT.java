@@ -220,14 +220,14 @@ class ResumeIT {
         Path source = copy("Failing.java");
         String original = Files.readString(source);
         Ended failed = run("run", "--launch-with", "sh", "--slots", "1", "Failing.java");
-        Matcher hint = Pattern.compile("\\[failing] Element 90 failed on \\S+\\. To reproduce: gridspace replay (\\S+)")
+        Matcher hint = Pattern.compile("\\[failing] Element 90 (?:\\(.*\\) )?failed on \\S+\\. To reproduce: gridspace replay (\\S+)")
                 .matcher(failed.err());
         assertThat(hint.find()).as(failed.err()).isTrue();
         String id = hint.group(1);
 
         assertThat(run("replay").out()).contains(id, "Element 90", "/ by zero");
         Ended replayed = run("replay", id);
-        assertThat(replayed.err()).contains("ArithmeticException", "Failing.describe");
+        assertThat(replayed.err()).contains("ArithmeticException", "Failing.describe", "frames of Gridspace");
         assertThat(replayed.exitCode()).isOne();
         assertThat(debug(id)).contains(" = 180");
 

@@ -1,5 +1,7 @@
 package org.gridspace.local.inprocess;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -30,6 +32,7 @@ final class ThreadTaskRunner implements TaskRunner {
     private final QueuedTaskEntry entry;
     private final ClassLoader program;
     private final BlockingQueue<InProcessTaskChannel.Message> messages = new LinkedBlockingQueue<>();
+    private final AtomicInteger position = new AtomicInteger();
     private @Nullable Thread thread; // this field and the next are guarded by this
     private boolean isStopped;
 
@@ -172,6 +175,7 @@ final class ThreadTaskRunner implements TaskRunner {
             @Override
             public void endElement() {
                 port.cleanUp();
+                position.lazySet(position.get() + 1);
             }
 
             @Override
@@ -193,6 +197,11 @@ final class ThreadTaskRunner implements TaskRunner {
         var trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace));
         return new TaskReply.Threw(thrown.getClass().getName(), thrown.getMessage(), trace.toString(), serialized);
+    }
+
+    @Override
+    public void showPosition(IntConsumer receiver) {
+        messages.add(worker -> receiver.accept(position.get()));
     }
 
     @Override

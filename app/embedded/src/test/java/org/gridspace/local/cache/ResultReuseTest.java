@@ -1,5 +1,10 @@
 package org.gridspace.local.cache;
 
+import org.gridspace.client.Query;
+import org.gridspace.grid.naming.JobNames;
+import org.gridspace.job.JobDetailsEntry;
+import java.time.Duration;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -114,6 +119,21 @@ class ResultReuseTest {
         assertThat(added.printed()).contains("[cached] 10,000 results reused, 100 computed");
         assertThat(shuffled.computed()).isZero();
         assertThat(shuffled.value()).isEqualTo(uncached(squares(numbers)));
+    }
+
+    @Test
+    void map_withReusedElements_publishesTheirNumber() throws Exception {
+        runs.run(grid, squares(numbers(30)));
+
+        runs.run(grid, pool -> {
+            List<Long> all = squares(numbers(40)).run(pool);
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                try (var entries = grid.typedSpace().contents(Query.like(JobDetailsEntry.template(pool.jobId())))) {
+                    assertThat(entries.flatMap(entry -> JobNames.of(entry).stream()).map(JobNames::reused).toList()).contains(30L);
+                }
+            });
+            return all;
+        });
     }
 
     private static Program<List<String>> describing(int[] shared, int count) {

@@ -223,6 +223,7 @@ public final class JobCache {
 
     public void onReused(long count) {
         report.onReused(count);
+        job.lifecycle().statistics().names().onReused(count);
         progress.accept(count);
     }
 

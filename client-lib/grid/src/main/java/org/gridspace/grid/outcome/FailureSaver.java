@@ -1,5 +1,6 @@
 package org.gridspace.grid.outcome;
 
+import org.gridspace.grid.naming.ValueNamer;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -114,7 +115,8 @@ public final class FailureSaver {
     private void save(
             SubmittedTask task, PackedTask packed, CapturedValueStore captured, Failed failed, String machine) {
         BatchAttempt batch = task.future().attempt();
-        String what = batch == null ? "Task " + task.number() : "Element " + (batch.index() + failed.position);
+        String name = job.lifecycle().statistics().names().nameOf(task.future(), failed.position);
+        String what = batch == null ? ValueNamer.label("Task", task.number(), name) : ValueNamer.label("Element", batch.index() + failed.position, name);
         String headline = what + " failed" + (machine.isEmpty() ? "" : " on " + machine);
         SavedFailure saved = null;
         try {

@@ -1,5 +1,6 @@
 package org.gridspace.grid.outcome;
 
+import org.gridspace.grid.state.WorkNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -131,6 +132,7 @@ public final class JobTasks {
             freeKibibytes.release(kibibytes);
             task.stopReading();
             dispatcher.forget(task);
+            lifecycle.statistics().names().onEnded(submitted.number());
             if (recorder != null) {
                 recorder.end();
             }
@@ -367,9 +369,14 @@ public final class JobTasks {
             boolean isLost = ResultReader.isTransferFailure(vote.result(), failure)
                     && (outage.hasOccurredSince(lastAttemptNanos) || outage.hasOccurredSince(arrivedNanos));
             if (!isLost && !isDone() && !vote.isCancellation()) {
-                lifecycle.statistics().failures().addAttempt(number(), vote.result(), failure);
+                int cause = lifecycle.statistics().failures().addAttempt(number(), vote.result(), failure);
+                lifecycle.statistics().names().onFailed(submitted.future(), WorkNames.WHOLE, cause);
             }
             return isLost ? ResultVote.lost(vote.result()) : vote;
+        }
+
+        private String name() {
+            return lifecycle.statistics().names().nameOf(submitted.future(), WorkNames.WHOLE);
         }
 
         void stopReading() {
@@ -395,7 +402,7 @@ public final class JobTasks {
             return new ResultVote(
                     result,
                     null,
-                    trusted.areInProcess() ? failure : FailureLocation.addTo(failure, result),
+                    trusted.areInProcess() ? failure : FailureLocation.addTo(failure, result, this::name),
                     isRefused,
                     isTrusted);
         }
@@ -435,8 +442,7 @@ public final class JobTasks {
                 future.cancel(false);
             } else if (failure == null) {
                 if (vote.value() instanceof Object[] items && submitted.isBatch()) {
-                    List<Throwable> failed = MapBatchResult.failuresIn(items);
-                    lifecycle.statistics().failures().addElements(number(), vote.result(), failed);
+                    BatchReview.record(lifecycle, future, vote.result(), items);
                 }
                 future.succeed(vote.value());
             } else {

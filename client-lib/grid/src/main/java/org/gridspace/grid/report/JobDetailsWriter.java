@@ -1,5 +1,7 @@
 package org.gridspace.grid.report;
 
+import java.util.Objects;
+import org.gridspace.grid.naming.JobNames;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -13,7 +15,7 @@ import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.vocabulary.DualClockTime;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a job's {@link JobDetails} to the space. Confined by the lock of its {@link JobStatusReporter}. */
+/** Writes a job's {@link JobDetails} and {@link JobNames} to the space. Confined by the lock of its {@link JobStatusReporter}. */
 final class JobDetailsWriter {
     /** Both pauses are a little shorter than meant, because they are checked once per second. */
     private static final long CHANGE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
@@ -29,11 +31,13 @@ final class JobDetailsWriter {
     private final Executor threads;
     private final long leaseMillis;
     private final ReplacedEntry entry;
+    private final ReplacedEntry names;
     private final SpaceClockEstimate clock = new SpaceClockEstimate();
     private volatile boolean isLarge;
     private CompletableFuture<?> writing = CompletableFuture.completedFuture(null);
     private TaskCounters.@Nullable Counts lastCounts;
     private long lastFailures;
+    private long lastNames;
     private DualClockTime writtenAt = DualClockTime.now();
 
     /** @param threads runs the writes, which may block */
@@ -44,6 +48,7 @@ final class JobDetailsWriter {
         this.threads = threads;
         this.leaseMillis = leaseMillis;
         this.entry = new ReplacedEntry(client, leaseMillis);
+        this.names = new ReplacedEntry(client, leaseMillis);
     }
 
     boolean isDue(TaskCounters.Counts counts, DualClockTime now) {
@@ -51,7 +56,7 @@ final class JobDetailsWriter {
             return false;
         }
         long nanos = now.nanosSince(writtenAt);
-        boolean hasChanged = !counts.equals(lastCounts) || statistics.failures().total() != lastFailures;
+        boolean hasChanged = !counts.equals(lastCounts) || statistics.failures().total() != lastFailures || statistics.names().version() != lastNames;
         if (hasChanged && !isLarge) {
             return lastCounts == null || nanos > CHANGE_PAUSE_NANOS;
         }
@@ -64,18 +69,21 @@ final class JobDetailsWriter {
         if (SpaceClockEstimate.isAvailable(client)) {
             lastCounts = counts;
             lastFailures = statistics.failures().total();
+            lastNames = statistics.names().version();
             writtenAt = now;
             writing = writing.handle((done, failure) -> true)
                     .thenComposeAsync(ready -> clock.update(client), threads)
-                    .thenComposeAsync(known -> entry.write(encode(counts, isFinal)), threads);
+                    .thenComposeAsync(known -> send(counts, isFinal), threads);
         }
         return writing.handle((done, failure) -> true);
     }
 
-    private JobDetailsEntry encode(TaskCounters.Counts counts, boolean isFinal) {
-        JobDetailsEntry encoded =
-                statistics.details(job, counts.unfinished(), isFinal, clock).toEntry();
-        isLarge = encoded.data != null && encoded.data.length > LARGE_BYTES;
-        return encoded;
+    private CompletableFuture<?> send(TaskCounters.Counts counts, boolean isFinal) {
+        JobDetails details = statistics.details(job, counts.unfinished(), isFinal, clock);
+        JobNames current = statistics.names().current();
+        JobDetailsEntry ofDetails = details.toEntry();
+        JobDetailsEntry ofNames = current.toEntry(job, details.writtenMillis());
+        isLarge = Objects.requireNonNull(ofDetails.data).length + Objects.requireNonNull(ofNames.data).length > LARGE_BYTES;
+        return current.equals(JobNames.NONE) ? entry.write(ofDetails) : CompletableFuture.allOf(names.write(ofNames), entry.write(ofDetails));
     }
 }

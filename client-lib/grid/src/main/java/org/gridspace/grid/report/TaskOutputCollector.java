@@ -1,5 +1,6 @@
 package org.gridspace.grid.report;
 
+import org.gridspace.grid.state.WorkNames;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -85,6 +86,7 @@ public final class TaskOutputCollector {
     private record EntryKey(long id, @Nullable Integer task, int textHash) {}
 
     private final IntFunction<@Nullable TaskFuture<?>> futures;
+    private final WorkNames names;
     private final ThreadPoolExecutor display;
     private volatile boolean printed;
     private volatile boolean stopped;
@@ -109,9 +111,11 @@ public final class TaskOutputCollector {
             String name,
             JobSettings options,
             IntFunction<@Nullable TaskFuture<?>> futures,
+            WorkNames names,
             Consumer<String> out,
             JobLogWriter log) {
         this.futures = futures;
+        this.names = names;
         this.client = client;
         this.job = job;
         this.name = DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE);
@@ -254,6 +258,13 @@ public final class TaskOutputCollector {
 
     private synchronized void show() {
         for (ReceivedOutput next = arrived.poll(); next != null; next = arrived.poll()) {
+            Long leftOut = next.entry().leftOut;
+            if (leftOut != null && leftOut < 0) {
+                if (next.future() != null) {
+                    names.onSlow(next.future(), ~leftOut);
+                }
+                continue;
+            }
             String text = text(next.entry());
             if (next.future() != null) {
                 next.future()

@@ -1,5 +1,6 @@
 package org.gridspace.grid.result;
 
+import java.util.function.Supplier;
 import java.util.Arrays;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
@@ -18,23 +19,28 @@ public final class FailureLocation {
 
     private FailureLocation() {}
 
-    /** Returns the failure that a result has caused, or a copy of it, with the name of the machine. */
+    /**
+     * Returns the failure that a result has caused, or a copy of it, with the name of the machine.
+     *
+     * @param name returns the name of the task, which Gridspace's own exceptions get too, or an empty string
+     */
     @SuppressWarnings("checkstyle:IllegalCatch") // a task's exception may override its methods, or be malformed
-    public static Throwable addTo(Throwable failure, TaskResultEntry result) {
+    public static Throwable addTo(Throwable failure, TaskResultEntry result, Supplier<String> name) {
         String machine = FailureCauses.machineOf(result);
         try {
-            return machine.isEmpty() ? failure : add(failure, result, "on machine " + machine);
+            return machine.isEmpty() ? failure : add(failure, result, "on machine " + machine, name);
         } catch (RuntimeException | StackOverflowError e) {
             return failure;
         }
     }
 
-    private static Throwable add(Throwable failure, ResultEntry result, String place) {
+    private static Throwable add(Throwable failure, ResultEntry result, String place, Supplier<String> name) {
         if (ResultEntry.Kind.THREW.toString().equals(result.kind) && !(failure.getCause() instanceof RemoteTrace)) {
             addFrame(failure, place);
             return failure;
         }
-        Throwable copy = withMessage(failure, failure.getMessage() + " (" + place + ")");
+        String task = failure instanceof TaskFailed ? name.get() : "";
+        Throwable copy = withMessage(failure, failure.getMessage() + (task.isEmpty() ? "" : "; the task was " + task) + " (" + place + ")");
         if (copy == null) {
             return failure;
         }

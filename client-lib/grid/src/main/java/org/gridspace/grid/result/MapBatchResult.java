@@ -70,17 +70,6 @@ public record MapBatchResult(long ranNanos, int count, List<Part> parts) {
         return done == 0 ? null : new MapBatchResult(Math.max(0, ranNanos), done, parts);
     }
 
-    /** Returns the failures of elements in what a worker has returned, without validating the rest. */
-    public static List<Throwable> failuresIn(@Nullable Object[] items) {
-        List<Throwable> failures = new ArrayList<>();
-        for (int i = 2; i < items.length; i += 2) {
-            if (items[i] instanceof Throwable failure && items[i - 1] instanceof Integer count && count == 0) {
-                failures.add(failure);
-            }
-        }
-        return failures;
-    }
-
     /** Replaces the failures of elements that are not safe to print in what an untrusted worker has returned. */
     public static void cleanFailuresIn(@Nullable Object[] items) {
         for (int i = 2; i < items.length && items.getClass() == Object[].class; i += 2) {

@@ -14,6 +14,7 @@ public final class ElementCounters {
     private long returnedTasks;
     private long failedTasks;
     private long cancelledTasks;
+    private long returnedFailures;
 
     /** See {@link ElementCountEntry}. */
     public record Counts(
@@ -89,6 +90,11 @@ public final class ElementCounters {
         }
     }
 
+    /** Counts an element as failed, although its mapping gets a value for it. */
+    public synchronized void onFailureReturned() {
+        returnedFailures++;
+    }
+
     synchronized void onTaskSubmitted() {
         tasks++;
     }
@@ -109,6 +115,8 @@ public final class ElementCounters {
             return null;
         }
         var ofTasks = new Counts(tasks, true, returnedTasks, failedTasks, cancelledTasks, tasks, 0);
-        return running.values().stream().reduce(ofTasks.plus(ended), Counts::plus);
+        Counts all = running.values().stream().reduce(ofTasks.plus(ended), Counts::plus);
+        long moved = Math.min(returnedFailures, all.returned); // the mapping counts a value a moment later
+        return new Counts(all.total, all.isTotalKnown, all.returned - moved, all.failed + moved, all.cancelled, all.tasks, all.unsentBatches);
     }
 }

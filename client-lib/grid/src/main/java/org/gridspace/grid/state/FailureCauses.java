@@ -1,5 +1,7 @@
 package org.gridspace.grid.state;
 
+import org.gridspace.grid.naming.ElementDescriber;
+import java.util.ArrayList;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.HashSet;
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Groups a job's failures by the exception's class and the place where it was thrown. Messages do not count, because
- * they often contain the task's input. All texts are untrusted, and memory is bounded. Thread-safe.
+ * they often contain the task's input. All texts are untrusted, and memory is bounded. The methods that add
+ * failures return the position of their cause, or -1 if it is not kept. Thread-safe.
  */
 public final class FailureCauses {
     private static final String FRAME = "\n\tat ";
@@ -32,10 +35,12 @@ public final class FailureCauses {
 
     private static final class Group {
         private final FailureCause first;
+        private final int position;
         private final Map<String, Long> machines = new LinkedHashMap<>();
         private long count;
 
-        Group(FailureCause first) {
+        Group(FailureCause first, int position) {
+            this.position = position;
             this.first = first;
         }
 
@@ -56,42 +61,49 @@ public final class FailureCauses {
     }
 
     /** Records an attempt whose result has led to the given failure. */
-    public void addAttempt(int task, ResultEntry result, Throwable failure) {
+    public int addAttempt(int task, ResultEntry result, Throwable failure) {
         String trace = Objects.requireNonNullElse(result.stackTrace, "");
         if (ResultEntry.Kind.THREW.toString().equals(result.kind)) {
             String className = Objects.requireNonNullElse(result.className, "unknown");
-            add(task, className, placeIn(trace), result.message, trace, machineOf(result));
-        } else {
-            String place = result.kind + " " + result.limit;
-            add(task, failure.getClass().getName(), place, messageOf(failure), trace, machineOf(result));
+            return add(task, className, placeIn(trace), result.message, trace, machineOf(result));
         }
+        String place = result.kind + " " + result.limit;
+        return add(task, failure.getClass().getName(), place, messageOf(failure), trace, machineOf(result));
     }
 
     /**
      * Records the failed elements of a {@code map} call that one task has returned. The machine counts once for each
      * cause, because the elements of a batch could not have run on different machines.
      */
-    public void addElements(int task, ResultEntry result, List<Throwable> failures) {
+    public List<Integer> addElements(int task, ResultEntry result, List<Throwable> failures) {
+        List<Integer> positions = new ArrayList<>();
         Set<String> keys = new HashSet<>();
         for (Throwable failure : failures) {
             String className = failure.getClass().getName();
             String place = placeOf(failure);
             String key = keyOf(className, place);
             String trace = isNew(key) ? traceOf(failure) : "";
-            add(task, className, place, messageOf(failure), trace, keys.add(key) ? machineOf(result) : "");
+            positions.add(add(task, className, place, messageOf(failure), trace, keys.add(key) ? machineOf(result) : ""));
         }
+        return positions;
+    }
+
+    /** Records a failure that an element has returned as its value. */
+    public int addReturned(int task, ResultEntry result, ElementDescriber.Failure failure) {
+        String details = isNew(keyOf(failure.cause(), "")) ? guarded(failure.details()) : "";
+        return add(task, failure.cause(), "", "", details, machineOf(result));
     }
 
     /** Records a task that has failed without a result. */
-    void addTask(int task, Throwable failure) {
-        add(task, failure.getClass().getName(), "", messageOf(failure), "", "");
+    int addTask(int task, Throwable failure) {
+        return add(task, failure.getClass().getName(), "", messageOf(failure), "", "");
     }
 
     private synchronized boolean isNew(String key) {
         return groups.size() < JobDetails.MAX_CAUSES && !groups.containsKey(key);
     }
 
-    private synchronized void add(
+    private synchronized int add(
             int task, String className, String place, @Nullable String message, String trace, String machine) {
         total++;
         String key = keyOf(className, place);
@@ -99,14 +111,15 @@ public final class FailureCauses {
             String text = Objects.requireNonNullElse(message, "");
             boolean isCut = text.length() > JobDetails.MAX_LINE || trace.length() > JobDetails.MAX_TRACE;
             var first = new FailureCause(line(className), line(text), shortened(trace), isCut, task, 0, List.of());
-            groups.put(key, new Group(first));
+            groups.put(key, new Group(first, groups.size()));
         }
         Group group = groups.get(key);
         if (group == null) {
             others++;
-        } else {
-            group.add(machine);
+            return -1;
         }
+        group.add(machine);
+        return group.position;
     }
 
     /** Returns the name of the machine that has sent a result, or an empty string if it is unknown. */

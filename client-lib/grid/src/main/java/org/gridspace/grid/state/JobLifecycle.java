@@ -222,7 +222,10 @@ public final class JobLifecycle {
     public void fail(SubmittedTask submitted, GridException why) {
         if (unfinished.remove(submitted.number(), submitted)) {
             counters.failed();
-            statistics.failures().addTask(submitted.number(), why);
+            int cause = statistics.failures().addTask(submitted.number(), why);
+            if (broken == null) { // otherwise no task is to blame
+                statistics.names().onFailed(submitted.future(), WorkNames.WHOLE, cause);
+            }
             submitted.future().fail(why);
             end(submitted);
         }

@@ -9,6 +9,7 @@ import org.gridspace.job.JobDetails;
 /** Collects the figures of a job's {@link JobDetails}, without reading a clock for each task. Thread-safe. */
 public final class JobStatistics {
     private final FailureCauses failures = new FailureCauses();
+    private final WorkNames names = new WorkNames();
     private final LongAdder taskBytes = new LongAdder();
     private final LongAdder resultBytes = new LongAdder();
     private volatile long startNanos = System.nanoTime();
@@ -52,6 +53,10 @@ public final class JobStatistics {
 
     public void addResultBytes(long bytes) {
         resultBytes.add(bytes);
+    }
+
+    public WorkNames names() {
+        return names;
     }
 
     public FailureCauses failures() {

@@ -30,7 +30,7 @@ class MapBatchResultTest {
 
         MapBatchResult.cleanFailuresIn(items);
 
-        assertThat(MapBatchResult.failuresIn(items))
+        assertThat(List.of((Throwable) items[2], (Throwable) items[4]))
                 .hasSize(2)
                 .endsWith(plain)
                 .allMatch(each -> StackTraces.ifUnsafe(each) == null);

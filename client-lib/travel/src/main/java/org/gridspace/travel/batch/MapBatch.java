@@ -89,6 +89,11 @@ public final class MapBatch implements Callable<@Nullable Object> {
         };
     }
 
+    /** Returns whether the batch has the option {@link #MAY_STOP_EARLY}. */
+    public boolean mayStopEarly() {
+        return has(MAY_STOP_EARLY);
+    }
+
     private boolean has(int option) {
         return (options & option) != 0;
     }

@@ -1,5 +1,6 @@
 package org.gridspace.grid.report;
 
+import org.gridspace.grid.state.WorkNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -60,7 +61,7 @@ class TaskOutputCollectorTest {
                 thawed.join();
             };
             var collector = new TaskOutputCollector(
-                    program.client(), job, "job", SHOWING, number -> null, screen, new JobLogWriter(null, job, 0));
+                    program.client(), job, "job", SHOWING, number -> null, new WorkNames(), screen, new JobLogWriter(null, job, 0));
             collector.start();
             program.client().readIfExists(OutputEntry.template(job), 0).future().get(); // follows the collector's takes
             print(worker, 0, "tick\n");
@@ -93,7 +94,7 @@ class TaskOutputCollectorTest {
                     job,
                     "job",
                     SHOWING,
-                    number -> null,
+                    number -> null, new WorkNames(),
                     text -> text.lines().forEach(shown::add),
                     new JobLogWriter(null, job, 0));
             collector.start();

@@ -35,4 +35,8 @@ record Attempt(
                 bar.outcome(),
                 timing.isCold());
     }
+
+    Attempt asFailed() {
+        return new Attempt(task, worker, machine, slot, start, runMillis, cpuMillis, peakMemoryBytes, Bar.Outcome.FAILED, isCold);
+    }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.viewer.timeline;
 
+import org.gridspace.grid.naming.JobNames;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
@@ -23,10 +24,12 @@ final class ChromeTrace {
 
     private final JsonGenerator out;
     private final boolean nestsPhases;
+    private final JobNames names;
     private int process;
     private int threads = JobTimeline.MAX_WORKERS; // viewers expect thread IDs to differ from process IDs
 
-    private ChromeTrace(JsonGenerator out, boolean nestsPhases) {
+    private ChromeTrace(JsonGenerator out, boolean nestsPhases, JobNames names) {
+        this.names = names;
         this.out = out;
         this.nestsPhases = nestsPhases;
     }
@@ -38,7 +41,7 @@ final class ChromeTrace {
             out.writeObjectField(
                     "otherData", Map.of("job", job.name(), "id", job.job(), "notes", timeline.barNotes(job)));
             out.writeArrayFieldStart("traceEvents");
-            var trace = new ChromeTrace(out, timeline.totals.attempts <= MAX_NESTED);
+            var trace = new ChromeTrace(out, timeline.totals.attempts <= MAX_NESTED, timeline.names());
             for (WorkerTimeline worker : timeline.workers()) {
                 trace.process++;
                 trace.name("process_name", 0, worker.machine() + " (worker " + worker.shortId() + ")");
@@ -81,7 +84,7 @@ final class ChromeTrace {
                 arguments.put(PHASES.get(i) + " (ms)", Bar.rounded(phases[i]));
             }
         }
-        String name = bar.count() == 1 ? "task " + bar.task() : bar.count() + " tasks";
+        String name = bar.count() == 1 ? names.ofTask(bar.task()) : bar.count() + " tasks";
         String outcome = bar.outcome().label();
         boolean hasReturned = bar.outcome() == Bar.Outcome.RETURNED;
         event(hasReturned ? name : name + " (" + outcome + ")", outcome, thread, bar.start(), bar.end(), arguments);

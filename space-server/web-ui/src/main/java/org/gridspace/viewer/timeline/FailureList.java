@@ -1,12 +1,15 @@
 package org.gridspace.viewer.timeline;
 
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.grid.naming.OwnFrames;
+import org.gridspace.grid.naming.JobNames;
+import java.util.stream.IntStream;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.gridspace.job.JobDetails;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The failures of a job, grouped by exception class and place, largest group first. Immutable.
@@ -14,24 +17,30 @@ import org.jspecify.annotations.Nullable;
  * @param notes sentences that say what is missing or cut off
  */
 public record FailureList(List<Group> groups, List<String> notes) {
-    /** The failures with one cause. The message, the task and the stack trace belong to the first of them. */
-    record Group(String cause, String message, long count, List<Integer> tasks, List<String> machines, String trace) {}
+    /**
+     * The failures with one cause. The message, the task and the stack trace belong to the first of them.
+     *
+     * @param names the labels of the first few; never empty
+     */
+    record Group(String cause, String message, long count, List<Integer> tasks, List<String> names, List<String> machines, String trace) {}
 
-    static FailureList of(JobFacts job, @Nullable JobDetails details) {
+    /** Reads the failures of a job without its timings, and returns one line for each cause. */
+    public static List<String> linesOf(RemoteSpace space, JobFacts job) {
+        var timeline = new JobTimeline(0);
+        TimelineReader.readDetails(space, job, timeline);
+        return of(job, timeline).groups.stream()
+                .map(group -> count(group.count, "failure", "failures") + " with " + group.cause + ", first in " + String.join(", ", group.names))
+                .toList();
+    }
+
+    static FailureList of(JobFacts job, JobTimeline timeline) {
+        JobDetails details = timeline.details();
         if (details == null) {
             return new FailureList(
                     List.of(), job.failed() > 0 ? List.of("The causes of the failures are not available.") : List.of());
         }
-        List<Group> groups = details.failures().stream()
-                .map(cause -> new Group(
-                        cause.className(),
-                        cause.message(),
-                        cause.count(),
-                        List.of(cause.task()),
-                        cause.machines().stream()
-                                .map(JobDetails.MachineCount::machine)
-                                .toList(),
-                        cause.stackTrace()))
+        List<Group> groups = IntStream.range(0, details.failures().size())
+                .mapToObj(position -> groupOf(details.failures().get(position), position, timeline.names()))
                 .sorted(Comparator.comparingLong(Group::count).reversed())
                 .toList();
         List<String> notes = new ArrayList<>();
@@ -49,5 +58,17 @@ public record FailureList(List<Group> groups, List<String> notes) {
             notes.add("At most " + JobDetails.MAX_MACHINES + " machines are named for each cause.");
         }
         return new FailureList(groups, notes);
+    }
+
+    private static Group groupOf(JobDetails.FailureCause cause, int position, JobNames names) {
+        List<String> labels = names.ofCause(position);
+        return new Group(
+                cause.className(),
+                cause.message(),
+                cause.count(),
+                List.of(cause.task()),
+                labels.isEmpty() ? List.of(names.ofTask(cause.task())) : labels,
+                cause.machines().stream().map(JobDetails.MachineCount::machine).toList(),
+                OwnFrames.fold(cause.stackTrace()));
     }
 }

@@ -130,7 +130,7 @@ final class HtmlReport {
             figures(List.of(
                     Map.entry("Median", time(durations.medianMillis())),
                     Map.entry("95th percentile", time(durations.p95Millis())),
-                    Map.entry("Longest", time(durations.maxMillis()))));
+                    Map.entry("Longest finished", time(durations.maxMillis()))));
             ReportCharts.durations(html, durations.buckets());
         }
         html.add("<h3>All attempts</h3>");
@@ -147,7 +147,7 @@ final class HtmlReport {
             timings.slowest()
                     .forEach(its -> html.add(
                             "<tr><td>{}<td>{}<td>{}<td>{}<td>{}",
-                            its.task(),
+                            timings.names().getOrDefault(its.task(), "task " + its.task()),
                             its.machine(),
                             time(its.runMillis()),
                             time(its.cpuMillis()),
@@ -165,7 +165,7 @@ final class HtmlReport {
         for (FailureList.Group group : failures.groups()) {
             String machines = group.machines().isEmpty() ? "" : " on " + String.join(", ", group.machines());
             html.add("<h3>{} × {}{}</h3>", count(group.count()), group.cause(), machines);
-            html.add("<p>First in task {}: {}</p>", group.tasks().get(0), group.message());
+            html.add("<p>First in {}. {}</p>", String.join(", ", group.names()), group.message());
             if (!group.trace().isEmpty()) {
                 html.add("<pre>{}</pre>", group.trace());
             }

@@ -1,5 +1,8 @@
 package org.gridspace.viewer.timeline;
 
+import java.util.Objects;
+import org.gridspace.grid.naming.JobNames;
+import org.gridspace.job.JobDetailsEntry;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 
@@ -36,12 +39,16 @@ final class JobTimeline {
     private static final int WORKER_BYTES = 700;
     private static final int CAUSE_BYTES = 12_000;
     private static final int BASE_BYTES = 10_000;
+    private static final int NAMES_FACTOR = 4; // for each encoded byte
 
     final TimingTotals totals = new TimingTotals();
 
     private final int maxBars;
     private final Map<String, WorkerTimeline> workers = new LinkedHashMap<>();
     private @Nullable JobDetails details;
+    private JobNames names = JobNames.NONE;
+    private long namesMillis;
+    private int namesBytes;
     private long originMillis;
     private long nowMillis;
     private int bars;
@@ -64,6 +71,26 @@ final class JobTimeline {
     /** Sets the current time by the space's clock. */
     void advanceTo(long spaceMillis) {
         nowMillis = spaceMillis;
+    }
+
+    /** Keeps the details or the names in an entry if they are the latest. */
+    void add(JobDetailsEntry entry) {
+        JobDetails.of(entry).ifPresent(this::add);
+        long writtenMillis = Objects.requireNonNullElse(entry.writtenMillis, -1L);
+        JobNames.of(entry).filter(next -> writtenMillis >= namesMillis).ifPresent(next -> {
+            names = next;
+            namesMillis = writtenMillis;
+            namesBytes = NAMES_FACTOR * Objects.requireNonNull(entry.data).length;
+        });
+    }
+
+    JobNames names() {
+        return names;
+    }
+
+    /** Returns whether a task that its worker reports as returned has failed in the eyes of its master. */
+    private boolean hasFailed(int task, Bar.Outcome outcome) {
+        return outcome == Bar.Outcome.RETURNED && names.failedTasks().contains(task);
     }
 
     /** Keeps the master's details if they are the latest. The first details fix the origin of all positions. */
@@ -172,6 +199,7 @@ final class JobTimeline {
     List<Bar> bars(WorkerTimeline worker, int slot, boolean isOpen) {
         sort();
         List<Bar> all = new ArrayList<>(worker.lanes.getOrDefault(slot, List.of()));
+        all.replaceAll(bar -> bar.count() == 1 && hasFailed(bar.task(), bar.outcome()) ? bar.as(Bar.Outcome.FAILED, 0) : bar);
         TaskTiming running = worker.running.get(slot);
         if (running != null) {
             Bar bar = bar(worker, running);
@@ -184,6 +212,7 @@ final class JobTimeline {
     /** Returns the slowest finished attempts and all unfinished attempts of single tasks, slowest first. */
     List<Attempt> slowest() {
         List<Attempt> all = new ArrayList<>(totals.slowest);
+        all.replaceAll(attempt -> hasFailed(attempt.task(), attempt.outcome()) ? attempt.asFailed() : attempt);
         for (WorkerTimeline worker : workers.values()) {
             worker.running.values().stream()
                     .filter(timing -> timing.tasks() == 1)
@@ -220,6 +249,7 @@ final class JobTimeline {
     /** Returns the estimated size in bytes. */
     long bytes() {
         return BASE_BYTES
+                + namesBytes
                 + (long) bars * BAR_BYTES
                 + (long) lanes * LANE_BYTES
                 + (long) workers.size() * WORKER_BYTES

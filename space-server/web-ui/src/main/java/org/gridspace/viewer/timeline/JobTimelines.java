@@ -37,7 +37,7 @@ public final class JobTimelines {
 
     /** Returns a job's failures, grouped by cause. */
     public FailureList failures(RemoteSpace space, JobFacts job) {
-        return with(listed, space, job, timeline -> FailureList.of(job, timeline.details()));
+        return with(listed, space, job, timeline -> FailureList.of(job, timeline));
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.gridspace.viewer.timeline;
 
+import org.gridspace.grid.naming.JobNames;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.names;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
@@ -45,7 +46,7 @@ final class StragglerRule {
         }
         Set<Integer> seen = new HashSet<>(); // a task may have a second copy
         return Optional.of(
-                advice(slow.stream().filter(its -> seen.add(its.task())).toList(), median, others));
+                advice(slow.stream().filter(its -> seen.add(its.task())).toList(), timeline.names(), median, others));
     }
 
     /** Returns the time for class loading and compilation, judged by the fastest first task of any process. */
@@ -74,23 +75,23 @@ final class StragglerRule {
         return attempt.outcome() == Bar.Outcome.RUNNING;
     }
 
-    private static Advice advice(List<Attempt> slow, double median, long others) {
+    private static Advice advice(List<Attempt> slow, JobNames labels, double median, long others) {
         Attempt worst = slow.get(0);
         boolean isHolding = slow.stream().anyMatch(StragglerRule::isRunning);
         String subject = slow.size() == 1
                 ? "One straggler " + (isHolding ? "holds" : "held")
                 : "A few stragglers " + (isHolding ? "hold" : "held");
         List<String> tasks = slow.stream()
-                .map(its -> "task " + its.task() + " on " + its.machine() + " (" + preciseTime(its.runMillis()) + ")")
+                .map(its -> labels.ofTask(its.task()) + " on " + its.machine() + " (" + preciseTime(its.runMillis()) + ")")
                 .toList();
         return new Advice(
                 Advice.STRAGGLERS,
-                subject + " up the job: task " + worst.task() + " on " + worst.machine()
+                subject + " up the job: " + labels.ofTask(worst.task()) + " on " + worst.machine()
                         + (isRunning(worst) ? " has been running for " : " took ") + preciseTime(worst.runMillis())
                         + ", whereas a typical task takes " + preciseTime(median) + ".",
-                "The workers report " + count(others) + " tasks of ordinary length, and these slow ones: "
-                        + names(tasks) + ".",
-                "If these tasks have more work, split them or submit them first. If their machine is slow, the job"
-                        + " option secondCopies() lets an idle worker run them too.");
+                "The workers report " + count(others) + " tasks of ordinary length, and " + (slow.size() == 1 ? "this slow one." : "these slow ones: " + names(tasks) + "."),
+                slow.size() == 1
+                        ? "If this task has more work, split it or submit it first. If its machine is slow, the job option secondCopies() lets an idle worker run it too."
+                        : "If these tasks have more work, split them or submit them first. If their machine is slow, the job option secondCopies() lets an idle worker run them too.");
     }
 }

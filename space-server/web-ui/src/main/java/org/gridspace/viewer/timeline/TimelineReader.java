@@ -59,12 +59,16 @@ final class TimelineReader {
         lastCallMillis = nowMillis;
     }
 
+    /** Reads only what the job's master has written. */
+    static void readDetails(RemoteSpace space, JobFacts job, JobTimeline into) {
+        try (Stream<JobDetailsEntry> entries = space.typed().contents(Query.of(JobDetailsEntry.class).where("ofJob").is(job.job()))) {
+            entries.limit(MAX_DETAILS).forEach(into::add);
+        }
+    }
+
     /** Reads what is new at the given time by the space's clock. */
     void read(RemoteSpace space, JobFacts job, long spaceMillis) {
-        try (Stream<JobDetailsEntry> entries = space.typed()
-                .contents(Query.of(JobDetailsEntry.class).where("ofJob").is(job.job()))) {
-            entries.limit(MAX_DETAILS).forEach(entry -> JobDetails.of(entry).ifPresent(timeline::add));
-        }
+        readDetails(space, job, timeline);
         JobDetails details = timeline.details();
         if (details != null) {
             Query<TimingEntry> all = Query.of(TimingEntry.class).where("ofJob").is(job.job());

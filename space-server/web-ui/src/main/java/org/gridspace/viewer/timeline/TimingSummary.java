@@ -15,6 +15,8 @@ import org.gridspace.job.TaskTiming;
  * @param running the number of tasks in running attempts
  * @param peakMemoryBytes the most resident memory that one sandbox process has used
  * @param durations the run times of the tasks that have returned
+ * @param names the labels of slow and failed tasks, such as "element 39 (broken.jpg)", by task number
+ * @param reused the number of results that have come from the cache
  * @param notes sentences that say what is summarized or missing
  */
 public record TimingSummary(
@@ -25,6 +27,8 @@ public record TimingSummary(
         long peakMemoryBytes,
         DurationHistogram.Distribution durations,
         List<Attempt> slowest,
+        Map<Integer, String> names,
+        long reused,
         List<Machine> machines,
         List<Advice> advice,
         List<String> notes) {
@@ -76,6 +80,8 @@ public record TimingSummary(
                 totals.peakBytes,
                 totals.durations.distribution(),
                 timeline.slowest().stream().limit(MAX_SLOWEST).toList(),
+                timeline.names().tasks(),
+                timeline.names().reused(),
                 machines.values().stream().limit(MAX_MACHINES).toList(),
                 AdviceRules.apply(job, timeline),
                 notes);

@@ -1,5 +1,8 @@
 package org.gridspace.viewer.timeline;
 
+import java.util.Set;
+import java.util.Map;
+import org.gridspace.grid.naming.JobNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gridspace.job.TaskTiming.Outcome.RUNNING;
 import static org.gridspace.job.TaskTiming.Outcome.THREW;
@@ -95,6 +98,18 @@ class JobTimelinesTest {
     private List<Advice> adviceAt(SimulatedJob job, long millis) {
         reader.read(space, job.facts(), ORIGIN + millis);
         return AdviceRules.apply(job.facts(), reader.timeline());
+    }
+
+    @Test
+    void advice_oneNamedStraggler_hasItsNameAndNoPlural() {
+        SimulatedJob job = SimulatedJob.job().evenly(40, 100).on("oak").run(1, 3_000);
+        JobTimeline timeline = job.timeline();
+        timeline.add(new JobNames(0, Map.of(40, "element 137 (a.jpg)"), List.of(), Set.of()).toEntry(job.id, 1));
+
+        Advice advice = StragglerRule.apply(job.facts(), timeline, false).orElseThrow();
+
+        assertThat(advice.says()).contains("element 137 (a.jpg) on oak");
+        assertThat(advice.evidence() + advice.remedy()).doesNotContain("these");
     }
 
     @Test

@@ -1,5 +1,8 @@
 package org.gridspace.viewer.timeline;
 
+import java.util.Set;
+import java.util.Map;
+import org.gridspace.grid.naming.JobNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.job.TaskTiming.Outcome.THREW;
@@ -46,6 +49,8 @@ class TimelineRoutesTest {
         status.failed = 9;
         status.over = true;
         space.typed().writeAll(List.of(status, JOB.details().toEntry()), Duration.ofHours(1));
+        var names = new JobNames(5, Map.of(3, "command 4 (<b>)"), List.of(List.of("element 77 (a.jpg)")), Set.of(3));
+        space.typed().write(names.toEntry(JOB.id, 1), Duration.ofHours(1));
         space.typed().writeAll(JOB.reports().stream().map(its -> its.toEntry()).toList(), Duration.ofHours(1));
         console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(server), Identity.ANONYMOUS);
         await().atMost(Duration.ofMinutes(1))
@@ -85,6 +90,16 @@ class TimelineRoutesTest {
         assertThat(timings.at("/slowest/0").toString()).doesNotContainIgnoringCase("cold");
         assertThat(json("/failures").at("/groups/0/trace").asText()).isEqualTo("no file");
         assertThat(json("/output?task=3").get("lines").isArray()).isTrue();
+    }
+
+    @Test
+    void names_ofTheMaster_appearInEveryView() throws Exception {
+        assertThat(json("/timings").at("/names/3").asText()).isEqualTo("command 4 (<b>)");
+        assertThat(json("/timings").at("/reused").asInt()).isEqualTo(5);
+        assertThat(json("/failures").at("/groups/0/names/0").asText()).isEqualTo("element 77 (a.jpg)");
+        assertThat(get("/report").body()).contains("element 77 (a.jpg)").doesNotContain("(<b>)");
+        assertThat(get("/trace").body()).contains("command 4 (<b>) (failed)");
+        assertThat(FailureList.linesOf(space, JOB.facts())).singleElement().asString().startsWith("9 failures").endsWith("element 77 (a.jpg)");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.gridspace.worker.job;
 
+import org.gridspace.worker.sandbox.TaskRunner;
 import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -26,6 +27,9 @@ public final class OutputForwarder {
 
     private static final long DECISION_TIMEOUT_MILLIS = 5_000;
 
+    /** The number of heartbeats between two questions for the position of a task. */
+    private static final int BEATS_PER_POSITION = 3;
+
     /** Receives the output. */
     public interface Destination {
         /** Returns whether the task's master wants the output. Called only when there is output. */
@@ -44,7 +48,11 @@ public final class OutputForwarder {
     private final ByteArrayOutputStream waiting = new ByteArrayOutputStream(0); // guarded by this
     private boolean isInLine; // guarded by this
     private volatile @Nullable CompletableFuture<Boolean> wanted; // set on first output
-    private long leftOut; // confined to the slot's thread
+    private volatile @Nullable TaskRunner runner;
+    private int beats; // confined to the heartbeat
+    private long leftOut; // confined to the slot's thread, as are the next two fields
+    private int lastPosition = -1;
+    private int reportedPosition = -1;
 
     /** @param worker this worker's name, which is recorded in the output entries */
     public OutputForwarder(QueuedTaskEntry task, String worker, Destination reader) {
@@ -115,10 +123,34 @@ public final class OutputForwarder {
 
     /** Sends the complete lines once it is known whether the master wants them. Called by the heartbeat. */
     public void beat() {
+        TaskRunner running = runner;
+        if (running != null && task.subtask == null && ++beats % BEATS_PER_POSITION == 0) {
+            running.showPosition(this::onPosition);
+        }
         CompletableFuture<Boolean> decision = wanted;
         if (decision != null && decision.isDone()) {
             send(isWanted());
         }
+    }
+
+    /** Sets the runner that the heartbeat asks for the position of the task, or null when the task has left it. */
+    public void setRunner(@Nullable TaskRunner ofTask) {
+        runner = ofTask;
+    }
+
+    /** Tells the master once that the task has stayed at one element, so that the master can name it. */
+    private void onPosition(int position) {
+        if (runner != null && position == lastPosition && position != reportedPosition && position >= 0) {
+            reportedPosition = position;
+            OutputEntry report = entry("");
+            report.leftOut = ~(long) position;
+            decision().thenAccept(isWanted -> {
+                if (isWanted) {
+                    sendToMaster(report);
+                }
+            });
+        }
+        lastPosition = position;
     }
 
     private synchronized void send(boolean toMaster) {

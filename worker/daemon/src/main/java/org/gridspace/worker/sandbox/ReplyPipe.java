@@ -33,10 +33,10 @@ final class ReplyPipe implements TaskRequestHandler.ReplyChannel {
         exitState.kill(new ExitReason(what));
     }
 
-    /** Asks the process where its threads are. May block. */
-    synchronized void showStacks() {
+    /** Asks the process where its task is, with a frame that has no content. May block. */
+    synchronized void ask(FrameType question) {
         try {
-            out.begin(FrameType.SHOW_STACKS).send();
+            out.begin(question).send();
         } catch (IOException e) {
             exitState.kill(ExitReason.CLOSED);
         }

@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import java.util.function.IntConsumer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -495,7 +496,10 @@ public final class SandboxProcess implements TaskRunner {
             throw exitState.awaitDeath();
         }
         heartbeat.beat();
-        if (frame.type() != FrameType.STACKS) {
+        if (frame.type() == FrameType.POSITION) {
+            stacks.receivePosition(frame);
+            return read(longest);
+        } else if (frame.type() != FrameType.STACKS) {
             return frame;
         }
         String text = stacks.receive(frame);
@@ -510,6 +514,11 @@ public final class SandboxProcess implements TaskRunner {
     @Override
     public void showStacks(Consumer<String> receiver) {
         stacks.ask(receiver);
+    }
+
+    @Override
+    public void showPosition(IntConsumer receiver) {
+        stacks.askPosition(receiver);
     }
 
     /** Lets the process write its flight recording when it is closed. */

@@ -1,5 +1,9 @@
 package org.gridspace.worker.sandbox;
 
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
+import org.gridspace.child.protocol.FrameType;
+import java.util.function.IntConsumer;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -8,11 +12,12 @@ import org.gridspace.child.protocol.Frame;
 import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.failure.DeathCertificate;
 
-/** The unanswered requests for the stacks of one sandbox process. Thread-safe. */
+/** The unanswered requests for the stacks of one sandbox process, and for the position of its batch. Thread-safe. */
 final class StackRequests {
     private final ReplyPipe pipe;
     private final Watchdog watchdog;
     private final Queue<Consumer<String>> receivers = new ConcurrentLinkedQueue<>();
+    private final AtomicReference<@Nullable IntConsumer> positionReceiver = new AtomicReference<>();
 
     StackRequests(ReplyPipe pipe, Watchdog watchdog) {
         this.pipe = pipe;
@@ -27,7 +32,7 @@ final class StackRequests {
     /** Asks for the stacks. Does not block. */
     void ask(Consumer<String> receiver) {
         receivers.add(receiver);
-        watchdog.runOnHelperThread(pipe::showStacks);
+        watchdog.runOnHelperThread(() -> pipe.ask(FrameType.SHOW_STACKS));
     }
 
     /** Passes on the answer to the oldest request, and returns it. */
@@ -40,5 +45,21 @@ final class StackRequests {
                 DeathCertificate.cleanedLines(frame.text().replace("\t", "    "), SandboxProcessSettings.MAX_TRACE);
         receiver.accept(text);
         return text;
+    }
+
+    /** Asks for the position, unless the last such request is unanswered. Does not block. */
+    void askPosition(IntConsumer receiver) {
+        if (positionReceiver.compareAndSet(null, receiver)) {
+            watchdog.runOnHelperThread(() -> pipe.ask(FrameType.SHOW_POSITION));
+        }
+    }
+
+    /** Passes on the position. */
+    void receivePosition(Frame frame) throws BadFrameException {
+        IntConsumer receiver = positionReceiver.getAndSet(null);
+        if (receiver == null) {
+            throw new BadFrameException("unexpected frame " + frame.type());
+        }
+        receiver.accept(frame.number());
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import java.util.function.IntConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -51,6 +52,12 @@ public interface TaskRunner extends AutoCloseable {
 
     /** Asks where the running task is, without blocking. The receiver may never be called. */
     default void showStacks(Consumer<String> receiver) {}
+
+    /**
+     * Asks at which element the running batch of a mapping is, without blocking. Any other task is at 0. The receiver is
+     * called on the thread of {@link #run}, or never.
+     */
+    default void showPosition(IntConsumer receiver) {}
 
     /** Stops the current task and runs no further tasks. Idempotent. */
     @Override

@@ -341,6 +341,7 @@ public final class Slot implements Runnable {
                     task.entry().subtask != null,
                     task.trust().key());
             Runnable endStacks = job.stacks().add(child, outputForwarder);
+            outputForwarder.setRunner(child);
             try {
                 TaskGateway gateway = gateway(task, client, job, inputs, outputForwarder, blockDetector, parts);
                 TaskReply reply = child.run(bytes == null ? new byte[0] : bytes, gateway);
@@ -351,6 +352,7 @@ public final class Slot implements Runnable {
                 return result;
             } finally {
                 endStacks.run();
+                outputForwarder.setRunner(null);
                 shared.blockedTaskMonitor().ends(task);
                 parts.close();
             }

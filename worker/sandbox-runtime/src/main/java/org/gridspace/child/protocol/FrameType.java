@@ -124,7 +124,11 @@ public enum FrameType {
      */
     FILE,
     /** To the worker: the running programs may outlive their task. Contains a request number, and gets an empty {@link #ANSWER}. */
-    KEEP_PROGRAMS;
+    KEEP_PROGRAMS,
+    /** To the sandbox process, at any time: report the element at which the running batch of a mapping is. Empty. */
+    SHOW_POSITION,
+    /** To the worker: the reply to {@link #SHOW_POSITION}. Contains the position, which is 0 for any other task. */
+    POSITION;
 
     private static final FrameType[] ALL = values();
 

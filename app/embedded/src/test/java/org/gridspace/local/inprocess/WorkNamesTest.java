@@ -1,0 +1,120 @@
+package org.gridspace.local.inprocess;
+
+import org.junit.jupiter.api.Test;
+import org.gridspace.grid.TaskOutput;
+import java.util.stream.Stream;
+import org.gridspace.client.Query;
+import org.gridspace.grid.Mapping;
+import java.util.List;
+import org.gridspace.grid.JobOptions;
+import org.gridspace.grid.naming.JobNames;
+import org.gridspace.job.JobDetailsEntry;
+import java.util.stream.IntStream;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.task.GridCallable;
+import org.gridspace.grid.ElementFailed;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+import org.gridspace.grid.Grid;
+
+/** Tasks of an in-process grid share the static fields of this class with the tests. */
+class WorkNamesTest {
+    private static final AtomicInteger NAMED = new AtomicInteger();
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private final Grid grid = Grid.inProcess();
+
+    private record Picture(int number) implements GridCallable<Integer> {
+        @Override
+        public Integer call() {
+            return failAt77(this);
+        }
+
+        @Override
+        public String toString() {
+            NAMED.incrementAndGet();
+            return number + ".jpg";
+        }
+    }
+
+    @AfterEach
+    void close() {
+        grid.close();
+    }
+
+    private static List<Picture> pictures(int count) {
+        return IntStream.range(0, count).mapToObj(Picture::new).toList();
+    }
+
+    private static int failAt77(Picture picture) {
+        if (picture.number == 77) {
+            throw new IllegalStateException("bad header");
+        }
+        return picture.number;
+    }
+
+    private static int hangAt13(Picture picture) throws InterruptedException {
+        new CountDownLatch(picture.number == 13 ? 1 : 0).await();
+        return picture.number;
+    }
+
+    private Stream<JobNames> names(GridExecutor pool) {
+        try (var all = grid.typedSpace().contents(Query.like(JobDetailsEntry.template(pool.jobId())))) {
+            return all.toList().stream().flatMap(entry -> JobNames.of(entry).stream());
+        }
+    }
+
+    private void awaitFailure(GridExecutor pool, String label) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(names(pool).flatMap(its -> its.ofCause(0).stream())).contains(label));
+    }
+
+    @Test
+    void elementFailed_listAndStream_nameTheElement() {
+        try (GridExecutor pool = grid.executor("names")) {
+            for (boolean isStream : List.of(false, true)) {
+                Mapping<Integer> mapping = pool.map(pictures(100), WorkNamesTest::failAt77).batch(10);
+
+                assertThatExceptionOfType(ElementFailed.class)
+                        .isThrownBy(() -> assertThat(isStream ? mapping.stream().toList() : mapping.toList()).isEmpty())
+                        .withMessageStartingWith("element 77 (77.jpg) failed")
+                        .matches(failed -> failed.name().equals("77.jpg"));
+            }
+            awaitFailure(pool, "element 77 (77.jpg)");
+        }
+    }
+
+    @Test
+    void task_fails_isPublishedWithItsName() {
+        try (GridExecutor pool = grid.executor("names")) {
+            assertThat(pool.submit(new Picture(77)).toCompletableFuture()).failsWithin(PATIENCE);
+
+            awaitFailure(pool, "task 0 (77.jpg)");
+        }
+    }
+
+    @Test
+    void task_ofJobThatLeavesItsOutput_isPublishedWithoutItsName() {
+        try (GridExecutor pool = grid.executor("names", JobOptions.builder().output(TaskOutput.LEFT).build())) {
+            assertThat(pool.submit(new Picture(77)).toCompletableFuture()).failsWithin(PATIENCE);
+
+            awaitFailure(pool, "task 0");
+        }
+    }
+
+    @Test
+    void element_hangsInABatch_isTheOnlyOneAskedForItsName() {
+        NAMED.set(0);
+        try (GridExecutor pool = grid.executor("names");
+                Stream<Integer> results = pool.map(pictures(50), WorkNamesTest::hangAt13).batch(10).stream()) {
+            assertThat(results.iterator().next()).isZero();
+
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(names(pool).map(its -> its.ofTask(1))).contains("batch with element 13 (13.jpg)"));
+            assertThat(NAMED).hasValue(1);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package org.gridspace.grid.naming;
+
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+
+/** Describes the elements of a job that has its own terms for them, as {@code gridspace each} has. Thread-safe. */
+public interface ElementDescriber {
+    /** A job that accepts a describer. */
+    interface Target {
+        /** Sets the describer. Called before the first task is submitted. */
+        void describeWith(ElementDescriber describer);
+    }
+
+    /**
+     * A failure that an element has returned as its value.
+     *
+     * @param cause failures with the same cause are shown together
+     * @param details returns the text to show in place of a stack trace; called only for the first of a cause
+     */
+    record Failure(String cause, Supplier<String> details) {}
+
+    /** Returns what an element is called, such as "command". */
+    String noun();
+
+    /** Returns the number of the first element. */
+    int firstNumber();
+
+    /** Returns the failure for which a result stands, or null if it is a success. */
+    @Nullable
+    Failure failureIn(@Nullable Object result);
+}

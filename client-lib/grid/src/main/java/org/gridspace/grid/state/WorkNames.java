@@ -1,0 +1,216 @@
+package org.gridspace.grid.state;
+
+import org.gridspace.grid.naming.ValueNamer;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.gridspace.travel.batch.MapBatch;
+import java.util.Map;
+import java.util.List;
+import java.util.LinkedHashSet;
+import org.gridspace.grid.naming.JobNames;
+import java.util.HashSet;
+import java.util.HashMap;
+import org.gridspace.grid.naming.ElementDescriber;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Collects the {@link JobNames} of a job, in bounded memory. Only failed and slow work is asked for its name, and never
+ * while a lock is held. Thread-safe.
+ */
+public final class WorkNames {
+    /** The position that stands for a whole task or batch. */
+    public static final int WHOLE = -1;
+
+    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The limit for running, for finished and for failed tasks each. All labels together fit into one entry. */
+    private static final int MAX_TASKS = 20;
+
+    /** The first batches are often the slowest for their workers, which count the loading of classes too. */
+    private static final int MAX_FIRST_BATCHES = 100;
+
+    private static final int MAX_PER_CAUSE = 3;
+    private static final int MAX_FAILED_TASKS = 1_000;
+
+    private final ValueNamer namer = new ValueNamer();
+    private final LongAdder reused = new LongAdder();
+    private final LongAdder changes = new LongAdder();
+    private final Map<Integer, Named> running = new ConcurrentHashMap<>();
+    private volatile @Nullable ElementDescriber describer;
+    private volatile boolean publishesNames = true;
+
+    private final List<Named> slowest = new ArrayList<>(); // guarded by this, as are all below
+    private final Map<Integer, String> firstBatches = new HashMap<>();
+    private final Map<Integer, String> failed = new LinkedHashMap<>();
+    private final List<Set<String>> causes = new ArrayList<>();
+    private final Set<Integer> failedTasks = new HashSet<>();
+
+    /** @param nanos the start of a running task, or the run time of a finished one */
+    private record Named(int task, String label, long nanos) {}
+
+    public void setDescriber(ElementDescriber ofElements) {
+        describer = ofElements;
+    }
+
+    public @Nullable ElementDescriber describer() {
+        return describer;
+    }
+
+    /** Keeps names out of the space, because the job's output is not there either. The numbers remain. */
+    public void publishOnlyNumbers() {
+        publishesNames = false;
+    }
+
+    /** Returns the name of a task or of an element of its batch, or an empty string. */
+    public String nameOf(TaskFuture<?> task, int position) {
+        Object body = task.body();
+        if (body instanceof MapBatch batch) {
+            return position < 0 ? "" : namer.nameOf(batch.elements().get(position));
+        }
+        // Only administrators may see the values of an entry that a consumer has removed.
+        return body == null || task.handlerAttempt() != null ? "" : namer.nameOf(body);
+    }
+
+    private String labelOf(TaskFuture<?> task, int position, boolean isNamed) {
+        BatchAttempt batch = task.attempt();
+        int at = batch != null && batch.count() == 1 ? 0 : position;
+        String name = isNamed && publishesNames ? nameOf(task, at) : "";
+        if (batch == null) {
+            return ValueNamer.label("task", task.task(), name);
+        }
+        ElementDescriber terms = describer;
+        long number = batch.index() + Math.max(0, at) + (terms == null ? 0 : terms.firstNumber());
+        return (at == WHOLE ? "batch from " : "") + ValueNamer.label(terms == null ? "element" : terms.noun(), number, name);
+    }
+
+    private static int sizeOf(TaskFuture<?> task) {
+        BatchAttempt batch = task.attempt();
+        return batch == null ? 1 : batch.count();
+    }
+
+    /** Records a worker's claim that a task is slow, and that its batch, if any, is at the given position. */
+    public void onSlow(TaskFuture<?> task, long position) {
+        if (position < 0 || position >= sizeOf(task)) {
+            return;
+        }
+        // A batch that may stop early ends with its slow element, so that its time is that of the element.
+        boolean isPart = sizeOf(task) > 1 && !(task.body() instanceof MapBatch batch && batch.mayStopEarly());
+        String label = (isPart ? "batch with " : "") + labelOf(task, (int) position, true);
+        running.merge(
+                task.task(),
+                new Named(task.task(), label, System.nanoTime() - SLOW_NANOS),
+                (earlier, later) -> new Named(later.task, later.label, earlier.nanos));
+        changes.increment();
+        if (task.isDone()) {
+            onEnded(task.task());
+        }
+    }
+
+    /** Records the run time that a batch has reported. Called before its future is completed. */
+    public void onBatchReturned(TaskFuture<?> batch, long ranNanos) {
+        addIfAmongFirst(batch);
+        if (!running.containsKey(batch.task()) && isAmongSlowest(ranNanos)) {
+            keep(new Named(batch.task(), labelOf(batch, WHOLE, ranNanos >= SLOW_NANOS), ranNanos));
+        }
+    }
+
+    /** Records that a task has ended in any way. */
+    public void onEnded(int task) {
+        Named named = running.isEmpty() ? null : running.remove(task);
+        if (named != null) {
+            keep(new Named(task, named.label, System.nanoTime() - named.nanos));
+        }
+    }
+
+    private synchronized void addIfAmongFirst(TaskFuture<?> batch) {
+        if (firstBatches.size() < MAX_FIRST_BATCHES) {
+            firstBatches.put(batch.task(), labelOf(batch, WHOLE, false));
+            changes.increment();
+        }
+    }
+
+    private synchronized boolean isAmongSlowest(long nanos) {
+        return slowest.size() < MAX_TASKS || nanos > slowest.get(MAX_TASKS - 1).nanos;
+    }
+
+    private synchronized void keep(Named finished) {
+        slowest.add(finished);
+        slowest.sort(Comparator.comparingLong(Named::nanos).reversed());
+        slowest.subList(Math.min(MAX_TASKS, slowest.size()), slowest.size()).clear();
+        changes.increment();
+    }
+
+    /**
+     * Records the failure of a task, or of an element of its batch.
+     *
+     * @param cause what {@link FailureCauses} has returned for the failure
+     */
+    public void onFailed(TaskFuture<?> task, int position, int cause) {
+        boolean isInBatch = sizeOf(task) > 1;
+        int ofCause = isInBatch && position == WHOLE ? -1 : cause; // such a batch is divided, until one element fails
+        if (hasRoom(ofCause) || hasRoomForTask()) {
+            String label = labelOf(task, position, true);
+            addFailure(task.task(), isInBatch && position != WHOLE ? "batch with " + label : label, ofCause, label);
+        }
+    }
+
+    private synchronized boolean hasRoomForTask() {
+        return failed.size() < MAX_TASKS;
+    }
+
+    private synchronized boolean hasRoom(int cause) {
+        while (causes.size() <= cause) {
+            causes.add(new LinkedHashSet<>());
+        }
+        return cause >= 0 && causes.get(cause).size() < MAX_PER_CAUSE;
+    }
+
+    private synchronized void addFailure(int task, String ofTask, int cause, String label) {
+        if (hasRoomForTask()) {
+            failed.putIfAbsent(task, ofTask);
+        }
+        if (hasRoom(cause)) {
+            causes.get(cause).add(label);
+        }
+        changes.increment();
+    }
+
+    /** Records that a task has returned a failure as a value. */
+    public synchronized void onFailureReturned(int task) {
+        if (failedTasks.size() < MAX_FAILED_TASKS) {
+            failedTasks.add(task);
+            changes.increment();
+        }
+    }
+
+    public void onReused(long count) {
+        reused.add(count);
+    }
+
+    /** Returns a number that grows whenever the names may have changed. */
+    public long version() {
+        return changes.sum() + reused.sum();
+    }
+
+    /** Returns the current names. The name of slow work replaces that of a failure in the same batch. */
+    public synchronized JobNames current() {
+        Map<Integer, String> tasks = new HashMap<>(failed);
+        for (Named each : slowest) {
+            if (!tasks.containsKey(each.task) || each.nanos >= SLOW_NANOS && !each.label.startsWith("batch from ")) {
+                tasks.put(each.task, each.label);
+            }
+        }
+        firstBatches.forEach(tasks::putIfAbsent);
+        long now = System.nanoTime();
+        running.values().stream()
+                .sorted(Comparator.comparingLong(each -> each.nanos - now))
+                .limit(MAX_TASKS)
+                .forEach(each -> tasks.put(each.task, each.label));
+        return new JobNames(reused.sum(), tasks, causes.stream().map(List::copyOf).toList(), Set.copyOf(failedTasks));
+    }
+}
