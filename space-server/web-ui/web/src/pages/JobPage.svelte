@@ -11,6 +11,7 @@
   import Notes from '../parts/Notes.svelte';
   import Phases from '../parts/Phases.svelte';
   import SlowestTasks from '../parts/SlowestTasks.svelte';
+  import Stragglers from '../parts/Stragglers.svelte';
   import TaskStream from '../parts/TaskStream.svelte';
 
   /** The page of one job. If the data is not current, the page makes no statement about a job that was open. */
@@ -47,6 +48,9 @@
       </div>
     {/each}
   </Headline>
+  {#if isKnown && job.state === 'open' && timings.value}
+    {#key job.job}<Stragglers job={job.job} timings={timings.value} {slowMillis} />{/key}
+  {/if}
   <JobProgress {job} reused={timings.value?.reused ?? 0} {unlocked} />
   <TaskStream bind:this={stream} job={job.job} {pause} {slowMillis} {names} />
   {#if timings.value && timings.value.attempts > 0}

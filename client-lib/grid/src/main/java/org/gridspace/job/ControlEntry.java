@@ -24,9 +24,13 @@ public class ControlEntry implements Entry {
 
     /**
      * The {@link #kind} that tells workers to add the stacks of the job's running tasks to their output. The
-     * {@link #number} identifies the request.
+     * {@link #number} identifies the request. A negative number asks only for the tasks that have run for at least
+     * {@code -number / }{@link #STACK_REQUESTS_PER_SECOND} seconds, which workers of earlier releases ignore.
      */
     public static final String SHOW_STACKS = "show-stacks";
+
+    /** The number of {@link #SHOW_STACKS} requests that stand for the same least run time. */
+    public static final int STACK_REQUESTS_PER_SECOND = 10_000;
 
     /** The longest lease of a {@link #SHOW_STACKS} entry. */
     public static final long STACKS_LEASE_MILLIS = 3_000;

@@ -4,11 +4,18 @@ import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
 /** Describes where the threads of a job are, without running any of the job's code. Stateless. */
-final class ThreadStacks {
+public final class ThreadStacks {
     private static final int MAX_THREADS = 32;
     private static final int MAX_FRAMES = 64;
 
     private ThreadStacks() {}
+
+    /** Returns the stack of one thread. */
+    public static String ofOne(Thread thread) {
+        var text = new StringBuilder();
+        append(thread, text);
+        return text.toString();
+    }
 
     /** Returns the stack of the task's thread, followed by those of the threads that the job has started. */
     static String of(TaskThread task) {

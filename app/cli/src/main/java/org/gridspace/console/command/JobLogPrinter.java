@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import org.gridspace.console.output.Json;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.LogEntry;
+import org.gridspace.viewer.timeline.StackRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,9 @@ final class JobLogPrinter {
         long missing = Math.max(0, number - next);
         for (String line : entry.text == null ? new String[0] : entry.text.split("\n", -1)) {
             if (number >= next && !line.isEmpty()) {
-                print(line.split(" ", PARTS));
+                if (!StackRequest.isHidden(line)) {
+                    print(line.split(" ", PARTS));
+                }
                 next = number + 1;
             }
             number++;

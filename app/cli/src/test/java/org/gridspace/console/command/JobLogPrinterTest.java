@@ -33,6 +33,12 @@ class JobLogPrinterTest {
     }
 
     @Test
+    void print_stacksThatTheConsoleHasRequested_leavesThemOut() {
+        lines(false, null).print(entry(0, "0 abc Gridspace stack -10001 at A\n0 abc Gridspace stack 5 at B\n"));
+        assertThat(text.toString().lines()).containsExactly("[render 0 @abc] Gridspace stack 5 at B");
+    }
+
+    @Test
     void print_ofOneTask_leavesOthersOut() {
         lines(true, 7).print(entry(0, "0 abc one\n7 def \u001b[31mred\n77 def no\n"));
         assertThat(text.toString().lines()).containsExactly("{\"task\":7,\"worker\":\"def\",\"line\":\"?[31mred\"}");

@@ -1,13 +1,15 @@
 package org.gridspace.local.inprocess;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.IntConsumer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.gridspace.child.ThreadStacks;
 import org.gridspace.child.protocol.BadFrameException;
 import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.graph.ReadHooks;
@@ -212,6 +214,14 @@ final class ThreadTaskRunner implements TaskRunner {
     @Override
     public synchronized boolean isComputing() {
         return thread != null && thread.getState() == Thread.State.RUNNABLE;
+    }
+
+    @Override
+    public synchronized void showStacks(Consumer<String> receiver) {
+        Thread running = thread;
+        if (running != null) {
+            messages.add(worker -> receiver.accept(ThreadStacks.ofOne(running).replace("\t", "    ")));
+        }
     }
 
     private synchronized boolean isStopped() {

@@ -66,7 +66,7 @@ public final class JobConnection {
         this.listener = listener;
         UUID id = job.id();
         Executor threads = job.grid().callbacks();
-        JobLogWriter log = JobStatusReporter.log(job.trusted().areInProcess() ? null : client, id);
+        JobLogWriter log = JobStatusReporter.log(client, id);
         this.leases = new JobLeaseRenewer(client, id, job.leaseMillis(), this::reportOutage);
         this.results = new ResultCollector(client, id, job.name(), listener::onResult, this::onFailure);
         this.output = new TaskOutputCollector(

@@ -88,7 +88,7 @@ public final class JobStatusReporter {
     }
 
     /** Creates a job log whose entries have the same lease as the job's status entry. */
-    public static JobLogWriter log(@Nullable SpaceClient client, UUID job) {
+    public static JobLogWriter log(SpaceClient client, UUID job) {
         return new JobLogWriter(client, job, LEASE_MILLIS);
     }
 

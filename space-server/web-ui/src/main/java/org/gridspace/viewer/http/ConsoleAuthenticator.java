@@ -115,7 +115,7 @@ final class ConsoleAuthenticator {
     /** Checks that a request may read. Returns its login, or null if reading requires no login. */
     @Nullable
     BrowserLogin authorizeRead(HttpRequest request) {
-        return members == null && !isPrivate ? null : requireLogin(request);
+        return members == null && !isPrivate ? login(request) : requireLogin(request);
     }
 
     /** Returns the login of a request for metrics, if any. Only a private console requires one from a scraper. */

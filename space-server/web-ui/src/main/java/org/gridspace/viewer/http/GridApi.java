@@ -33,6 +33,7 @@ final class GridApi {
 
     private final GridMonitor monitor;
     private final JobTimelineApi timelines;
+    private final StackSampler stacks = new StackSampler(System::nanoTime);
 
     GridApi(GridMonitor monitor, JobTimelineApi timelines) {
         this.monitor = monitor;
@@ -67,10 +68,32 @@ final class GridApi {
                             GridMonitor.GONE_KEPT_MILLIS);
             };
         }
+        if (path.size() == 3 && path.get(2).equals("stacks")) {
+            return stacks(view, job(view, path.get(1)), query, who);
+        }
         JobSummary job = monitor.withAdvice(job(view, path.get(1)));
         return path.size() == 2
                 ? job
                 : timelines.get(job, reachable(view, job).proxy(), path.subList(2, path.size()), query);
+    }
+
+    /** A request for stacks is an entry, so it needs a login and the rights of {@code gridspace stack}. */
+    private StackSampler.Stacks stacks(
+            GridOverview view, JobSummary job, Map<String, List<String>> query, @Nullable BrowserLogin who)
+            throws IOException {
+        if (who == null) {
+            throw new HttpStatusException(
+                    HttpResponseStatus.FORBIDDEN,
+                    "To see stacks, open the URL with the key that the console has printed, or run `gridspace stack`.");
+        }
+        SpacePoller space = reachable(view, job);
+        ConsolePermissions permissions = who.in(space.rights());
+        permissions.require(Right.READ);
+        permissions.require(Right.WRITE);
+        int seconds = JobTimelineApi.number(query, "seconds", Integer::valueOf).orElse(1);
+        return job.isOpen()
+                ? stacks.get(space.proxy().typed(), job.job(), seconds)
+                : new StackSampler.Stacks(List.of(), 0, "The job has ended.");
     }
 
     private static Object grid(GridOverview view) {

@@ -87,7 +87,7 @@ final class JobTimelineApi {
         };
     }
 
-    private static <T> Optional<T> number(Map<String, List<String>> query, String name, Function<String, T> parser) {
+    static <T> Optional<T> number(Map<String, List<String>> query, String name, Function<String, T> parser) {
         try {
             return query.getOrDefault(name, List.of()).stream()
                     .filter(text -> !text.isEmpty())

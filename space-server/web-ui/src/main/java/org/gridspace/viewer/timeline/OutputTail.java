@@ -54,7 +54,7 @@ public record OutputTail(List<Line> lines, List<String> notes) {
             removed += Math.max(0, number - next);
             for (Iterator<String> lines = String.valueOf(entry.text).lines().iterator(); lines.hasNext(); number++) {
                 String line = lines.next();
-                if (number >= next && (task == null || line.startsWith(task + " "))) {
+                if (number >= next && !StackRequest.isHidden(line) && (task == null || line.startsWith(task + " "))) {
                     matching++;
                     tail.add(line.substring(0, Math.min(line.length(), 2 * MAX_LINE_LENGTH)));
                     if (tail.size() > limit) {

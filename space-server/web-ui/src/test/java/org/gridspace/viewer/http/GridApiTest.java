@@ -19,8 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.client.Onlooker;
+import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.QueuedTaskEntry;
@@ -163,6 +165,32 @@ class GridApiTest {
                     .isInstanceOf(HttpStatusException.class);
             assertThatThrownBy(() -> api.cancel(job.toString(), lender)).isInstanceOf(HttpStatusException.class);
         }
+    }
+
+    @Test
+    void stacks_withoutALoginOrTheRights_areRefused() throws Exception {
+        try (var monitor = new GridMonitor(new ServedSpace(space), JobAdvisor.NONE, PATIENCE)) {
+            var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
+            List<String> path = List.of("jobs", job.toString(), "stacks");
+
+            assertThatThrownBy(() -> api.get(path, Map.of(), null)).hasMessageContaining("gridspace stack");
+            assertThatThrownBy(() -> api.get(path, Map.of(), guest(Role.LENDER)))
+                    .isInstanceOf(HttpStatusException.class);
+            assertThat(api.get(path, Map.of(), guest(Role.USER))).isInstanceOf(StackSampler.Stacks.class);
+        }
+    }
+
+    @Test
+    void stacks_fetchedOften_areRequestedOnlyEveryFifteenSeconds() {
+        var seconds = new AtomicInteger();
+        var sampler = new StackSampler(() -> TimeUnit.SECONDS.toNanos(seconds.get()));
+        TypedSpace typed = new RemoteSpace(space.address()).typed();
+        sampler.get(typed, job, 1);
+
+        seconds.set(14);
+        assertThat(sampler.get(typed, job, 2).ageMillis()).isEqualTo(14_000);
+        seconds.set(15);
+        assertThat(sampler.get(typed, job, 2).ageMillis()).isZero();
     }
 
     /** Adds a space that never answers. */

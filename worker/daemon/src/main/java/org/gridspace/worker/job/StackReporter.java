@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.job.ControlEntry;
@@ -24,7 +25,7 @@ public final class StackReporter {
     private @Nullable PendingMatch<ControlEntry> watch;
     private boolean isClosed;
 
-    private record Running(TaskRunner runner, OutputForwarder output) {}
+    private record Running(TaskRunner runner, OutputForwarder output, long startNanos) {}
 
     StackReporter(UUID job) {
         this.job = job;
@@ -32,7 +33,7 @@ public final class StackReporter {
 
     /** Records that a task is running, and returns the action that records its end. */
     public Runnable add(TaskRunner runner, OutputForwarder output) {
-        var task = new Running(runner, output);
+        var task = new Running(runner, output, System.nanoTime());
         tasks.add(task);
         return () -> tasks.remove(task);
     }
@@ -51,7 +52,9 @@ public final class StackReporter {
         Integer number = request.map(found -> found.number).orElse(null);
         if (number != null && isNew(number)) {
             String start = ControlEntry.STACK_LINE + number + " ";
-            tasks.forEach(task -> task.runner.showStacks(text ->
+            long leastNanos = TimeUnit.SECONDS.toNanos(Math.max(0, -(number / ControlEntry.STACK_REQUESTS_PER_SECOND)));
+            long now = System.nanoTime();
+            tasks.stream().filter(task -> now - task.startNanos >= leastNanos).forEach(task -> task.runner.showStacks(text ->
                     task.output.remark(start + text.stripTrailing().replace("\n", "\n" + start) + "\n" + start)));
         }
     }
