@@ -67,13 +67,15 @@ export function counted(n: number, noun: string): string {
   return `${count(n)} ${noun}${n === 1 ? '' : 's'}`;
 }
 
-const moments: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', {
+const MOMENT: Intl.DateTimeFormatOptions = {
   month: 'short',
   day: 'numeric',
   hour: '2-digit',
   minute: '2-digit',
   second: '2-digit',
-});
+};
+const moments: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', MOMENT);
+const momentsWithYear: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', { ...MOMENT, year: 'numeric' });
 
 /** Returns how far a space's clock, which stops while its host is frozen, is behind. Small differences are only delays. */
 export function lagOf(spaceNow: number): number {
@@ -81,8 +83,10 @@ export function lagOf(spaceNow: number): number {
   return lag < 5000 ? 0 : lag;
 }
 
+/** Formats a date and time, with the year unless it is the current one. */
 export function moment(millis: number): string {
-  return moments.format(new Date(millis));
+  const date: Date = new Date(millis);
+  return (date.getFullYear() === new Date().getFullYear() ? moments : momentsWithYear).format(date);
 }
 
 /** Returns the process and machine of a client, for display after its name. */

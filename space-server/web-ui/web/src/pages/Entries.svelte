@@ -31,6 +31,8 @@
   let lost: string = $state('');
   let filter: Filter = $derived({ class: className, type, where });
   let fields: FieldName[] = $state.raw([]);
+  /** The entry that the user has written last. The table reloads when it changes. */
+  let written: number = $state(0);
 
   $effect(() => {
     const wanted: string = place().filter;
@@ -105,6 +107,7 @@
             now={frame?.now ?? Date.now()}
             total={here?.entries ?? 0}
             {away}
+            {written}
             {chosen}
             choose={(entry) => adjust({ entry })}
             learn={(known) => (fields = known)}
@@ -119,6 +122,10 @@
             now={frame?.now ?? Date.now()}
             {unlocked}
             {found}
+            written={(entry) => {
+              adjust({ entry });
+              written = entry;
+            }}
             close={() => adjust({ entry: 0, detail: place().detail || ANY })}
           />
         {/key}

@@ -21,6 +21,7 @@
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     busy = true;
+    problem = '';
     try {
       await act();
       close();
@@ -28,6 +29,10 @@
       problem = (e as Error).message;
       busy = false;
     }
+  }
+
+  function reveal(message: HTMLElement): void {
+    message.scrollIntoView({ block: 'center' });
   }
 
   function open(dialog: HTMLDialogElement): void {
@@ -39,7 +44,7 @@
   <form onsubmit={submit}>
     <h2>{title}</h2>
     {@render children?.()}
-    {#if problem}<p class="bad" role="alert">{problem}</p>{/if}
+    {#if problem}<p class="bad" role="alert" use:reveal>{problem}</p>{/if}
     <div class="row end">
       <button type="button" class="btn quiet" onclick={close}>{dismiss}</button>
       <button class="btn" class:danger disabled={busy}>{action}</button>

@@ -1,9 +1,10 @@
 <script lang="ts">
   import { get, of, post } from '../lib/api';
   import { closedByEscape } from '../lib/keys';
-  import type { Line, Listing, Shown } from '../lib/types';
+  import type { Line, Listing } from '../lib/types';
   import { bytes, lagOf, moment, time } from '../lib/words';
   import Ask from './Ask.svelte';
+  import EntryEditor from './EntryEditor.svelte';
   import Hold from './Hold.svelte';
   import Icon from './Icon.svelte';
   import PartLines from './PartLines.svelte';
@@ -15,9 +16,11 @@
     unlocked: boolean;
     /** Called with the entry whenever it has been loaded. */
     found: (line: Line) => void;
+    /** Called with the ID of the replacement or copy that the user has written. */
+    written: (entry: number) => void;
     close: () => void;
   }
-  let { space, entry, now, unlocked, found, close }: Props = $props();
+  let { space, entry, now, unlocked, found, written, close }: Props = $props();
   const lag: number = $derived(lagOf(now));
 
   let listing = $state.raw<Listing | null>(null);
@@ -26,7 +29,8 @@
   let broken: number[] = $state.raw([]);
   let asking: string = $state('');
   let minutes: number = $state(60);
-  let texts: Record<string, string> = $state({});
+  /** The entry as it was when its editor opened. The editor stays open if the entry is taken. */
+  let editing = $state.raw<{ line: Line; copies: boolean } | null>(null);
   let looked: number = $state(0);
 
   $effect(() => closedByEscape(close));
@@ -61,28 +65,8 @@
     });
   }
 
-  function canBeTyped(value: Shown | undefined): boolean {
-    return value !== undefined && value.whole && value.kind !== 'object' && value.kind !== 'bytes';
-  }
-
-  /** Opens the dialog for writing a copy. Fields that cannot be entered as text, such as objects, are left empty. */
-  function copy(): void {
-    texts = Object.fromEntries(
-      (listing?.fields ?? []).map((field, i): [string, string] => {
-        const value = line?.values[i];
-        return [field.name, canBeTyped(value) ? (value?.text ?? '') : ''];
-      }),
-    );
-    asking = 'write';
-  }
-
-  function write(): Promise<void> {
-    const values: Record<string, string | null> = {};
-    listing?.fields.forEach((field, i): void => {
-      const text: string = texts[field.name] ?? '';
-      values[field.name] = text === '' && line?.values[i]?.kind !== 'string' ? null : text;
-    });
-    return change('/write', { class: line?.className, type: line?.type, values, leaseMillis: minutes * 60_000 });
+  function edit(copies: boolean): void {
+    editing = line ? { line, copies } : null;
   }
 </script>
 
@@ -154,8 +138,9 @@
     </ol>
     {#if unlocked}
       <div class="changes">
+        <button class="btn" onclick={() => edit(false)}>Edit…</button>
         <button class="btn" onclick={() => (asking = 'renew')}>Renew…</button>
-        <button class="btn" onclick={copy}>Copy and write…</button>
+        <button class="btn" onclick={() => edit(true)}>Copy and write…</button>
         <button class="btn danger" onclick={() => (asking = 'take')}>Take…</button>
       </div>
     {/if}
@@ -180,17 +165,8 @@
   >
     <label class="row">Minutes from now <input class="field" type="number" min="1" bind:value={minutes} /></label>
   </Ask>
-{:else if asking === 'write'}
-  <Ask title="Write another {line?.name}" action="Write" act={write} close={() => (asking = '')}>
-    {#each listing?.fields ?? [] as field (field.name)}
-      <label class="typed">
-        <span>{field.name} <small>{field.declared}</small></span><input class="field" bind:value={texts[field.name]} />
-      </label>
-    {/each}
-    <label class="typed">
-      <span>Lease in minutes</span><input class="field" type="number" min="1" bind:value={minutes} />
-    </label>
-  </Ask>
+{:else if editing}
+  <EntryEditor {space} line={editing.line} copies={editing.copies} {written} close={() => (editing = null)} />
 {/if}
 
 <style>
@@ -241,12 +217,6 @@
     gap: 8px;
     padding: 12px 14px;
     border-top: 1px solid var(--line);
-  }
-  .typed {
-    display: grid;
-    grid-template-columns: 130px minmax(0, 1fr);
-    align-items: center;
-    gap: 10px;
   }
   ol {
     margin: 8px 0;

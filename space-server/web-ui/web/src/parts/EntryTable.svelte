@@ -1,9 +1,17 @@
+<script lang="ts" module>
+  import { SvelteMap } from 'svelte/reactivity';
+
+  /** The columns that the user has chosen, by class. */
+  const choices: SvelteMap<string, string[]> = new SvelteMap();
+</script>
+
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { isForPage } from '../lib/keys';
   import { Rows } from '../lib/rows.svelte';
   import type { FieldName, Filter, Line, Shown } from '../lib/types';
   import { bytes, count, moment, time } from '../lib/words';
+  import ColumnChooser from './ColumnChooser.svelte';
 
   interface Props {
     space: string;
@@ -13,16 +21,21 @@
     total: number;
     /** Whether the space is currently unreachable. */
     away: boolean;
+    /** A number whose change reloads the table. */
+    written: number;
     chosen: number;
     choose: (entry: number) => void;
     learn: (fields: FieldName[]) => void;
   }
-  let { space, filter, last, now, total, away, chosen, choose, learn }: Props = $props();
+  let { space, filter, last, now, total, away, written, chosen, choose, learn }: Props = $props();
 
   const ROW: number = 32;
   const HEAD: number = 30;
   const NEAR: number = 12 * ROW;
   const NARROW: number = 420;
+  const GAP: number = 10;
+  /** The width of a row without its fields. */
+  const BESIDE: number = 188;
   let rows: Rows = $state.raw(untrack(() => new Rows(space, filter)));
   let view: HTMLElement | undefined = $state();
   let top: number = $state(0);
@@ -30,13 +43,19 @@
   let width: number = $state(600);
   let first = $derived(Math.max(0, Math.floor(top / ROW) - 4));
   let visible = $derived(rows.lines.slice(first, first + Math.ceil(height / ROW) + 8));
-  let columns = $derived(
-    rows.fields.slice(0, Math.max(1, Math.min(8, Math.floor((width - 170) / (width < NARROW ? 90 : 110))))),
-  );
+  let least = $derived(width < NARROW ? 80 : 100);
+  let fitting = $derived(Math.max(1, Math.floor((width - BESIDE) / (least + GAP))));
+  let names = $derived(rows.fields.map((field) => field.name));
+  let filtered = $derived(filter.where.map((test) => test.field).filter((name) => names.includes(name)));
+  /** Unless the user has chosen, as many columns as fit, starting with those of the filter. */
+  let wanted = $derived(choices.get(filter.class) ?? [...new Set([...filtered, ...names])].slice(0, fitting));
+  let columns = $derived(names.filter((name) => wanted.includes(name)));
   let template = $derived(`74px repeat(${columns.length || 1}, minmax(0, 1fr)) 76px`);
+  let leastWidth = $derived(columns.length > fitting ? `${BESIDE + columns.length * (least + GAP)}px` : undefined);
   let atTop = $derived(rows.lines[Math.floor(top / ROW)]?.entry ?? 0);
 
   $effect(() => {
+    void written;
     const fresh: Rows = new Rows(space, filter);
     rows = fresh;
     top = 0;
@@ -125,6 +144,9 @@
 
 <svelte:window onkeydown={key} />
 
+{#if columns.length < names.length || choices.has(filter.class)}
+  <ColumnChooser all={names} shown={columns} choose={(shown) => choices.set(filter.class, shown)} />
+{/if}
 <div class="around">
   <div
     class="view"
@@ -137,12 +159,12 @@
     aria-activedescendant={chosen ? `entry-${chosen}` : undefined}
     tabindex="0"
   >
-    <div class="head" style:grid-template-columns={template} aria-hidden="true">
+    <div class="head" style:min-width={leastWidth} style:grid-template-columns={template} aria-hidden="true">
       <span>Number</span>
-      {#each columns as field (field.name)}<span class="cut">{field.name}</span>{:else}<span></span>{/each}
+      {#each columns as name (name)}<span class="cut">{name}</span>{:else}<span></span>{/each}
       <span class="right">Lease</span>
     </div>
-    <div class="all" style:height="{rows.lines.length * ROW}px">
+    <div class="all" style:min-width={leastWidth} style:height="{rows.lines.length * ROW}px">
       {#each visible as line, i (line.entry)}
         <!-- svelte-ignore a11y_click_events_have_key_events (the list handles keyboard input) -->
         <div
@@ -156,13 +178,13 @@
           onclick={() => choose(line.entry)}
         >
           <span class="mono dim">{line.entry}</span>
-          {#each columns as field, c (field.name)}
-            {@const value = line.values[c]}
+          {#each columns as name (name)}
+            {@const value = line.values[names.indexOf(name)]}
             <span class="cut" class:num={value && isNumber(value)}>
               {#if !value || value.kind === 'null' || value.kind === 'missing'}<span class="faint">–</span>
               {:else}<bdi>{brief(value)}</bdi>{/if}
             </span>
-          {/each}
+          {:else}<span></span>{/each}
           <span class="right dim">
             {#if line.keeping === 'dead'}<span class="tag bad">dead</span>
             {:else if line.keeping === 'delayed'}<span class="tag">delayed</span>
@@ -221,7 +243,7 @@
   .view {
     position: absolute;
     inset: 0;
-    overflow: hidden auto;
+    overflow: auto;
     overflow-anchor: none;
   }
   .view:focus-visible {

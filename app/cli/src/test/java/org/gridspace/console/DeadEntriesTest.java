@@ -157,6 +157,43 @@ class DeadEntriesTest {
     }
 
     @Test
+    void commands_withAnEnumField_printTheNameOfItsConstant() throws Exception {
+        rejectOrders(1);
+        space.write(new Order(1), TypedSpace.FOREVER);
+
+        assertThat(run("dead").out()).contains("state=OPEN");
+        assertThat(run("read", ORDER, "state=PAID").out()).contains("state=PAID");
+        assertThat(run("why", ORDER, "state=PAID", "amount=9").out()).contains("PAID").doesNotContain("{");
+        assertThat(listed().get(0).at("/fields/state/name").asText()).isEqualTo("OPEN");
+    }
+
+    @Test
+    void write_withTheNameOfAConstant_writesWhatAProgramMatches() throws Exception {
+        rejectOrders(1);
+
+        Ran stored = run("write", ORDER, "amount=int:2", "state=OPEN", "note=string:");
+        Ran unseen = run("write", ORDER, "amount=int:3", "state=PAID", "note=string:");
+
+        assertThat(stored.err()).isEmpty();
+        assertThat(unseen.err()).contains("state=PAID", "unverified");
+        assertThat(space.contents(ORDERS.where("state").lessThan(State.PAID))).containsExactly(new Order(2));
+        assertThat(space.contents(ORDERS.where("state").is(State.PAID))).containsExactly(new Order(3));
+        assertThat(run("take", ORDER, "state=PAID").out()).contains("amount=3");
+    }
+
+    @Test
+    void write_withAValueThatNoProgramCouldRead_isRefusedByItsField() throws Exception {
+        rejectOrders(1);
+
+        assertThat(List.of(run("write", ORDER, "amount=int:2", "state=string:OPEN"), run("write", "New", "state=OPEN")))
+                .allSatisfy(ran -> {
+                    assertThat(ran.exitCode()).isEqualTo(2);
+                    assertThat(ran.err()).contains("field 'state'");
+                });
+        assertThat(space.contents(ORDERS)).isEmpty();
+    }
+
+    @Test
     void dead_withConditions_listsTheMatchesOfAllPages() throws Exception {
         rejectOrders(600);
 

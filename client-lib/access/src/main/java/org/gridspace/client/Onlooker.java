@@ -122,6 +122,25 @@ public final class Onlooker {
                         sequence -> new ClaimRequest.Revive(sequence, any, entry - 1, entry, removes));
     }
 
+    /**
+     * Replaces an entry atomically, as {@link ClaimRequest.Replace} describes. The result is the ID of the replacement, or 0
+     * if the entry is held or does not exist.
+     */
+    public CompletableFuture<Long> replace(long entry, byte[] fields) {
+        return new SimpleCall<>(
+                        Reply.Committed.class,
+                        (Reply.Committed done, long sent) -> done.entryIds().length == 0 ? 0L : done.entryIds()[0])
+                .send(
+                        ClaimOperations.session(client),
+                        fields.length,
+                        sequence -> new ClaimRequest.Replace(sequence, entry, fields));
+    }
+
+    /** Writes an entry and returns its ID. */
+    public CompletableFuture<Long> write(PackedEntry entry, long leaseMillis) {
+        return client.writePacked(entry, leaseMillis).thenApply(SpaceLease::id);
+    }
+
     /** Returns the lease of the entry with the given id. The id is sufficient to renew or cancel the lease. */
     public SpaceLease leaseOf(long entry) {
         return client.entryLease(entry, System.currentTimeMillis(), null);

@@ -1,5 +1,6 @@
 package org.gridspace.codec;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -115,11 +116,11 @@ public final class FieldValueTextConverter {
     }
 
     /**
-     * Encodes an enum constant for a test of equality. The result lacks the true ordinal, so it must be neither stored
-     * nor used in a range.
+     * Encodes an enum constant by its name. Unless the enum belongs to the JDK, the result has
+     * {@link EnumValues#UNKNOWN_ORDINAL}, which is right for a test of equality but not for a range.
      *
-     * @param spaceVersion the protocol version of the space that makes the test
-     * @throws IllegalArgumentException if that space does not match constants by name
+     * @param spaceVersion the protocol version of the space that compares the result
+     * @throws IllegalArgumentException if that space does not match constants by name, or the JDK's enum lacks the constant
      */
     public static byte[] constant(String enumClass, String name, int spaceVersion) {
         if (spaceVersion < EnumValues.MATCHED_BY_NAME_SINCE) {
@@ -130,10 +131,25 @@ public final class FieldValueTextConverter {
             out.writeByte(TypeTag.ENUM);
             out.writeByte(0); // a class name follows
             out.putText(enumClass);
-            out.putRawShort(0);
+            out.putRawShort(ordinal(enumClass, name));
             out.putText(name);
             return out.toBytes();
         }
+    }
+
+    private static int ordinal(String enumClass, String name) {
+        Class<?> ofJdk = PrivilegedReflection.load(enumClass, ClassLoader.getPlatformClassLoader());
+        Object[] constants = ofJdk == null ? null : ofJdk.getEnumConstants();
+        if (constants == null) {
+            return EnumValues.UNKNOWN_ORDINAL;
+        }
+        List<String> names =
+                Arrays.stream(constants).map(each -> ((Enum<?>) each).name()).toList();
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException(
+                    enumClass + " has no constant '" + name + "'; its constants are " + String.join(", ", names));
+        }
+        return names.indexOf(name);
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.gridspace.entry;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
@@ -13,6 +14,9 @@ public final class EnumValues {
 
     /** The size of the ordinal. */
     public static final int ORDINAL_BYTES = 2;
+
+    /** The ordinal of a constant that was entered by name, without its class. It sorts after all other constants. */
+    public static final int UNKNOWN_ORDINAL = 0xffff;
 
     /** The first feature level, and protocol version, at which a space ignores the ordinal. */
     public static final int MATCHED_BY_NAME_SINCE = 6;
@@ -35,6 +39,12 @@ public final class EnumValues {
     /** Returns whether a value is a constant. */
     public static boolean isConstant(byte[] value) {
         return ordinalOffset(value, 0, value.length) >= 0;
+    }
+
+    /** Returns whether a value is a constant with its true ordinal. */
+    public static boolean hasOrdinal(byte[] value) {
+        int at = ordinalOffset(value, 0, value.length);
+        return at >= 0 && Short.toUnsignedInt(ByteBuffer.wrap(value).getShort(at)) != UNKNOWN_ORDINAL;
     }
 
     /** Returns whether two values are constants with the same class and name. */

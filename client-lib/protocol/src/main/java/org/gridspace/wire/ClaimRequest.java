@@ -97,4 +97,18 @@ public sealed interface ClaimRequest extends Operation {
             return handlers.claims().revive(this, context);
         }
     }
+
+    /**
+     * Takes one entry that nobody holds and writes its replacement, in one transaction. The replacement has the entry's type
+     * and expiry, and all its attempts. It is available at once, unless the entry was delayed: then it has the same due time.
+     * Reply: {@link Reply.Committed} with the replacement's ID, or with none if the entry is held or does not exist.
+     *
+     * @param fields the packed fields of the replacement
+     */
+    record Replace(long sequence, long entryId, byte[] fields) implements ClaimRequest, Deduplicated {
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().replace(this, context);
+        }
+    }
 }

@@ -34,6 +34,7 @@ final class Opcode {
     static final int WRITE_AFTER = 0x2b;
     static final int LIST_DEAD = 0x2c;
     static final int REVIVE = 0x2d;
+    static final int REPLACE = 0x2e;
     static final int BEGIN = 0x30;
     static final int COMMIT = 0x32;
     static final int ABORT = 0x33;

@@ -65,7 +65,8 @@ public sealed interface Operation extends Request
                     Request.Signal,
                     ClaimRequest.Release,
                     ClaimRequest.WriteAfter,
-                    ClaimRequest.Revive {
+                    ClaimRequest.Revive,
+                    ClaimRequest.Replace {
         @Override
         default boolean isDeduplicated() {
             return true;

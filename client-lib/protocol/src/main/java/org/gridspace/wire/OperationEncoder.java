@@ -90,6 +90,13 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
     }
 
     @Override
+    public WireWriter replace(ClaimRequest.Replace request, WireWriter out) {
+        out.begin(Opcode.REPLACE, request.sequence()).number(request.entryId());
+        out.bytes(request.fields());
+        return out;
+    }
+
+    @Override
     public WireWriter withdraw(Request.Withdraw request, WireWriter out) {
         out.begin(Opcode.WITHDRAW, request.sequence());
         out.number(request.matchSequence());

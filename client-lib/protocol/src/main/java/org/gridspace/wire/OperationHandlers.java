@@ -65,6 +65,8 @@ public record OperationHandlers<C, R>(
         R listDead(ClaimRequest.ListDead request, C context);
 
         R revive(ClaimRequest.Revive request, C context);
+
+        R replace(ClaimRequest.Replace request, C context);
     }
 
     /** Handles requests that renew or cancel leases of any kind. */

@@ -171,6 +171,7 @@ public final class RequestCodec {
             case Opcode.LIST_DEAD -> new ClaimRequest.ListDead(sequence, readTemplate(in), in.number());
             case Opcode.REVIVE ->
                 new ClaimRequest.Revive(sequence, readTemplate(in), in.number(), in.number(), in.flag());
+            case Opcode.REPLACE -> new ClaimRequest.Replace(sequence, in.number(), readFields(in));
             default -> HeapCodec.read(opcode, sequence, in);
         };
     }

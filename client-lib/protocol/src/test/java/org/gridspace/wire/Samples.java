@@ -166,6 +166,7 @@ final class Samples {
         add(all, new ClaimRequest.ListDead(50, TEMPLATES.get(0), 77));
         add(all, new ClaimRequest.Revive(51, TEMPLATES.get(0), 77, Long.MAX_VALUE, true));
         add(all, new HeapRequest.RenewHeap(52, HEAP, HeapRequest.RenewHeap.KEEP));
+        add(all, new ClaimRequest.Replace(53, 77, FIELDS));
         return all;
     }
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.gridspace.client.Onlooker;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.console.outcome.CommandFailedException;
@@ -193,9 +192,7 @@ public final class DeadCommand extends BaseCommand {
     }
 
     private static String fields(DeadEntryScan.Found dead) {
-        String text = FieldValueTextConverter.describe(dead.entry()).entrySet().stream()
-                .map(field -> field.getKey() + "=" + Json.text(field.getValue()))
-                .collect(Collectors.joining(" "));
+        String text = String.join(" ", new EntryPrinter(dead.entry()).fields());
         return text.length() > MAX_FIELDS_CHARS ? text.substring(0, MAX_FIELDS_CHARS - 1) + "…" : text;
     }
 }

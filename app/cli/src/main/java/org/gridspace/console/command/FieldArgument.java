@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A command-line argument of the form {@code field=type:value} that sets one field of an entry or template.
- * In a template, {@code field=NAME} stands for an enum constant. Immutable.
+ * The form {@code field=NAME} stands for an enum constant. Immutable.
  *
  * @param name the field name
  * @param typeName the value's type, as accepted by {@link FieldValueTextConverter}, or {@value #CONSTANT}
@@ -50,17 +50,12 @@ record FieldArgument(String name, String typeName, String text) {
         return field;
     }
 
-    /** Parses the arguments for an entry and rejects duplicate field names. */
+    /** Parses the arguments for an entry or a template, and rejects duplicate field names. */
     static List<FieldArgument> parseAll(List<String> arguments) {
-        return distinct(arguments.stream().map(FieldArgument::parse).toList());
+        return distinct(arguments.stream().map(FieldArgument::parseValueOrConstant).toList());
     }
 
-    /** Parses the arguments for a template and rejects duplicate field names. */
-    static List<FieldArgument> parseTemplate(List<String> arguments) {
-        return distinct(arguments.stream().map(FieldArgument::parseCondition).toList());
-    }
-
-    private static FieldArgument parseCondition(String argument) {
+    private static FieldArgument parseValueOrConstant(String argument) {
         Matcher constant = NAMES_CONSTANT.matcher(argument);
         return constant.matches() ? new FieldArgument(constant.group(1), CONSTANT, constant.group(2)) : parse(argument);
     }
@@ -77,6 +72,12 @@ record FieldArgument(String name, String typeName, String text) {
 
     /** Returns a new entry type consisting of one class that declares all {@code fields}. */
     static EntryType define(String className, List<FieldArgument> fields) {
+        for (FieldArgument field : fields) {
+            if (field.isConstant()) {
+                throw UsageErrors.of("field '" + field.name() + "' needs a type, as in " + field.name() + "=string:"
+                        + field.text() + ". It cannot be an enum constant until a program has used the class " + className);
+            }
+        }
         return UsageErrors.validate(() -> new EntryType(List.of(new EntryType.Level(
                 className,
                 fields.stream()
@@ -92,7 +93,10 @@ record FieldArgument(String name, String typeName, String text) {
             int position = field.positionIn(type);
             String declared = type.fields().get(position).typeName();
             values[position] = field.isConstant()
-                    ? UsageErrors.validate(() -> FieldValueTextConverter.constant(declared, field.text(), spaceVersion))
+                    ? UsageErrors.checking(
+                                    "field '" + field.name() + "'",
+                                    name -> FieldValueTextConverter.constant(declared, name, spaceVersion))
+                            .apply(field.text())
                     : field.encoded();
         }
         return new PackedEntry(type, PackedFields.pack(values));

@@ -12,15 +12,13 @@ import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Filter;
+import org.gridspace.viewer.model.FieldEncoder;
 
 /**
  * Holds the entry types that are defined in a space, including their superclasses. Validates the templates and entries
  * given on the command line against these types. Immutable.
  */
 final class KnownEntryTypes {
-    private static final Set<String> PRIMITIVE =
-            Set.of("boolean", "byte", "char", "short", "int", "long", "float", "double");
-
     private static final long POLL_MILLIS = 50;
 
     private final Set<EntryType> types = new LinkedHashSet<>();
@@ -137,10 +135,26 @@ final class KnownEntryTypes {
      */
     static void requireComplete(EntryType type, List<FieldArgument> fields) {
         for (EntryType.Field field : type.fields()) {
-            if (PRIMITIVE.contains(field.typeName())
+            if (FieldEncoder.isPrimitive(field)
                     && fields.stream().noneMatch(given -> given.name().equals(field.name()))) {
                 throw UsageErrors.of("field '" + field.name() + "' of " + type.className()
                         + " requires a value because it has the primitive type " + field.typeName());
+            }
+        }
+    }
+
+    /**
+     * Checks that no typed value is given for an enum or an application's class, because no program could read it.
+     *
+     * @throws org.gridspace.console.outcome.CommandFailedException with exit code 2 if one is
+     */
+    static void requireReadable(EntryType type, List<FieldArgument> fields) {
+        for (FieldArgument field : fields) {
+            String declared = type.fields().get(field.positionIn(type)).typeName();
+            if (!field.isConstant() && FieldValueTextConverter.mayBeEnum(declared)) {
+                throw UsageErrors.of("field '" + field.name() + "' of " + type.className() + " is of type " + declared
+                        + " and cannot hold a value of type " + field.typeName() + "; for an enum constant, use "
+                        + field.name() + "=NAME");
             }
         }
     }

@@ -55,7 +55,7 @@ abstract class MatchCommand extends BaseCommand {
         if (timeoutMillis < 0) {
             throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
         }
-        List<FieldArgument> wanted = FieldArgument.parseTemplate(fields);
+        List<FieldArgument> wanted = FieldArgument.parseAll(fields);
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
             long deadline = System.nanoTime() + timeoutMillis * 1_000_000;

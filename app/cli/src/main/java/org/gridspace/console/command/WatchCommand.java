@@ -47,7 +47,7 @@ public final class WatchCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        List<FieldArgument> wanted = FieldArgument.parseTemplate(fields);
+        List<FieldArgument> wanted = FieldArgument.parseAll(fields);
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
             var known = new KnownEntryTypes(FutureAwaiter.await(client.census()));

@@ -1,6 +1,7 @@
 package org.gridspace.console.command;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.SpaceClient;
@@ -9,6 +10,7 @@ import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.console.output.Json;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.viewer.model.FieldEncoder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +43,10 @@ public final class WriteCommand extends BaseCommand {
     @Parameters(
             index = "2..*",
             paramLabel = "field=type:value",
-            description = {"Value of a field. Omitted fields are null.", FieldArgument.TYPES})
+            description = {
+                "Value of a field, or field=NAME for an enum constant. Omitted fields are null.",
+                FieldArgument.TYPES
+            })
     private List<String> fields = new ArrayList<>();
 
     @Option(
@@ -68,15 +73,32 @@ public final class WriteCommand extends BaseCommand {
                 throw UsageErrors.of(className + " is not an entry class; name one such as com.acme.Order");
             }
             KnownEntryTypes.requireComplete(type, values);
-            PackedEntry entry = FieldArgument.pack(type, values, client.version());
+            KnownEntryTypes.requireReadable(type, values);
+            var encoder = new FieldEncoder(client, type);
+            PackedEntry entry = pack(encoder, type, values, client.version());
             long lease = leaseMillis == null ? Lease.FOREVER : leaseMillis;
             report(FutureAwaiter.await(client.writePacked(entry, lease)));
+            encoder.warnings().forEach(warning -> err().println("Note: " + warning));
             if (known.named(className).isEmpty()) {
                 known.suggestClass(className)
                         .ifPresent(name -> err().println("Note: " + className
                                 + " is a new class in this space; a class with" + " a similar name exists: " + name));
             }
             return ExitCode.DONE.number();
+        }
+    }
+
+    /** Leaves the enum constants to the encoder, because an entry, unlike a template, needs their ordinals. */
+    private static PackedEntry pack(FieldEncoder encoder, EntryType type, List<FieldArgument> values, int spaceVersion)
+            throws Exception {
+        List<FieldArgument> typed =
+                values.stream().filter(field -> !field.isConstant()).toList();
+        var constants = new LinkedHashMap<String, @Nullable String>();
+        values.stream().filter(FieldArgument::isConstant).forEach(field -> constants.put(field.name(), field.text()));
+        try {
+            return encoder.change(FieldArgument.pack(type, typed, spaceVersion).fields(), constants);
+        } catch (IllegalArgumentException e) {
+            throw UsageErrors.of(String.valueOf(e.getMessage()));
         }
     }
 

@@ -31,7 +31,7 @@ class KnownEntryTypesTest {
 
     @Test
     void withFields_bareNameForAString_showsTheTypedForm() {
-        assertThatThrownBy(() -> known.withFields("shop.Order", FieldArgument.parseTemplate(List.of("who=Ada"))))
+        assertThatThrownBy(() -> known.withFields("shop.Order", FieldArgument.parseAll(List.of("who=Ada"))))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("who=string:Ada");
     }
@@ -40,7 +40,7 @@ class KnownEntryTypesTest {
     void pack_nameOfAConstant_needsASpaceThatMatchesByName() {
         record Shift(DayOfWeek day) {}
         var codec = new EntryCodec();
-        List<FieldArgument> monday = FieldArgument.parseTemplate(List.of("day=MONDAY"));
+        List<FieldArgument> monday = FieldArgument.parseAll(List.of("day=MONDAY"));
         EntryType type = new KnownEntryTypes(List.of(new TypeCount(codec.typeOf(Shift.class), 1)))
                 .withFields(Shift.class.getName(), monday);
         assertThat(FieldArgument.pack(type, monday, 6)).isEqualTo(codec.packObject(new Shift(DayOfWeek.MONDAY)));

@@ -245,6 +245,8 @@ final class CommandSource {
         long after = chance(70) ? 0 : absent;
         if (kind < 15) {
             return origin.asks(n -> new ClaimRequest.WriteAfter(n, entry(), delay()));
+        } else if (kind < 19) {
+            return replacement(origin, chance(50) ? absent : anyOf(List.copyOf(space.items.keySet()), 5));
         } else if (kind < 25) {
             return origin.asks(n -> new ClaimRequest.ListDead(n, wideTemplate(), after));
         } else if (kind < 32) {
@@ -362,6 +364,12 @@ final class CommandSource {
             templates.add(template());
         }
         return templates;
+    }
+
+    private Command.OfSession replacement(Command.Origin origin, long id) {
+        var old = space.claims.absent.getOrDefault(id, space.items.get(id));
+        byte[] fields = fields(old == null ? 0 : types.get(old.type - 1).fieldCount(), 10);
+        return origin.asks(n -> new ClaimRequest.Replace(n, id, fields));
     }
 
     private NewEntry entry() {

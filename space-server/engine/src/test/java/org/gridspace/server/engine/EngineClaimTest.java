@@ -66,7 +66,9 @@ class EngineClaimTest extends EngineScenario {
 
     private void assertRefused(int type, String text) {
         Template template = template(type, null, null);
+        long stored = ((Outcome.Written) ask(n -> new Request.Write(n, 0, entry(FOREVER, type, "j", "0")))).entryId();
         assertThat(Stream.of(
+                        ask(n -> new ClaimRequest.Replace(n, stored, template.fields())),
                         ask(n -> new ClaimRequest.Claim(n, template, 0, TWICE, 1, 0)),
                         ask(n -> new ClaimRequest.WriteAfter(n, entry(FOREVER, type, "a", "b"), 1)),
                         ask(n -> new ClaimRequest.ListDead(n, template, 0)),

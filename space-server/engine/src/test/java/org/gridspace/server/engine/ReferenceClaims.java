@@ -17,6 +17,7 @@ import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.ReferenceParts.Waiting;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
@@ -45,6 +46,8 @@ final class ReferenceClaims {
             return release(release, client);
         } else if (request instanceof ClaimRequest.WriteAfter write) {
             return writeAfter(write, client);
+        } else if (request instanceof ClaimRequest.Replace replace) {
+            return replace(replace, client);
         }
         return request instanceof ClaimRequest.ListDead list
                 ? listDead(list)
@@ -177,6 +180,30 @@ final class ReferenceClaims {
             setAside(item, space.later(write.delayMillis()));
         }
         return kept(client, write, new Outcome.Written(item.id, item.end));
+    }
+
+    private Outcome replace(ClaimRequest.Replace replace, Client client) {
+        Item old = absent.getOrDefault(replace.entryId(), space.items.get(replace.entryId()));
+        if (old == null || !absent.containsKey(old.id) && !ReferenceSpace.isFree(old, true, null)) {
+            return kept(client, replace, new Outcome.Committed(new long[0]));
+        }
+        long lease = old.end == Long.MAX_VALUE ? old.end : old.end - space.now();
+        var entry = new NewEntry(old.type, replace.fields(), lease);
+        Outcome refusal = space.templates.refusalOfAll(List.of(entry));
+        if (refusal != null) {
+            return refusal;
+        }
+        boolean isDelayed = absent.remove(old.id) != null && old.due != DEAD;
+        Deal deal = space.newDeal(client, Long.MAX_VALUE);
+        space.items.put(old.id, old);
+        old.taker = deal;
+        long[] ids = space.transactions.makeSo(deal, isDelayed ? List.of() : List.of(entry));
+        if (isDelayed) {
+            Item item = space.add(entry);
+            setAside(item, old.due);
+            ids = new long[] {item.id};
+        }
+        return kept(client, replace, new Outcome.Committed(ids));
     }
 
     private Outcome listDead(ClaimRequest.ListDead list) {

@@ -501,7 +501,7 @@ final class ReferenceSpace {
         return false;
     }
 
-    private static boolean isFree(Item item, boolean takes, @Nullable Deal deal) {
+    static boolean isFree(Item item, boolean takes, @Nullable Deal deal) {
         if (item.writer != null) {
             return item.writer == deal;
         }

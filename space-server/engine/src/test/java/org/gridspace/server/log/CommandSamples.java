@@ -132,6 +132,7 @@ final class CommandSamples {
         all.add(Asked.guarded(List.of(new Request.Guard("scene", 1L << 50)), write));
         all.add(ORIGIN.asks(n -> new ClaimRequest.ListDead(n, TEMPLATE, 9)));
         all.add(ORIGIN.asks(n -> new ClaimRequest.Revive(n, TEMPLATE, 9, EVER, true)));
+        all.add(ORIGIN.asks(n -> new ClaimRequest.Replace(n, 9, TEMPLATE.fields())));
         return all;
     }
 

@@ -100,6 +100,8 @@ final class RandomCommands {
         } else if (kind == ClaimRequest.WriteAfter.class) {
             var entry = new NewEntry(template.typeId(), template.fields(), natural());
             return new ClaimRequest.WriteAfter(sequence, entry, natural());
+        } else if (kind == ClaimRequest.Replace.class) {
+            return new ClaimRequest.Replace(sequence, natural(), template.fields());
         } else if (kind == ClaimRequest.ListDead.class) {
             return new ClaimRequest.ListDead(sequence, template, natural());
         }

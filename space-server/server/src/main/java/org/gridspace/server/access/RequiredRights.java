@@ -69,6 +69,8 @@ public final class RequiredRights {
                     Request.Settle.class),
             EnumSet.of(Right.TAKE, Right.TRANSACTIONS),
             List.of(ClaimRequest.Claim.class, ClaimRequest.Release.class),
+            EnumSet.of(Right.TAKE, Right.WRITE),
+            List.of(ClaimRequest.Replace.class),
             Set.of(Right.ADMINISTER),
             List.of(Request.CutShort.class)));
 

@@ -128,6 +128,13 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         return sum;
     }
 
+    @Override
+    public MemoryEstimate replace(ClaimRequest.Replace request, MemoryEstimate sum) {
+        sum.entries = request.fields().length + ENTRY_BYTES;
+        sum.count = 1;
+        return sum;
+    }
+
     // ----- leases
 
     @Override

@@ -59,6 +59,7 @@ class ClaimRightsTest extends JobScenario {
                 "release: take transactions", n -> reject(n, 1),
                 "delay: write", n -> new ClaimRequest.WriteAfter(n, entry, LONG),
                 "list: read", n -> new ClaimRequest.ListDead(n, template, 0),
+                "replace: take write", n -> new ClaimRequest.Replace(n, 999, entry.fields()),
                 "remove: take", n -> new ClaimRequest.Revive(n, template, 0, Long.MAX_VALUE, true),
                 "revive: take write", n -> new ClaimRequest.Revive(n, template, 0, Long.MAX_VALUE, false));
     }

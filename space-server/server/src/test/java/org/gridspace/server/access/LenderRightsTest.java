@@ -473,6 +473,7 @@ class LenderRightsTest extends JobScenario {
         denied(n -> new ClaimRequest.Release(n, 1, ClaimRequest.Release.Kind.REJECTED, 0, "bad"));
         denied(n -> new ClaimRequest.WriteAfter(n, entry, 1));
         denied(n -> new ClaimRequest.ListDead(n, tile, 0));
+        denied(n -> new ClaimRequest.Replace(n, 1, entry.fields()));
         denied(n -> new ClaimRequest.Revive(n, tile, 0, Long.MAX_VALUE, true));
         denied(n -> new ClaimRequest.Revive(n, tile, 0, Long.MAX_VALUE, false));
     }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
@@ -103,9 +104,13 @@ public final class ConditionFormat {
         var arguments = new StringBuilder(quoted(className));
         for (Answer.Demand demand : demands) {
             FieldValueFormat.DisplayValue value = FieldValueFormat.of(demand.value());
-            if (demand.comparison() == Filter.Comparison.IS
-                    && value.whole()
-                    && !value.kind().equals("object")) {
+            byte[] wanted = demand.value().shown();
+            if (demand.comparison() != Filter.Comparison.IS || wanted == null || !value.whole()) {
+                continue;
+            }
+            if (EnumValues.isConstant(wanted)) {
+                arguments.append(' ').append(quoted(demand.field() + "=" + value.says()));
+            } else if (!value.kind().equals("object")) {
                 arguments.append(' ').append(quoted(demand.field() + "=" + value.kind() + ":" + value.text()));
             }
         }

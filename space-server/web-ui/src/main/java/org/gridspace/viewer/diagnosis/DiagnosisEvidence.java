@@ -67,7 +67,7 @@ final class DiagnosisEvidence {
         return demands.stream()
                 .filter(demand -> demand.field().equals(column))
                 .map(demand -> demand.comparison() == Filter.Comparison.IS
-                        ? FieldValueFormat.of(demand.value()).text()
+                        ? FieldValueFormat.of(demand.value()).says()
                         : ConditionFormat.brief(List.of(demand)).substring(column.length() + 1))
                 .collect(Collectors.joining(", "));
     }
@@ -82,7 +82,7 @@ final class DiagnosisEvidence {
             Cell cell = place < 0 || place >= row.cells().size()
                     ? Cell.NULL
                     : row.cells().get(place);
-            cells.add(FieldValueFormat.of(cell).text());
+            cells.add(FieldValueFormat.of(cell).says());
             if (found.fits() == 0 && isMissed(at, columns.get(column), cell)) {
                 hits.add(column);
             }

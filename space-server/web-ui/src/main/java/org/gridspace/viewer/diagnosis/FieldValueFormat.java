@@ -7,9 +7,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueDescription;
+import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +95,18 @@ public final class FieldValueFormat {
         } catch (IllegalArgumentException | JsonProcessingException e) {
             String hex = HexFormat.of().formatHex(value, 0, Math.min(value.length, HEX_BYTES));
             return new DisplayValue(hex, kind, true, value.length);
+        }
+    }
+
+    /** Returns the enum constant that a value encodes, or an empty result for any other value. */
+    public static Optional<ValueDescription.Constant> constant(byte[] value) {
+        try {
+            return EnumValues.isConstant(value)
+                            && FieldValueTextConverter.tree(value) instanceof ValueDescription.Constant constant
+                    ? Optional.of(constant)
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gridspace.insight.Answer;
@@ -17,6 +18,7 @@ import org.gridspace.insight.Question;
 import org.gridspace.server.access.Right;
 import org.gridspace.viewer.model.ConsolePermissions;
 import org.gridspace.viewer.model.EntryBrowser;
+import org.gridspace.viewer.model.EntryForm;
 import org.gridspace.viewer.model.FullFieldValue;
 import org.gridspace.viewer.model.OwnerUsageSummary;
 import org.gridspace.viewer.model.SpaceEditor;
@@ -82,6 +84,8 @@ final class ConsoleApi {
             return sight.diagnose(number);
         } else if (what.equals("entries") && path.size() == 4) {
             return new EntryBrowser(sight).inspect(number);
+        } else if (what.equals("forms") && path.size() == 4) {
+            return SpaceEditor.call(() -> EntryForm.of(sight.space(), number));
         } else if (what.equals("entries") && path.size() <= 6) {
             return field(sight, number, path);
         }
@@ -139,23 +143,36 @@ final class ConsoleApi {
         long lease = body.path("leaseMillis").asLong(-1);
         long leaseMillis = lease < 0 ? Long.MAX_VALUE : lease;
         if (path.size() == 3) {
-            var values = new LinkedHashMap<String, String>();
-            body.path("values").properties().forEach(value -> {
-                if (!value.getValue().isNull()) {
-                    values.put(value.getKey(), value.getValue().asText());
-                }
-            });
-            return SpaceEditor.execute(() ->
-                    editor.write(body.path("class").asText(), body.path("type").asInt(0), values, leaseMillis));
+            String className = body.path("class").asText();
+            return written(() -> editor.write(className, body.path("type").asInt(0), values(body), leaseMillis));
         }
         long number = number(path.get(3));
         return switch (path.get(2) + "/" + path.get(4)) {
+            case "entries/replace" -> written(() -> editor.replace(number, values(body)));
+            case "entries/copy" ->
+                written(() -> editor.copy(number, values(body), body.hasNonNull("leaseMillis") ? leaseMillis : null));
             case "entries/take" -> SpaceEditor.execute(() -> editor.take(number));
             case "entries/renew" -> SpaceEditor.execute(() -> editor.renew(number, leaseMillis));
             case "waits/cancel" -> SpaceEditor.execute(() -> editor.cancel(number));
             case "transactions/abort" -> SpaceEditor.execute(() -> editor.abort(number));
             default -> throw notFound();
         };
+    }
+
+    private static CompletableFuture<?> written(Callable<SpaceEditor.Written> write) {
+        return SpaceEditor.call(write)
+                .thenApply(done -> Map.of("done", true, "entry", done.entry(), "warnings", done.warnings()));
+    }
+
+    private static Map<String, @Nullable String> values(JsonNode body) {
+        var values = new LinkedHashMap<String, @Nullable String>();
+        for (Map.Entry<String, JsonNode> each : body.path("values").properties()) {
+            if (each.getValue().isContainerNode()) {
+                throw new IllegalArgumentException("field '" + each.getKey() + "': the value must be a string or null");
+            }
+            values.put(each.getKey(), each.getValue().isNull() ? null : each.getValue().asText());
+        }
+        return values;
     }
 
     /** Checks that a guest has the read right. For the console's own member, the space itself makes this check. */

@@ -63,7 +63,7 @@ record RowFields(Row row, EntryType type) {
         return this;
     }
 
-    private Cell cell(String field) {
+    Cell cell(String field) {
         List<EntryType.Field> fields = type.fields();
         for (int i = 0; i < fields.size() && i < row.cells().size(); i++) {
             if (fields.get(i).name().equals(field)) {

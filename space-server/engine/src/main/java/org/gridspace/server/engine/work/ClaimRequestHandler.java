@@ -30,7 +30,9 @@ import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.OperationHandlers;
 import org.jspecify.annotations.Nullable;
 
-/** Handles requests to claim and release entries, to write delayed entries, and to list, revive and remove dead ones. */
+/**
+ * Handles requests to claim, release and replace entries, to write delayed entries, and to list, revive and remove dead ones.
+ */
 final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Outcome> {
     private final SpaceState state;
     private final EntryStore store;
@@ -137,6 +139,30 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             state.terminations().revive(ids);
         }
         return new Outcome.Committed(ids.toLongArray());
+    }
+
+    @Override
+    public Outcome replace(ClaimRequest.Replace request, Session session) {
+        long id = request.entryId();
+        if (!store.table().contains(id) || store.lockIfAny(id) != null) {
+            Outcome.Refused refusal = refusalOf(null, 0); // only the feature level
+            return refusal == null ? new Outcome.Committed(new long[0]) : refusal;
+        }
+        long now = state.context().nowMillis();
+        long expiry = store.table().expiresAtMillis(id);
+        var entry = new NewEntry(
+                store.table().typeId(id), request.fields(), expiry == SpaceTime.NEVER ? Long.MAX_VALUE : expiry - now);
+        Outcome.Refused refusal = refusalOf(validator.refusalOf(entry), entry.typeId());
+        if (refusal != null) {
+            return refusal;
+        }
+        AttemptTable.Row row = store.attempts().get(id);
+        Transaction transaction = state.transactions().begin(session, Long.MAX_VALUE, now);
+        transaction.addTaken(id);
+        long[] written = state.terminations()
+                .commit(transaction, List.of(entry), row.isDelayed() ? row.dueMillis() : AttemptTable.Row.READY);
+        store.chargeTo(state.context().partyOf(session), written);
+        return new Outcome.Committed(written);
     }
 
     private Outcome.@Nullable Refused refusalOf(Template template) {

@@ -97,6 +97,11 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     }
 
     @Override
+    public Operation replace(ClaimRequest.Replace request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
     public Operation renewLease(Request.RenewLease request, ScopeAccessChecker view) {
         long id = view.leaseOf(request.kind(), request.id());
         return new Request.RenewLease(

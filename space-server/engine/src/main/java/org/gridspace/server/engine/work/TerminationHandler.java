@@ -309,6 +309,11 @@ public final class TerminationHandler {
 
     /** Commits a transaction together with the entries in {@code lastWrites}, and returns the IDs of those entries. */
     public long[] commit(Transaction transaction, List<NewEntry> lastWrites) {
+        return commit(transaction, lastWrites, AttemptTable.Row.READY);
+    }
+
+    /** Commits a transaction with last writes that have the given due time. */
+    long[] commit(Transaction transaction, List<NewEntry> lastWrites, long dueMillis) {
         endScopes(transaction, false);
         close(transaction);
         for (long id : transaction.taken()) {
@@ -327,7 +332,11 @@ public final class TerminationHandler {
         long[] ids = new long[lastWrites.size()];
         for (int i = 0; i < ids.length; i++) {
             ids[i] = store.insert(lastWrites.get(i), context.nowMillis());
-            freed.add(ids[i]);
+            if (dueMillis == AttemptTable.Row.READY) {
+                freed.add(ids[i]);
+            } else {
+                store.setAttempts(ids[i], new AttemptTable.Row(0, "", dueMillis));
+            }
         }
         available(freed, AvailabilityCause.WRITTEN);
         return ids;
