@@ -90,6 +90,7 @@
       : [
           page('Overview', 'home', space, ''),
           page('Entries', 'entries', space, 'entries', figures?.entries),
+          page('History', 'history', space, 'history'),
           page('Waits', 'waits', space, 'waits', figures?.hopeless || figures?.waits, Boolean(figures?.hopeless)),
         ];
   });
@@ -237,7 +238,7 @@
     <main class:stale={trouble !== ''}>
       {#if !ready}
         <p class="hint">Loading …</p>
-      {:else if here.page === 'entries' && !onGrid}
+      {:else if (here.page === 'entries' || here.page === 'history') && !onGrid}
         {#key space}<Entries {space} frame={live.frame} {unlocked} away={trouble !== ''} />{/key}
       {:else if here.page === 'dead' && live.frame}
         {#key `${space} ${here.detail}`}<Dead {space} className={here.detail} frame={live.frame} {unlocked} />{/key}

@@ -10,6 +10,7 @@
   import EntryDetail from '../parts/EntryDetail.svelte';
   import EntryTable from '../parts/EntryTable.svelte';
   import Query from '../parts/Query.svelte';
+  import StoryList from '../parts/StoryList.svelte';
 
   interface Props {
     space: string;
@@ -21,6 +22,7 @@
 
   let rows: ClassRow[] = $derived(rowsOf(frame));
   let chosen: number = $derived(place().entry);
+  let isHistory: boolean = $derived(place().page === 'history');
   /** Empty for an entry that was selected by ID, until the entry has loaded and its class is known. */
   let className: string = $derived(place().detail || (chosen > 0 ? '' : (rows[0]?.className ?? '')));
   let type: number = $derived(place().type);
@@ -99,19 +101,26 @@
             {#if here?.dead}
               <a class="link" href={address(space, 'dead', here.isAll ? '' : className)}>{count(here.dead)} dead</a>
             {/if}
+            <a class="link" href={address(space, isHistory ? 'entries' : 'history', className, { type, filter: kept })}>
+              {isHistory ? 'Current entries' : 'History'}
+            </a>
           </div>
-          <EntryTable
-            {space}
-            {filter}
-            last={frame?.last ?? 0}
-            now={frame?.now ?? Date.now()}
-            total={here?.entries ?? 0}
-            {away}
-            {written}
-            {chosen}
-            choose={(entry) => adjust({ entry })}
-            learn={(known) => (fields = known)}
-          />
+          {#if isHistory}
+            <StoryList {space} {filter} choose={(entry) => adjust({ entry })} learn={(known) => (fields = known)} />
+          {:else}
+            <EntryTable
+              {space}
+              {filter}
+              last={frame?.last ?? 0}
+              now={frame?.now ?? Date.now()}
+              total={here?.entries ?? 0}
+              {away}
+              {written}
+              {chosen}
+              choose={(entry) => adjust({ entry })}
+              learn={(known) => (fields = known)}
+            />
+          {/if}
         {/if}
       </section>
       {#if chosen > 0}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { address } from '../lib/place.svelte';
+  import { address, place } from '../lib/place.svelte';
   import type { ClassRow } from '../lib/classes';
   import { bytes, short } from '../lib/words';
 
@@ -19,7 +19,7 @@
     <a
       class="class"
       class:version={row.version !== ''}
-      href={address(space, 'entries', row.className, { type: row.type })}
+      href={address(space, place().page, row.className, { type: row.type })}
       aria-current={row === here ? 'true' : undefined}
       title={row.isAll ? undefined : `${row.className} ${row.version}`}
     >

@@ -5,6 +5,7 @@
   import { bytes, lagOf, moment, time } from '../lib/words';
   import Ask from './Ask.svelte';
   import EntryEditor from './EntryEditor.svelte';
+  import EntryStory from './EntryStory.svelte';
   import Hold from './Hold.svelte';
   import Icon from './Icon.svelte';
   import PartLines from './PartLines.svelte';
@@ -25,6 +26,7 @@
 
   let listing = $state.raw<Listing | null>(null);
   let problem: string = $state('');
+  let lastName: string = $state('Entry');
   let line: Line | undefined = $derived(listing?.lines[0]);
   let broken: number[] = $state.raw([]);
   let asking: string = $state('');
@@ -72,13 +74,13 @@
 
 <aside aria-label="Entry details">
   <header class="row">
-    <h2 class="grow cut">{line?.name ?? 'Entry'} <span class="mono dim">{entry}</span></h2>
+    <h2 class="grow cut">{line?.name ?? lastName} <span class="mono dim">{entry}</span></h2>
     <button class="close" onclick={close} aria-label="Close"><Icon name="close" /></button>
   </header>
   {#if problem && !listing}
     <p class="hint" role="alert">{problem}</p>
   {:else if listing && !line}
-    <p class="hint">This entry no longer exists: it was taken, or its lease expired.</p>
+    <p class="hint">This entry no longer exists.</p>
   {:else if listing && line}
     {#each listing.fields as field, i (field.name)}
       {@const value = line.values[i]}
@@ -145,6 +147,7 @@
       </div>
     {/if}
   {/if}
+  <EntryStory {space} {entry} found={(story) => (lastName = story.name)} />
 </aside>
 {#if asking === 'take'}
   <Ask

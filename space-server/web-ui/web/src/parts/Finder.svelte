@@ -3,6 +3,7 @@
   import { rowsOf } from '../lib/classes';
   import type { Grid } from '../lib/grid';
   import { address } from '../lib/place.svelte';
+  import { addressOfHistory, parseSearch } from '../lib/stories';
   import type { Overview } from '../lib/types';
   import { short } from '../lib/words';
 
@@ -19,9 +20,11 @@
     name: string;
     what: string;
     to: string;
+    /** Returns a more exact address, which takes a request. */
+    resolve?: () => Promise<string>;
   }
 
-  let prompt: string = $derived(grid ? 'Job, worker, space or page' : 'Class name, entry number or page');
+  let prompt: string = $derived(grid ? 'Job, worker, space or page' : 'Class, entry number, page, or Order id=A-1007');
   let text: string = $state('');
   let at: number = $state(0);
   let hits: Hit[] = $derived(find(text.trim()));
@@ -35,8 +38,16 @@
       found.push({ name: `Entry #${number}`, what: 'by its number', to: address(space, 'entries', `#${number}`) });
     }
     const small: string = wanted.toLowerCase();
+    const { name, where } = parseSearch(wanted);
     for (const row of rowsOf(frame)) {
-      if (!row.isAll && `${row.className} ${row.version}`.toLowerCase().includes(small)) {
+      if (where.length > 0 && !row.isAll && !row.type && row.className.toLowerCase().includes(name.toLowerCase())) {
+        found.push({
+          name: `${row.name}${wanted.slice(name.length)}`,
+          what: 'history of the matching entries',
+          to: address(space, 'history', row.className),
+          resolve: () => addressOfHistory(space, row.className, where),
+        });
+      } else if (!row.isAll && `${row.className} ${row.version}`.toLowerCase().includes(small)) {
         found.push({
           name: row.version ? `${row.name} · ${row.version}` : row.name,
           what: `${short(row.entries)} entries`,
@@ -61,9 +72,22 @@
     } else if (event.key === 'Enter') {
       const hit: Hit | undefined = hits[at];
       if (hit) {
-        location.hash = hit.to;
-        close();
+        void open(hit);
       }
+    }
+  }
+
+  async function open(hit: Hit): Promise<void> {
+    location.hash = hit.resolve ? await hit.resolve().catch(() => hit.to) : hit.to;
+    close();
+  }
+
+  function clicked(event: MouseEvent, hit: Hit): void {
+    if (hit.resolve) {
+      event.preventDefault();
+      void open(hit);
+    } else {
+      close();
     }
   }
 
@@ -89,12 +113,14 @@
     />
     <div id="hits" role="listbox" aria-label="Results">
       {#each hits as hit, i (i)}
-        <a id="hit-{i}" role="option" aria-selected={i === at} href={hit.to} onclick={close}>
+        <a id="hit-{i}" role="option" aria-selected={i === at} href={hit.to} onclick={(event) => clicked(event, hit)}>
           <span class="cut">{hit.name}</span><small>{hit.what}</small>
         </a>
       {/each}
     </div>
-    {#if hits.length === 0}<p class="none">No results. To search by field value, use the Entries page.</p>{/if}
+    {#if hits.length === 0}<p class="none">
+        No results. To search a space by value, enter a class and a condition, as in Order id=A-1007.
+      </p>{/if}
   </div>
 </div>
 

@@ -22,6 +22,7 @@ import org.gridspace.console.command.DoctorCommand;
 import org.gridspace.console.command.EachCommand;
 import org.gridspace.console.command.ExampleRunningCommand;
 import org.gridspace.console.command.HelpFooterProvider;
+import org.gridspace.console.command.HistoryCommand;
 import org.gridspace.console.command.JobsCommand;
 import org.gridspace.console.command.JoinCommand;
 import org.gridspace.console.command.KeysCommand;
@@ -232,6 +233,7 @@ public final class Gridspace implements Runnable {
         commands.put("console", ConsoleCommand::new);
         commands.put("dead", DeadCommand::new);
         commands.put("why", WhyCommand::new);
+        commands.put("history", HistoryCommand::new);
         commands.put("stats", StatsCommand::new);
         commands.put("transactions", TransactionsCommand::new);
         commands.put("watch", WatchCommand::new);

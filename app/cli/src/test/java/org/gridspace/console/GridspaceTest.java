@@ -41,6 +41,7 @@ class GridspaceTest {
                 "console",
                 "dead",
                 "why",
+                "history",
                 "stats",
                 "transactions",
                 "jobs",

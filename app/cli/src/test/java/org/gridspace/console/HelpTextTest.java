@@ -19,6 +19,7 @@ class HelpTextTest {
                 "console",
                 "dead",
                 "why",
+                "history",
                 "stats",
                 "transactions",
                 "watch",

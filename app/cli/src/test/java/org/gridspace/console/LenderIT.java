@@ -338,10 +338,11 @@ class LenderIT {
         long entry = writeJobEntry();
         String write = "{\"class\":\"" + ControlEntry.class.getName() + "\",\"values\":{\"kind\":\"cancel-job\"}}";
         Browser lender = logIn("attic");
-        for (String path : List.of("entries", "write", "entries/" + entry + "/take", "entries/" + entry + "/renew")) {
+        for (String path : List.of("entries", "stories", "write", "entries/" + entry + "/take", "entries/" + entry + "/renew")) {
             assertThat(lender.post("/api/spaces/render/" + path, write)).contains("403", "lacks the right 'read'");
         }
         Browser worker = logIn("office");
+        assertThat(worker.post("/api/spaces/render/stories", "{}")).contains("200", "Without the right 'administer'");
         assertThat(worker.post("/api/spaces/render/write", write)).contains("403", "lacks the right 'administer'");
         for (String action : List.of("/take", "/renew")) {
             assertThat(worker.post("/api/spaces/render/entries/" + entry + action, "{}"))

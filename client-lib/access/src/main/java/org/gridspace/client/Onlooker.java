@@ -73,6 +73,11 @@ public final class Onlooker {
                 .send(client.session(), 0, sequence -> new AccessRequest(sequence, next));
     }
 
+    /** Makes the current session appear under another program name than the other sessions of this process. */
+    public void introduceAs(String program) {
+        ClientName.introduceAs(client.session(), program);
+    }
+
     /** Returns the host and port to which requests are currently sent. */
     public String place() {
         Endpoint place = client.session().place();

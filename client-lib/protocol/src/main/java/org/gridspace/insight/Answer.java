@@ -184,6 +184,27 @@ public sealed interface Answer {
         }
     }
 
+    /**
+     * The histories of entries.
+     *
+     * @param stories the histories, newest entry first
+     * @param hasOlder whether older entries match too
+     * @param sinceMillis the time after which every event is known, 0 if that is the creation of the space, or {@link
+     *     #OFF}
+     * @param nowMillis the current time of the space's clock
+     * @param showsRemoved whether the values of removed entries were shown and matched
+     */
+    record History(List<Story> stories, boolean hasOlder, long sinceMillis, long nowMillis, boolean showsRemoved)
+            implements Answer {
+        /** The start of the history on a host that keeps none. */
+        public static final long OFF = Long.MAX_VALUE;
+
+        /** Copies the list. */
+        public History {
+            stories = List.copyOf(stories);
+        }
+    }
+
     /** The current time of the space's clock. */
     record Time(long nowMillis) implements Answer {}
 

@@ -59,6 +59,20 @@ public sealed interface Question {
     /** Groups the next dead entries of exactly one type by reason. Result: {@link Answer.Dead}. */
     record Dead(int type, long after) implements Question {}
 
+    /**
+     * Requests the histories of the newest matching entries, including removed ones. Result: {@link Answer.History}.
+     *
+     * @param filter selects the entries
+     * @param first the lowest entry ID
+     * @param last the highest entry ID
+     * @param showsRemoved whether to show and match the values of removed entries. The space does so only for a member
+     *     with the right {@code administer}
+     */
+    record History(Filter filter, long first, long last, boolean showsRemoved) implements Question {
+        /** Maximum number of entries in one result. */
+        public static final int MOST_STORIES = 25;
+    }
+
     /** Requests the time of the space's clock. This query needs no right. Result: {@link Answer.Time}. */
     record Time() implements Question {
         /** The first protocol version with this query. */

@@ -38,6 +38,16 @@ final class InspectionCodec {
         T get(WireReader in) throws WireFormatException;
     }
 
+    /** Returns the first protocol version with a query. */
+    static int since(Question question) {
+        if (question instanceof Question.Queues
+                || question instanceof Question.Dead
+                || question instanceof Question.History) {
+            return ClaimRequest.SINCE;
+        }
+        return question instanceof Question.Time ? Question.Time.SINCE_VERSION : 2;
+    }
+
     static void write(Question question, WireWriter out) {
         if (question instanceof Question.Figures) {
             out.u8(1);
@@ -82,6 +92,12 @@ final class InspectionCodec {
             out.number(dead.after());
         } else if (question instanceof Question.Heaps) {
             out.u8(11);
+        } else if (question instanceof Question.History history) {
+            out.u8(13);
+            filter(history.filter(), out);
+            out.number(history.first());
+            out.number(history.last());
+            flag(history.showsRemoved(), out);
         } else if (question instanceof Question.Time) {
             out.u8(12);
         }
@@ -108,6 +124,7 @@ final class InspectionCodec {
             case 21 -> new Question.Dead(count(in), in.number());
             case 11 -> new Question.Heaps();
             case 12 -> new Question.Time();
+            case 13 -> new Question.History(filter(in), in.number(), in.number(), flag(in));
             default ->
                 throw new WireFormatException("malformed request to inspect the space: unknown query kind " + kind);
         };
@@ -160,6 +177,9 @@ final class InspectionCodec {
             out.number(heaps.count());
             out.number(heaps.bytes());
             list(heaps.first(), InspectionCodec::heap, out);
+        } else if (answer instanceof Answer.History history) {
+            out.u8(encoding + 12);
+            StoryCodec.write(history, out);
         } else if (answer instanceof Answer.Time time) {
             out.u8(encoding + 11);
             out.number(time.nowMillis());
@@ -187,6 +207,7 @@ final class InspectionCodec {
             case 21 -> QueueCodec.readDead(in);
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
             case 11 -> new Answer.Time(in.number());
+            case 12 -> StoryCodec.read(in);
             default ->
                 throw new WireFormatException(
                         "malformed reply to an inspection of the space: unknown query result kind " + kind);
@@ -275,7 +296,7 @@ final class InspectionCodec {
                 extended ? in.number() : 0);
     }
 
-    private static void cell(Cell cell, WireWriter out) {
+    static void cell(Cell cell, WireWriter out) {
         byte[] shown = cell.shown();
         flag(shown != null, out);
         if (shown != null) {
@@ -284,7 +305,7 @@ final class InspectionCodec {
         }
     }
 
-    private static Cell cell(WireReader in) throws WireFormatException {
+    static Cell cell(WireReader in) throws WireFormatException {
         return flag(in) ? new Cell(count(in), in.bytes(WireLimits.ENTRY_BYTES, "value size")) : Cell.NULL;
     }
 
@@ -509,7 +530,7 @@ final class InspectionCodec {
         return list;
     }
 
-    private static int count(WireReader in) throws WireFormatException {
+    static int count(WireReader in) throws WireFormatException {
         return in.number(Integer.MAX_VALUE, "count");
     }
 

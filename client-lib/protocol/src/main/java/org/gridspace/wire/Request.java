@@ -188,10 +188,7 @@ public sealed interface Request permits Request.Plain, Operation, PieceRequest, 
     record Ask(long sequence, Question question) implements Plain {
         @Override
         public int since() {
-            if (question instanceof Question.Queues || question instanceof Question.Dead) {
-                return ClaimRequest.SINCE;
-            }
-            return question instanceof Question.Time ? Question.Time.SINCE_VERSION : 2;
+            return InspectionCodec.since(question);
         }
 
         @Override

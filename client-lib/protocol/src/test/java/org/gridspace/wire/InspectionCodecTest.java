@@ -10,6 +10,7 @@ import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.insight.Row;
+import org.gridspace.insight.Story;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,8 @@ class InspectionCodecTest {
     private static final Row ROW = new Row(77, 2, List.of(CELL, Cell.NULL), 60_000, Long.MAX_VALUE, HOLD);
     private static final Answer.TypeFigures TYPE = new Answer.TypeFigures(2, 1000, 3, 40_000, 2000, 1000, 5);
     private static final QueueFigures.Failure FAILURE = new QueueFigures.Failure(78, 3, "no stock", "packer");
+    private static final Story.Event EVENT = new Story.Event(
+            Story.Kind.REMOVED, 3, 10, 20, Story.TASK, "billing", 9, 500, "why", List.of(new Story.Link(78, 4)), 12);
     private static final Answer.Wait WAIT = new Answer.Wait(
             8,
             4,
@@ -48,6 +51,7 @@ class InspectionCodecTest {
                 new Question.Queues(),
                 new Question.Dead(2, 77),
                 new Question.Heaps(),
+                new Question.History(OPEN, 3, Long.MAX_VALUE, true),
                 new Question.Time());
     }
 
@@ -61,6 +65,8 @@ class InspectionCodecTest {
                 new Answer.Dead(List.of(new Answer.DeadGroup("no stock", List.of(7L, 77L))), 77, true),
                 new Answer.Gone(),
                 new Answer.Time(90_000),
+                new Answer.History(
+                        List.of(new Story(77, 2, true, List.of(CELL, Cell.NULL), List.of(EVENT), 5)), true, 6, 7, false),
                 new Answer.Explanation(
                         WAIT,
                         900,

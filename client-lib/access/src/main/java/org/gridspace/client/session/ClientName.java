@@ -29,8 +29,17 @@ public final class ClientName {
      */
     static void introduce(Session session, int failing) {
         if (session.version() >= INTRODUCED_SINCE) {
-            String name = OF_THIS_PROGRAM + (failing == 0 ? "" : FAILING + Math.min(MAX_FAILING, failing));
+            String own = session.program.isEmpty() ? OF_THIS_PROGRAM : of(session.program, machine());
+            String name = own + (failing == 0 ? "" : FAILING + Math.min(MAX_FAILING, failing));
             session.submit(number -> new Request.Introduce(number, name), 0, ReplySink.NONE);
+        }
+    }
+
+    /** Replaces the program name for one session. */
+    public static void introduceAs(Session session, String program) {
+        if (!session.program.equals(program)) {
+            session.program = program;
+            session.introduce();
         }
     }
 

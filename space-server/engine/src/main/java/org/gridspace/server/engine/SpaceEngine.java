@@ -5,6 +5,8 @@ import static org.gridspace.server.engine.entries.RequestValidator.refused;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
@@ -26,6 +28,7 @@ import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.snapshot.SpaceSnapshot;
 import org.gridspace.server.engine.work.EntryMatcher;
+import org.gridspace.server.engine.work.HistoryRing;
 import org.gridspace.server.engine.work.LeaderTermHandler;
 import org.gridspace.server.engine.work.LockRequestHandler;
 import org.gridspace.server.engine.work.ReadOnlyCommandHandler;
@@ -110,6 +113,7 @@ public final class SpaceEngine {
      */
     public Outcome apply(Command command, long nowMillis, Completions completions) {
         context.begin(nowMillis, completions);
+        state.history().actAs(null);
         if (command instanceof ServiceCommand.BeginTerm term) {
             termHandler.begin(term);
         }
@@ -139,6 +143,24 @@ public final class SpaceEngine {
      */
     public InspectionTask inspect(Question question, InspectionMetadata metadata) {
         return inspector.begin(question, metadata);
+    }
+
+    /**
+     * Starts to record the histories of entries, which changes no outcome.
+     *
+     * @param limitBytes supplies the memory that the history may use
+     * @param clientNames returns the name of a session's client, or an empty string if it is unknown
+     */
+    public void keepHistory(LongSupplier limitBytes, LongFunction<String> clientNames) {
+        state.history().start(limitBytes, clientNames);
+    }
+
+    /** Releases the oldest part of the history if its limit has been lowered. */
+    public void trimHistory() {
+        HistoryRing ring = state.history().ring();
+        if (ring != null) {
+            ring.trim();
+        }
     }
 
     /**
@@ -265,6 +287,7 @@ public final class SpaceEngine {
         if (session == null) {
             return refused(Refusal.SESSION_ENDED, "no such session");
         }
+        state.history().actAs(session);
         Outcome before = requestWork.before(request, session);
         SessionScope scope = session.scope();
         if (scope == null) {
@@ -291,6 +314,7 @@ public final class SpaceEngine {
             if (session == null && plain.session() != 0) {
                 return refused(Refusal.SESSION_ENDED, "no such session");
             }
+            state.history().actAs(session);
             SessionScope scope = session == null ? null : session.scope();
             return session == null || scope == null
                     ? plain.accept(sessionHandler)

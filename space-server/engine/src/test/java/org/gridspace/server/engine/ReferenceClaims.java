@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.insight.Story;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
@@ -87,7 +88,7 @@ final class ReferenceClaims {
             Deal deal = space.newDeal(wait.client, Long.MAX_VALUE);
             deal.claimed = next.id;
             deal.retry = claim.retry();
-            space.take(next, deal);
+            space.take(next, deal, wait.client);
             items.add(next);
             claimed.add(new AttemptedEntry(ReferenceTemplates.found(next), deal.id, next.failures, ""));
         }
@@ -142,6 +143,10 @@ final class ReferenceClaims {
         item.failures += kind == Kind.POSTPONED ? 0 : 1;
         boolean dies = kind == Kind.REJECTED || kind != Kind.POSTPONED && item.failures >= deal.retry.attempts();
         long due = dies ? DEAD : space.later(kind == Kind.FAILED ? backoff(deal.retry, item) : delay);
+        space.history.note(item, Story.Kind.valueOf(kind.name().replace("_WITH_DELAY", "")), reason);
+        if (dies) {
+            space.history.note(item, Story.Kind.DEAD);
+        }
         if (due > space.now()) {
             setAside(item, due);
         }
@@ -176,6 +181,7 @@ final class ReferenceClaims {
             item = space.write(List.of(write.entry()), null).get(0);
         } else {
             item = space.add(write.entry());
+            space.history.note(item, Story.Kind.WRITTEN, client.number);
             item.end = Math.min(item.end, Long.MAX_VALUE - write.delayMillis()) + write.delayMillis();
             setAside(item, space.later(write.delayMillis()));
         }
@@ -200,6 +206,7 @@ final class ReferenceClaims {
         long[] ids = space.transactions.makeSo(deal, isDelayed ? List.of() : List.of(entry));
         if (isDelayed) {
             Item item = space.add(entry);
+            space.history.addToCommit(old, item, space);
             setAside(item, old.due);
             ids = new long[] {item.id};
         }
@@ -229,6 +236,8 @@ final class ReferenceClaims {
                 .filter(item -> item.id <= revive.lastEntryId())
                 .limit(RequestLimits.CLAIMED_ENTRIES)
                 .toList();
+        Story.Kind change = revive.removes() ? Story.Kind.REMOVED : Story.Kind.REVIVED;
+        chosen.forEach(item -> space.history.note(item, change, client.number));
         if (revive.removes()) {
             chosen.forEach(item -> absent.remove(item.id));
         } else {

@@ -4,6 +4,7 @@ import static org.gridspace.server.engine.ReferenceSpace.kept;
 import static org.gridspace.server.engine.ReferenceSpace.refused;
 
 import java.util.TreeMap;
+import org.gridspace.insight.Story;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
@@ -52,6 +53,7 @@ record ReferenceLeases(ReferenceSpace space) {
             case CONTENTS -> space.contents.all();
         };
         if (leased == items && items.containsKey(cancel.id())) {
+            space.history.note(items.get(cancel.id()), Story.Kind.REMOVED, client.number);
             space.takes.ended(items.get(cancel.id()));
         }
         boolean gone = leased.remove(cancel.id()) == null;

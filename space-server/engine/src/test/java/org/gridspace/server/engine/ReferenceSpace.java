@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Story;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
@@ -53,6 +54,7 @@ final class ReferenceSpace {
     final ReferenceTakes takes = new ReferenceTakes(this);
     final ReferenceLeases leases = new ReferenceLeases(this);
     final ReferenceClaims claims = new ReferenceClaims(this);
+    final ReferenceHistory history = new ReferenceHistory();
     private Completions completions = (request, outcome) -> {};
     private long now;
     private long lastItem;
@@ -66,6 +68,7 @@ final class ReferenceSpace {
     Outcome apply(Command command, long nowMillis, Completions receiver) {
         now = Math.max(now, nowMillis);
         completions = receiver;
+        history.actor = command.session();
         if (command instanceof ServiceCommand.BeginTerm) {
             beginTerm();
         }
@@ -153,6 +156,7 @@ final class ReferenceSpace {
     }
 
     private void expireLeases() {
+        history.expire(this);
         items.values().stream().filter(item -> item.end <= now).forEach(takes::ended);
         items.values().removeIf(item -> item.end <= now);
         claims.absent.values().removeIf(item -> item.end <= now);
@@ -321,6 +325,7 @@ final class ReferenceSpace {
         events.mark();
         List<Item> written = entries.stream().map(this::add).toList();
         written.forEach(item -> item.writer = deal);
+        written.forEach(item -> history.note(item, Story.Kind.WRITTEN, history.actor));
         events.tell(written.stream().map(item -> item.id).collect(Collectors.toSet()));
         offerWhatIsFree();
         return written;
@@ -456,17 +461,18 @@ final class ReferenceSpace {
             return found;
         }
         wait.client.kept.put(wait.sequence(), deal == null ? new Kept(found, item.end) : new Kept(found));
-        take(item, deal);
+        take(item, deal, wait.client);
         return found;
     }
 
     /** Takes an entry and adds it to a batch. */
     void takeOut(Waiting wait, Item item) {
         wait.gathered.add(item);
-        take(item, wait.deal);
+        take(item, wait.deal, wait.client);
     }
 
-    void take(Item item, @Nullable Deal deal) {
+    void take(Item item, @Nullable Deal deal, Client client) {
+        history.taken(item, deal, client);
         if (deal == null || item.writer == deal) {
             items.remove(item.id);
         } else {
@@ -478,6 +484,7 @@ final class ReferenceSpace {
     void lock(Item item, @Nullable Deal deal) {
         if (deal != null && item.writer != deal && !item.readers.contains(deal)) {
             item.readers.add(deal);
+            history.note(item, Story.Kind.READ);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.gridspace.server.engine;
 
 import java.util.Comparator;
+import org.gridspace.insight.Story;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.ReferenceParts.Kept;
@@ -89,9 +90,11 @@ final class ReferenceTakes {
                     space.items.get(entry.entryId()).taker = null;
                     if (!givingBack) {
                         space.items.remove(entry.entryId());
+                    } else {
+                        space.history.note(space.items.get(entry.entryId()), Story.Kind.ABORTED);
                     }
                 } else if (givingBack && kept.backUntil()[i] > space.now()) {
-                    space.put(entry, kept.backUntil()[i]);
+                    space.history.note(space.put(entry, kept.backUntil()[i]), Story.Kind.ABORTED);
                 }
             }
         }

@@ -157,6 +157,8 @@ final class ReferenceTransactions {
         space.events.mark();
         space.deals.remove(deal.id);
         endUse(deal);
+        List<Item> taken =
+                space.items.values().stream().filter(item -> item.taker == deal).toList();
         space.items.values().removeIf(item -> item.taker == deal);
         var written = new TreeSet<Long>();
         for (Item item : space.items.values()) {
@@ -168,6 +170,7 @@ final class ReferenceTransactions {
         }
         long[] ids = lastWrites.stream().mapToLong(entry -> space.add(entry).id).toArray();
         Arrays.stream(ids).forEach(written::add);
+        space.history.committed(taken, written, space);
         space.events.tell(written);
         space.offerWhatIsFree();
         return ids;
@@ -178,6 +181,7 @@ final class ReferenceTransactions {
         space.events.mark();
         space.deals.remove(deal.id);
         endUse(deal);
+        space.history.undone(deal, space.items.values());
         space.items.values().removeIf(item -> item.writer == deal);
         for (Item item : space.items.values()) {
             item.readers.remove(deal);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import org.gridspace.insight.Question;
 import org.gridspace.keys.Member;
 import org.gridspace.server.access.EntryRules.Use;
 import org.gridspace.server.engine.SessionView;
@@ -225,6 +226,12 @@ public final class RequestAuthorizer {
                             caller.type(describe.typeId()).type())) {
                 throw caller.lacks(Right.READ);
             }
+        } else if (request instanceof Request.Ask ask
+                && ask.question() instanceof Question.History history
+                && !caller.has(Right.ADMINISTER)) {
+            caller.requireRightsFor(request);
+            return new Request.Ask(
+                    ask.sequence(), new Question.History(history.filter(), history.first(), history.last(), false));
         } else if (!isNeededByWorker(request)) {
             caller.requireRightsFor(request);
         } else if (request instanceof Request.AcquireLock && !caller.has(Right.WRITE)) {

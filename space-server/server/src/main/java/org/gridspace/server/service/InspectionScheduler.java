@@ -35,6 +35,7 @@ final class InspectionScheduler implements InspectionMetadata {
     private final LongSupplier clock;
     private final JvmHeapBudget heap;
     private final IdTimeline timeline = new IdTimeline();
+    private final HistoryBudget history = HistoryBudget.ofThisProcess();
     private final ClientMetadataTracker clients = new ClientMetadataTracker();
     private final ArrayDeque<PendingQuery> quickQueries = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> thoroughQueries = new ArrayDeque<>();
@@ -72,9 +73,17 @@ final class InspectionScheduler implements InspectionMetadata {
         log = where;
     }
 
-    /** Restarts the ID timeline from the engine's current state. */
+    /** Restarts the ID timeline and the history of entries from the engine's current state. */
     void begin(SpaceEngine engine) {
         timeline.begin(engine.nowMillis(), engine.idCounters());
+        if (!history.isOff()) {
+            engine.keepHistory(history::limitBytes, clients::nameOf);
+        }
+    }
+
+    /** Leaves the memory of this replica's history to the other replicas of the process. */
+    void close() {
+        history.release();
     }
 
     /** Returns the information about clients. */
@@ -90,6 +99,7 @@ final class InspectionScheduler implements InspectionMetadata {
         applied++;
         if (timeline.isDue(nowMillis)) {
             timeline.sample(nowMillis, engine.idCounters());
+            engine.trimHistory();
         }
     }
 

@@ -237,9 +237,7 @@ public final class SpaceService {
         submit((Command) command, (outcome, now) -> receiver.accept(outcome));
     }
 
-    /**
-     * Captures a snapshot that includes every acknowledged operation. Does nothing if this replica is not the leader.
-     */
+    /** Captures a snapshot with every acknowledged operation. Does nothing if this replica is not the leader. */
     public void image(Consumer<CapturedSnapshot> receiver) {
         if (leads) {
             log.confirmLeadership(() -> receiver.accept(new CapturedSnapshot(engine.image()::writeTo, engine.level())));
@@ -271,6 +269,7 @@ public final class SpaceService {
         disarm();
         restartDemandMonitor(false);
         log.close();
+        inspections.close();
     }
 
     /** Submits a command with the current timestamp. Does nothing if this replica is not the leader. */

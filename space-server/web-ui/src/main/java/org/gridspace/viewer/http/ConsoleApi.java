@@ -24,6 +24,7 @@ import org.gridspace.viewer.model.OwnerUsageSummary;
 import org.gridspace.viewer.model.SpaceEditor;
 import org.gridspace.viewer.model.SpaceOverview;
 import org.gridspace.viewer.model.SpacePoller;
+import org.gridspace.viewer.model.StoryTeller;
 import org.gridspace.viewer.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,8 @@ final class ConsoleApi {
         } else if (what.equals("waits") && path.size() == 4) {
             overview(sight);
             return sight.diagnose(number);
+        } else if (what.equals("stories") && path.size() == 4) {
+            return new HistoryApi(sight, who).find(Filter.ALL, number, number);
         } else if (what.equals("entries") && path.size() == 4) {
             return new EntryBrowser(sight).inspect(number);
         } else if (what.equals("forms") && path.size() == 4) {
@@ -114,6 +117,11 @@ final class ConsoleApi {
                         body.path("beyond").asLong(0),
                         body.path("newestFirst").asBoolean(false),
                         Math.max(1, Math.min(MAX_ROWS, body.path("count").asInt(100))))));
+            case "stories" -> {
+                var history = new HistoryApi(sight, who);
+                long before = body.path("before").asLong(Long.MAX_VALUE);
+                yield filter.thenCompose(wanted -> history.find(wanted, 0, before - 1));
+            }
             case "why" ->
                 filter.thenCompose(wanted -> SpacePoller.startQuery(
                         () -> sight.diagnose(wanted, !body.path("read").asBoolean(false))));
@@ -136,6 +144,7 @@ final class ConsoleApi {
         }
         ConsolePermissions permission = who.in(publisher.rights(path.get(1)));
         permission.require(Right.READ);
+        reachableView(path.get(1)).space().onlooker().introduceAs(StoryTeller.CONSOLE);
         var editor = new SpaceEditor(reachableView(path.get(1)), permission);
         if (DeadEntryApi.handles(path)) {
             return DeadEntryApi.change(editor, path.get(3), body);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
+import org.gridspace.insight.Story;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ public final class TypeNode {
     private final @Nullable TypeNode parent;
     private final int fieldCount;
     private final boolean isJobEntry;
+    private final boolean hasHistory;
     private final List<TypeNode> children = new ArrayList<>();
     private final @Nullable ClassVersions versions;
     private final List<ClassVersions.OtherVersion> otherVersions = new ArrayList<>(0);
@@ -30,6 +32,7 @@ public final class TypeNode {
         this.parent = parent;
         this.fieldCount = type.fieldCount();
         this.isJobEntry = type.isJobEntry();
+        this.hasHistory = Story.isKeptFor(type);
         this.partitions =
                 new TypePartition[] {new TypePartition(), new TypePartition(), new TypePartition(), new TypePartition()
                 };
@@ -73,6 +76,11 @@ public final class TypeNode {
     /** Returns the cached result of {@link EntryType#isJobEntry}. */
     public boolean isJobEntry() {
         return isJobEntry;
+    }
+
+    /** Returns the cached result of {@link Story#isKeptFor}. */
+    public boolean hasHistory() {
+        return hasHistory;
     }
 
     /** Returns the direct subtypes. */

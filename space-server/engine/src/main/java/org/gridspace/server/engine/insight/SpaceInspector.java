@@ -46,6 +46,8 @@ public final class SpaceInspector {
         EntryRowFactory rowFactory = new EntryRowFactory(state, metadata);
         if (question instanceof Question.Browse browse) {
             return new EntryPageScan(browse, state, rowFactory);
+        } else if (question instanceof Question.History history) {
+            return HistoryScan.of(history, state, metadata);
         } else if (question instanceof Question.Explain explain) {
             return InspectionTask.thorough(() -> explainer(metadata).explain(explain, rowFactory));
         } else if (question instanceof Question.Dead dead) { // queued, so that the time budget applies

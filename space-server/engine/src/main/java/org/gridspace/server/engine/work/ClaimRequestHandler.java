@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
@@ -97,6 +98,8 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         store.setAttempts(id, new AttemptTable.Row(0, "", AttemptTable.Row.dueAfter(now, request.delayMillis())));
         if (request.delayMillis() == 0) {
             state.terminations().written(LongLists.singleton(id), null);
+        } else {
+            state.history().writtenWithDelay(id, request.delayMillis());
         }
         return written;
     }
@@ -134,6 +137,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                 request.lastEntryId(),
                 RequestLimits.CLAIMED_ENTRIES);
         if (request.removes()) {
+            ids.forEach(id -> state.history().record(Story.Kind.REMOVED, id, null));
             ids.forEach(store::remove);
         } else {
             state.terminations().revive(ids);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
@@ -55,6 +56,7 @@ public final class EntryMatcher {
     private final BlockedRequestTable waits;
     private final TransactionTable transactions;
     private final ApplyContext context;
+    private final HistoryRecorder history;
     private final EngineLimits limits;
     private final List<RemovedEntry> gone = new ArrayList<>();
     private final List<BlockedRequest> gatherers = new ArrayList<>();
@@ -69,11 +71,13 @@ public final class EntryMatcher {
             BlockedRequestTable waits,
             TransactionTable transactions,
             ApplyContext context,
-            EngineLimits limits) {
+            EngineLimits limits,
+            HistoryRecorder history) {
         this.store = store;
         this.waits = waits;
         this.transactions = transactions;
         this.context = context;
+        this.history = history;
         this.limits = limits;
     }
 
@@ -287,7 +291,7 @@ public final class EntryMatcher {
         }
         boolean fits = batch.hasRoomFor(fields);
         if (fits) {
-            take(batch, wait.transaction(), id);
+            take(batch, wait.session(), wait.transaction(), id);
         }
         if (!fits || batch.isFull()) {
             waits.unlist(wait);
@@ -391,7 +395,7 @@ public final class EntryMatcher {
         long sequence = parameters.origin().sequence();
         if (!parameters.takes()) {
             store.typeOf(id).statistics().read();
-            readUnder(holder, id);
+            readUnder(session, holder, id);
             if (holder != null) {
                 session.storeReceipt(sequence, found); // a retry must not lock a second entry
             }
@@ -402,7 +406,7 @@ public final class EntryMatcher {
         } else {
             session.storeReceipt(sequence, found);
         }
-        takeOut(holder, id);
+        takeOut(session, holder, id);
         return found;
     }
 
@@ -445,7 +449,7 @@ public final class EntryMatcher {
             if (!batch.hasRoomFor(store.table().fields(id)) || claims != null && !mayClaim(claims, batch, id)) {
                 break;
             }
-            take(batch, claims == null ? transaction : beginClaim(claims, session, id), id);
+            take(batch, session, claims == null ? transaction : beginClaim(claims, session, id), id);
         }
         return batch;
     }
@@ -465,24 +469,26 @@ public final class EntryMatcher {
         return transaction;
     }
 
-    private void take(EntryBatch batch, @Nullable Transaction transaction, long id) {
+    private void take(EntryBatch batch, Session session, @Nullable Transaction transaction, long id) {
         batch.add(store.found(id), store.table().expiresAtMillis(id));
-        takeOut(transaction, id);
+        takeOut(session, transaction, id);
     }
 
     /**
      * Read-locks an entry so that other transactions cannot take it. Does nothing if {@code transaction} is null or
      * wrote the entry itself.
      */
-    void readUnder(@Nullable Transaction transaction, long id) {
+    void readUnder(Session session, @Nullable Transaction transaction, long id) {
         if (transaction != null && !transaction.written().contains(id)) {
             if (transaction.addRead(id)) {
                 store.lock(id).readBy(transaction);
+                history.record(Story.Kind.READ, id, transaction, session);
             }
         }
     }
 
-    private void takeOut(@Nullable Transaction transaction, long id) {
+    private void takeOut(Session session, @Nullable Transaction transaction, long id) {
+        history.record(kindOfTake(transaction, id), id, transaction, session);
         store.typeOf(id).statistics().take(context.nowMillis());
         if (transaction == null) {
             beforeRemoval(id);
@@ -490,6 +496,14 @@ public final class EntryMatcher {
         } else {
             takeUnder(transaction, id);
         }
+    }
+
+    private static Story.Kind kindOfTake(@Nullable Transaction transaction, long id) {
+        if (transaction == null || transaction.written().contains(id)) {
+            return Story.Kind.TAKEN;
+        }
+        Transaction.Claim claim = transaction.claim();
+        return claim != null && claim.entryId() == id ? Story.Kind.CLAIMED : Story.Kind.HELD;
     }
 
     private void takeUnder(Transaction transaction, long id) {

@@ -55,7 +55,7 @@ public final class MatchSetManager {
         long expiresAt = SpaceTime.after(context.nowMillis(), request.leaseMillis());
         var set = new MatchSet(
                 grants.nextId(), patterns, session, transaction, expiresAt, store.lastId(), request.maxEntries());
-        Outcome.ContentsPage page = page(set, 0, request.count());
+        Outcome.ContentsPage page = page(set, 0, request.count(), session);
         if (page.last()) {
             return new Outcome.ContentsPage(0, expiresAt, true, page.entries());
         }
@@ -65,7 +65,7 @@ public final class MatchSetManager {
     }
 
     /** Reads the page that starts after the given entry. */
-    public Outcome.ContentsPage page(MatchSet set, long afterEntry, int count) {
+    public Outcome.ContentsPage page(MatchSet set, long afterEntry, int count, Session session) {
         Transaction transaction = set.transaction();
         long rest = set.remaining(afterEntry);
         var page = new EntryBatch(Math.min(count, rest), limits);
@@ -77,7 +77,7 @@ public final class MatchSetManager {
             if (page.hasRoomFor(store.table().fields(id))) {
                 page.add(store.found(id), 0);
                 store.typeOf(id).statistics().list();
-                matcher.readUnder(transaction, id);
+                matcher.readUnder(session, transaction, id);
                 lastOfPage = id;
             } else {
                 more = true;

@@ -64,7 +64,7 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
         MatchSet set = matchSets.grants().get(request.contents());
         return set == null || set.session() != session
                 ? unknownLease()
-                : matchSets.page(set, request.afterEntryId(), request.count());
+                : matchSets.page(set, request.afterEntryId(), request.count(), session);
     }
 
     @Override

@@ -33,6 +33,7 @@ public final class SpaceState {
     private final TerminationHandler terminations;
     private final TransactionRequestHandler transactionHandler;
     private final RequestValidator validator;
+    private final HistoryRecorder history;
     private String access = "";
 
     /** Creates an empty space. */
@@ -46,11 +47,12 @@ public final class SpaceState {
         sessions = new SessionTable(limits);
         locks = new LockTable(context);
         heaps = new SharedHeapTable(context, locks);
-        matcher = new EntryMatcher(store, waits, transactions, context, limits);
+        history = new HistoryRecorder(store, context);
+        matcher = new EntryMatcher(store, waits, transactions, context, limits, history);
         registrations = new EventRegistrationManager(store, context, limits);
         matchSets = new MatchSetManager(store, matcher, context, limits);
         scopes = new ScopeManager(sessions, transactions, store, types, limits);
-        takes = new UnconfirmedTakeManager(store, matcher, context);
+        takes = new UnconfirmedTakeManager(store, matcher, context, history);
         terminations = new TerminationHandler(
                 store,
                 waits,
@@ -63,7 +65,8 @@ public final class SpaceState {
                 locks,
                 heaps,
                 takes,
-                context);
+                context,
+                history);
         validator = new RequestValidator(types, hash, limits, context::level);
         transactionHandler =
                 new TransactionRequestHandler(store, transactions, sessions, terminations, validator, context, polling);
@@ -92,6 +95,11 @@ public final class SpaceState {
     /** Returns the manager of takes that clients have not acknowledged. */
     public UnconfirmedTakeManager takes() {
         return takes;
+    }
+
+    /** Returns the recorder of the entries' histories. */
+    public HistoryRecorder history() {
+        return history;
     }
 
     /** Returns the defined entry types. */

@@ -5,6 +5,7 @@ import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongList;
 import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import java.util.List;
+import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
@@ -19,6 +20,7 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
+import org.gridspace.server.engine.session.UnconfirmedTakes;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
@@ -47,6 +49,7 @@ public final class TerminationHandler {
     private final SharedHeapTable heaps;
     private final UnconfirmedTakeManager takes;
     private final ApplyContext context;
+    private final HistoryRecorder history;
 
     TerminationHandler(
             EntryStore store,
@@ -60,7 +63,8 @@ public final class TerminationHandler {
             LockTable locks,
             SharedHeapTable heaps,
             UnconfirmedTakeManager takes,
-            ApplyContext context) {
+            ApplyContext context,
+            HistoryRecorder history) {
         this.store = store;
         this.waits = waits;
         this.transactions = transactions;
@@ -73,6 +77,7 @@ public final class TerminationHandler {
         this.heaps = heaps;
         this.takes = takes;
         this.context = context;
+        this.history = history;
     }
 
     /**
@@ -140,6 +145,7 @@ public final class TerminationHandler {
     /** Makes dead entries available again, with all their attempts. */
     void revive(LongList ids) {
         ids.forEach(id -> makeReady(id, AttemptTable.Row.NONE));
+        ids.forEach(id -> history.record(Story.Kind.REVIVED, id, null));
         available(ids, AvailabilityCause.RETURNED);
     }
 
@@ -180,6 +186,7 @@ public final class TerminationHandler {
         if (!row.isReady()) {
             matcher.beforeRemoval(id);
         }
+        history.released(id, transaction, kind, row);
         store.setAttempts(id, row);
     }
 
@@ -201,7 +208,7 @@ public final class TerminationHandler {
         long now = context.nowMillis();
         long id;
         while ((id = store.deadlines().pollDue(now)) >= 0) {
-            removeEntry(id);
+            removeEntry(id, Story.Kind.EXPIRED);
         }
         while ((id = registrations.grants().deadlines().pollDue(now)) >= 0) {
             Registration due = registrations.grants().get(id);
@@ -237,6 +244,9 @@ public final class TerminationHandler {
      * that transaction.
      */
     public void written(LongList ids, @Nullable Transaction transaction) {
+        for (int i = 0; i < ids.size(); i++) {
+            history.record(Story.Kind.WRITTEN, ids.getLong(i), transaction);
+        }
         if (transaction == null) {
             available(ids, AvailabilityCause.WRITTEN);
             return;
@@ -253,8 +263,15 @@ public final class TerminationHandler {
 
     /** Removes an entry whose lease has expired or was canceled, even if a transaction has locked it. */
     void removeEntry(long id) {
+        removeEntry(id, Story.Kind.REMOVED);
+    }
+
+    private void removeEntry(long id, Story.Kind how) {
         matcher.beforeRemoval(id);
         EntryLock lock = store.lockIfAny(id);
+        if (lock == null || !(lock.taker() instanceof UnconfirmedTakes)) { // otherwise its take is its last event
+            history.record(how, id, null);
+        }
         if (lock != null) {
             lock.ifWritten(writer -> writer.removeWritten(id));
             UnconfirmedTakeManager.removed(id, lock);
@@ -267,9 +284,10 @@ public final class TerminationHandler {
         endScopes(transaction, true);
         close(transaction);
         if (transaction.claim() == null && !transaction.taken().isEmpty()) {
-            countReturns(transaction.taken(), causeOfAbort(transaction), transaction.session());
+            countReturns(transaction.taken(), describe(causeOfAbort(transaction)), transaction.session());
         }
         for (long id : transaction.written()) {
+            history.record(Story.Kind.DISCARDED, id, transaction);
             matcher.beforeRemoval(id);
             store.remove(id);
         }
@@ -279,6 +297,7 @@ public final class TerminationHandler {
                 store.lock(id).takenBy(null);
                 store.removeLockIfFree(id);
                 if (store.attempts().get(id).isReady()) { // otherwise its claim has just made it delayed or dead
+                    history.record(causeOfAbort(transaction), id, transaction);
                     store.removeFromSet(id);
                     freed.add(id);
                 }
@@ -287,14 +306,20 @@ public final class TerminationHandler {
         available(freed, AvailabilityCause.RETURNED);
     }
 
-    private String causeOfAbort(Transaction transaction) {
-        Session session = transaction.session();
-        if (session != null && sessions.get(session.number()) == null) {
+    private Story.Kind causeOfAbort(Transaction transaction) {
+        Session owner = transaction.session();
+        if (owner != null && sessions.get(owner.number()) == null) {
+            return Story.Kind.ABANDONED;
+        }
+        boolean hasExpired = transaction.external() == null && transaction.expiresAtMillis() <= context.nowMillis();
+        return hasExpired ? Story.Kind.TIMED_OUT : Story.Kind.ABORTED;
+    }
+
+    private static String describe(Story.Kind cause) {
+        if (cause == Story.Kind.ABANDONED) {
             return SESSION_ENDED;
         }
-        return transaction.expiresAtMillis() <= context.nowMillis()
-                ? "its transaction expired"
-                : "its transaction was aborted";
+        return cause == Story.Kind.TIMED_OUT ? "its transaction expired" : "its transaction was aborted";
     }
 
     private void countReturns(LongCollection ids, String cause, @Nullable Session session) {
@@ -318,12 +343,14 @@ public final class TerminationHandler {
         close(transaction);
         for (long id : transaction.taken()) {
             if (store.table().contains(id)) {
+                history.record(Story.Kind.COMMITTED, id, transaction);
                 matcher.beforeRemoval(id);
                 store.remove(id);
             }
         }
         LongRBTreeSet freed = releaseReads(transaction);
         for (long id : transaction.written()) {
+            history.record(Story.Kind.PUBLISHED, id, transaction);
             store.lock(id).writtenBy(null);
             store.removeLockIfFree(id);
             store.removeFromSet(id);
@@ -332,6 +359,7 @@ public final class TerminationHandler {
         long[] ids = new long[lastWrites.size()];
         for (int i = 0; i < ids.length; i++) {
             ids[i] = store.insert(lastWrites.get(i), context.nowMillis());
+            history.record(Story.Kind.PUBLISHED, ids[i], transaction);
             if (dueMillis == AttemptTable.Row.READY) {
                 freed.add(ids[i]);
             } else {
@@ -369,6 +397,7 @@ public final class TerminationHandler {
             takes.confirmAll(session);
         }
         session.forgetReceipts();
+        history.ended(session);
     }
 
     /**

@@ -3,6 +3,7 @@ package org.gridspace.server.engine.work;
 import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongList;
 import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
+import org.gridspace.insight.Story;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.session.ApplyContext;
@@ -22,11 +23,13 @@ public final class UnconfirmedTakeManager {
     private final EntryStore store;
     private final EntryMatcher matcher;
     private final ApplyContext context;
+    private final HistoryRecorder history;
 
-    UnconfirmedTakeManager(EntryStore store, EntryMatcher matcher, ApplyContext context) {
+    UnconfirmedTakeManager(EntryStore store, EntryMatcher matcher, ApplyContext context, HistoryRecorder history) {
         this.store = store;
         this.matcher = matcher;
         this.context = context;
+        this.history = history;
     }
 
     /** Holds the unacknowledged takes of a session whose client has just detached. */
@@ -99,6 +102,7 @@ public final class UnconfirmedTakeManager {
                 back.add(id);
             }
         }
+        back.forEach(id -> history.record(Story.Kind.ABANDONED, id, null, session));
         return back;
     }
 

@@ -1,0 +1,122 @@
+package org.gridspace.server.engine.work;
+
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import org.gridspace.insight.Story;
+import org.gridspace.server.engine.entries.AttemptTable;
+import org.gridspace.server.engine.entries.EntryStore;
+import org.gridspace.server.engine.entries.TypeNode;
+import org.gridspace.server.engine.session.ApplyContext;
+import org.gridspace.server.engine.session.Session;
+import org.gridspace.server.engine.session.Transaction;
+import org.gridspace.wire.ClaimRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records what happens to entries in a {@link HistoryRing}. The history is not part of the space's state: no outcome
+ * depends on it, and snapshots do not contain it. An entry must be in the table when its event is recorded. Confined to
+ * the engine's thread.
+ */
+public final class HistoryRecorder {
+    private final EntryStore store;
+    private final ApplyContext context;
+    private final LongOpenHashSet mentioned = new LongOpenHashSet(); // the open sessions that events refer to
+    private LongFunction<String> names = session -> "";
+    private @Nullable HistoryRing ring;
+    private long actor;
+    private long lastMentioned;
+
+    HistoryRecorder(EntryStore store, ApplyContext context) {
+        this.store = store;
+        this.context = context;
+    }
+
+    /**
+     * Starts to record.
+     *
+     * @param limitBytes supplies the size limit, which may change; it is not called until the first page is full
+     * @param clientNames returns the name of a session's client, or an empty string
+     */
+    public void start(LongSupplier limitBytes, LongFunction<String> clientNames) {
+        ring = new HistoryRing(limitBytes, store.lastId() == 0 ? 0 : context.nowMillis());
+        names = clientNames;
+    }
+
+    /** Returns the recorded events, or null if recording has not been started. */
+    public @Nullable HistoryRing ring() {
+        return ring;
+    }
+
+    /** Sets the session whose command is being applied, or null while the space acts by itself. */
+    public void actAs(@Nullable Session session) {
+        actor = session == null ? 0 : clientOf(session);
+    }
+
+    private static long clientOf(Session session) {
+        return session.scope() == null ? session.number() : Story.TASK;
+    }
+
+    /** Records an event that the current command has caused. */
+    void record(Story.Kind kind, long id, @Nullable Transaction transaction) {
+        append(kind, id, actor, transaction, 0, "");
+    }
+
+    /** Records an event of a session whose request may have been blocked, and so need not be the current command. */
+    void record(Story.Kind kind, long id, @Nullable Transaction transaction, Session session) {
+        append(kind, id, clientOf(session), transaction, 0, "");
+    }
+
+    void writtenWithDelay(long id, long delayMillis) {
+        append(Story.Kind.WRITTEN, id, actor, null, delayMillis, "");
+    }
+
+    /** Records the release of a claim, which leaves its entry in the given state. */
+    void released(long id, Transaction claim, ClaimRequest.Release.Kind how, AttemptTable.Row row) {
+        Story.Kind kind = switch (how) {
+            case FAILED, FAILED_WITH_DELAY -> Story.Kind.FAILED;
+            case POSTPONED -> Story.Kind.POSTPONED;
+            case REJECTED -> Story.Kind.REJECTED;
+        };
+        append(kind, id, actor, claim, row.isDelayed() ? row.dueMillis() - context.nowMillis() : 0, row.reason());
+        if (row.isDead()) {
+            append(Story.Kind.DEAD, id, 0, claim, 0, "");
+        }
+    }
+
+    /** Records the name of an ended session after its events, so that the ring keeps the name as long as these. */
+    void ended(Session session) {
+        long client = session.number();
+        actor = actor == client ? 0 : actor;
+        String name = mentioned.remove(client) ? names.apply(client) : "";
+        if (ring != null && !name.isEmpty()) {
+            ring.begin(null, context.nowMillis(), 0, 0, client, 0, HistoryRing.textBytes(name));
+            ring.text(0, name);
+        }
+    }
+
+    private void append(
+            Story.Kind kind, long id, long client, @Nullable Transaction under, long delayMillis, String text) {
+        HistoryRing to = ring;
+        TypeNode type = to == null ? null : store.typeOf(id);
+        if (to == null || type == null || !type.hasHistory()) {
+            return;
+        }
+        if (client != lastMentioned) {
+            mentioned.add(client);
+            lastMentioned = client;
+        }
+        long now = context.nowMillis();
+        long transaction = under == null ? 0 : under.id();
+        if (kind.isRemoval()) {
+            byte[] fields = store.table().fields(id);
+            to.begin(kind, now, id, type.id(), client, transaction, HistoryRing.valueBytes(fields, type.fieldCount()));
+            to.values(fields, type.fieldCount());
+        } else {
+            to.begin(kind, now, id, type.id(), client, transaction, HistoryRing.textBytes(text));
+            if (delayMillis > 0 || !text.isEmpty()) {
+                to.text(delayMillis, text);
+            }
+        }
+    }
+}
