@@ -82,7 +82,7 @@ public final class HistoryCommand extends BaseCommand {
             throw UsageErrors.of((limit < 1 ? "--limit " + limit : "--number " + number) + ": must be at least 1");
         }
         ConditionArguments wanted = ConditionArguments.parse(conditions);
-        try (GridLookup grid = network.lookup(err());
+        try (GridLookup grid = network.lookup(space, this);
                 var sight = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
             long startNanos = System.nanoTime();

@@ -1,6 +1,5 @@
 package org.gridspace.console.command;
 
-import java.io.PrintWriter;
 import org.gridspace.viewer.model.JobAdvisor;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -15,11 +14,6 @@ final class LookupOptions extends ConnectionOptions {
     GridLookup lookup(@Nullable String space, BaseCommand command) throws Exception {
         LocalGridLookup chosen = local.finder(this, limit(), command).localGrid(space);
         return chosen == null ? findTracker(command.err()) : chosen;
-    }
-
-    /** Finds the standing grid. */
-    GridLookup lookup(PrintWriter err) throws InterruptedException {
-        return findTracker(err);
     }
 
     /** Reads the jobs of all grids that the options allow, in one space or in all. */
