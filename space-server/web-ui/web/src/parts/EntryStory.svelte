@@ -16,7 +16,7 @@
 
   const poll: Poll<Stories> = new Poll(
     () => of(space, `/stories/${entry}`),
-    () => 3000,
+    () => (poll.value?.stories[0]?.gone ? 60_000 : 3000), // the story of a removed entry no longer changes
   );
   let story: Story | undefined = $derived(poll.value?.stories[0]);
 

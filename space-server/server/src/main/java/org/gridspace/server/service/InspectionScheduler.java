@@ -1,6 +1,7 @@
 package org.gridspace.server.service;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Runs inspection queries, such as those of the web console, in one-millisecond slices between the normal work of the
  * space. Pauses between slices if the space is busy (see {@link InspectionTimeBudget}). After 50 milliseconds in total,
  * a query returns a partial result. A query that is marked as thorough sets its own time limit instead. Queries run one
- * at a time, and thorough queries run last. Without queries, the only overhead is that {@link IdTimeline} samples the
+ * at a time, first the quick ones, then the thorough ones, and last those that read the whole history. Without queries, the only overhead is that {@link IdTimeline} samples the
  * latest IDs once a second. Confined to the service's thread.
  */
 final class InspectionScheduler implements InspectionMetadata {
@@ -39,6 +40,8 @@ final class InspectionScheduler implements InspectionMetadata {
     private final ClientMetadataTracker clients = new ClientMetadataTracker();
     private final ArrayDeque<PendingQuery> quickQueries = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> thoroughQueries = new ArrayDeque<>();
+    private final ArrayDeque<PendingQuery> historyQueries = new ArrayDeque<>();
+    private final List<ArrayDeque<PendingQuery>> queues = List.of(quickQueries, thoroughQueries, historyQueries);
     private final InspectionTimeBudget budget = new InspectionTimeBudget(System.nanoTime());
     private long applied;
     private long appliedBefore;
@@ -105,7 +108,7 @@ final class InspectionScheduler implements InspectionMetadata {
 
     /** Answers a query, immediately or later. Returns false if too many queries are pending. */
     boolean ask(Question question, SpaceEngine engine, Consumer<Answer> receiver) {
-        if (quickQueries.size() + thoroughQueries.size() >= MAX_PENDING_QUERIES) {
+        if (pendingQueries() >= MAX_PENDING_QUERIES) {
             return false;
         }
         long begun = System.nanoTime();
@@ -116,7 +119,8 @@ final class InspectionScheduler implements InspectionMetadata {
             receiver.accept(ready);
             return true;
         }
-        (inquiry.isThorough() ? thoroughQueries : quickQueries).add(new PendingQuery(inquiry, receiver));
+        (question instanceof Question.History ? historyQueries : inquiry.isThorough() ? thoroughQueries : quickQueries)
+                .add(new PendingQuery(inquiry, receiver));
         if (!isScheduled) {
             runNextSlice();
         }
@@ -125,8 +129,11 @@ final class InspectionScheduler implements InspectionMetadata {
 
     /** Discards all pending queries, because this replica is no longer the leader. */
     void clear() {
-        quickQueries.clear();
-        thoroughQueries.clear();
+        queues.forEach(ArrayDeque::clear);
+    }
+
+    private int pendingQueries() {
+        return queues.stream().mapToInt(ArrayDeque::size).sum();
     }
 
     private void runNextSlice() {
@@ -141,7 +148,7 @@ final class InspectionScheduler implements InspectionMetadata {
             }
         }
         appliedBefore = applied;
-        isScheduled = !quickQueries.isEmpty() || !thoroughQueries.isEmpty();
+        isScheduled = pendingQueries() > 0;
         if (isScheduled) {
             timer.schedule(
                     TimeUnit.NANOSECONDS.toMillis(Math.min(pause, MAX_PAUSE_NANOS) + ROUND_UP_NANOS),
@@ -153,7 +160,10 @@ final class InspectionScheduler implements InspectionMetadata {
     private long runSlice(long begun) {
         long now = begun;
         while (now - begun < SLICE_NANOS) {
-            ArrayDeque<PendingQuery> from = quickQueries.isEmpty() ? thoroughQueries : quickQueries;
+            ArrayDeque<PendingQuery> from = queues.stream()
+                    .filter(queue -> !queue.isEmpty())
+                    .findFirst()
+                    .orElse(quickQueries);
             PendingQuery first = from.peek();
             if (first == null) {
                 break;

@@ -99,6 +99,9 @@ final class HistoryScan implements InspectionTask {
         if (id < question.first() || hasOlder) {
             present = null;
             cursor = ring.cursor();
+            if (question.first() == question.last() && !chosen.isEmpty()) {
+                startCollecting();
+            }
         } else if (matchesNow(id)) {
             choose(id, store.typeOf(id));
         }
@@ -176,7 +179,8 @@ final class HistoryScan implements InspectionTask {
         commit = commits ? cursor.transaction() : 0;
         StoryBuilder story = stories.get(cursor.entry());
         if (story != null) {
-            story.add(kind, cursor, !commits ? new StoryBuilder.Links() : kind == Story.Kind.COMMITTED ? written : taken);
+            story.add(
+                    kind, cursor, !commits ? new StoryBuilder.Links() : kind == Story.Kind.COMMITTED ? written : taken);
             names.put(cursor.client(), metadata.nameOf(cursor.client()));
         }
     }
