@@ -23,6 +23,7 @@
     entries: number[];
   }
   interface Page {
+    spaceId: string;
     groups: Group[];
     reached: number;
     end: boolean;
@@ -34,6 +35,8 @@
   let groups: Group[] | null = $state.raw(null);
   let counted: number = $state(0);
   let problem: string = $state('');
+  let spaceId: string = $state('');
+  let report: string = $state('');
   let round: number = $state(0);
   let types: ClassFigures[] = $derived(
     frame.classes.filter((each) => !each.internal && (className === '' || each.className === className)),
@@ -52,13 +55,14 @@
   });
 
   async function load(signal: AbortSignal): Promise<void> {
-    [groups, counted, problem] = [null, 0, ''];
+    [groups, counted, problem, spaceId] = [null, 0, '', ''];
     const rest: number[] = [];
     // eslint-disable-next-line svelte/prefer-svelte-reactivity -- the page never shows this map
     const byReason: Map<string, number[]> = new Map();
     for (const { type } of types) {
-      for (let page: Page = { groups: [], reached: 0, end: false }; !page.end;) {
+      for (let page: Page = { spaceId, groups: [], reached: 0, end: false }; !page.end;) {
         page = await get<Page>(of(space, `/dead/${type}?after=${page.reached}`), signal);
+        spaceId ||= page.spaceId;
         for (const { reason, entries } of page.groups) {
           if (reason !== '' && !byReason.has(reason) && byReason.size < MOST_KEPT) {
             byReason.set(reason, []);
@@ -75,12 +79,18 @@
     groups = others.length > 0 ? [...sorted, { reason: '', entries: others }] : sorted;
   }
 
+  function done(result: string): void {
+    report = result;
+    round++;
+  }
+
   function described(entries: number): string {
     return `${count(entries)} dead ${kind}${entries === 1 ? 'entry' : 'entries'}`;
   }
 </script>
 
 <div class="page">
+  {#if report}<p class="dim" role="status">{report}</p>{/if}
   {#if problem}
     <p class="hint" role="alert">{problem} <button class="link" onclick={() => round++}>Count again</button></p>
   {:else if !groups}
@@ -93,7 +103,7 @@
           <button class="btn quiet" onclick={() => round++}>Count again ({count(dead)} now)</button>
         {/if}
         {#if all.length > 0 && unlocked}
-          <Revive {space} entries={all} what="all {described(all.length)}" suffix=" all" done={() => round++} />
+          <Revive {space} {groups} {className} {spaceId} what="all {described(all.length)}" suffix=" all" {done} />
         {:else if all.length > 0}
           <Copy
             text={command('dead', space, `${className && quoted(className)} --retry`.trim())}
@@ -119,7 +129,7 @@
             </p>
           </div>
           {#if unlocked}
-            <Revive {space} entries={group.entries} what={described(group.entries.length)} done={() => round++} />
+            <Revive {space} groups={[group]} {className} {spaceId} what={described(group.entries.length)} {done} />
           {/if}
         </div>
       {/each}

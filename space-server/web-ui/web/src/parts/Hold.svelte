@@ -43,7 +43,10 @@
     </span>
   {/if}
   {#if line.keeping === 'dead'}
-    {#if unlocked}<Revive {space} entries={[line.entry]} what="{line.name} {line.entry}" {done} />{/if}
+    {#if unlocked}
+      {@const groups = [{ reason: line.reason, entries: [line.entry] }]}
+      <Revive {space} {groups} className={line.className} what="{line.name} {line.entry}" {done} />
+    {/if}
   {:else if line.keeping === 'delayed'}
     <span class="dim">Ready in {time(Math.max(0, line.until - now))}.</span>
   {:else if line.until > 0}

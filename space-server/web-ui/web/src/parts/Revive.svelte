@@ -6,34 +6,56 @@
   /** Buttons that retry or remove the given dead entries after confirmation. */
   interface Props {
     space: string;
-    entries: number[];
+    /** The entries by the reason that the user has seen. An empty reason is not compared. */
+    groups: { reason: string; entries: number[] }[];
+    /** The class of the entries, or empty for any. */
+    className: string;
+    spaceId?: string;
     what: string;
     /** Follows the verb on the buttons. */
     suffix?: string;
-    done: () => void;
+    /** Called with a sentence that says how many entries were changed. */
+    done: (report: string) => void;
   }
-  let { space, entries, what, suffix = '', done }: Props = $props();
+  let { space, groups, className, spaceId = '', what, suffix = '', done }: Props = $props();
 
-  const BATCH: number = 4096;
+  const BATCH: number = 256;
   let asking: 'Retry' | 'Remove' | null = $state(null);
+  /** The requests that remain, as they were when the dialog opened. */
+  let batches: { spaceId: string; class: string; reason: string; entries: number[] }[] = [];
+  let total: number = $state(0);
   let sent: number = $state(0);
+  let changed: number = 0;
 
   $effect(() => (): void => {
     asking = null; // leaving the page ends a long change
   });
 
   async function act(): Promise<void> {
-    const [verb, all] = [asking, entries];
-    for (; asking === verb && sent < all.length; sent += BATCH) {
-      await post(of(space, `/dead/${verb === 'Remove' ? 'remove' : 'retry'}`), {
-        entries: all.slice(sent, sent + BATCH),
-      });
+    const [verb, left] = [asking, batches];
+    const path: string = of(space, `/dead/${verb === 'Remove' ? 'remove' : 'retry'}`);
+    while (asking === verb && left === batches && left[0]) {
+      const answer = await post<{ changed: number }>(path, left[0]);
+      changed += answer.changed;
+      sent += left.shift()?.entries.length ?? 0;
     }
-    done();
+    const report: string =
+      `${verb === 'Remove' ? 'Removed' : 'Retried'} ${count(changed)} of ${count(total)}.` +
+      (changed < sent ? ` ${count(sent - changed)} had changed or gone in the meantime.` : '');
+    done(report);
+    if (changed === 0) {
+      throw new Error(report);
+    }
   }
 
   function ask(verb: 'Retry' | 'Remove'): void {
-    sent = 0;
+    [batches, total, sent, changed] = [[], 0, 0, 0];
+    for (const { reason, entries } of groups) {
+      total += entries.length;
+      for (let i: number = 0; i < entries.length; i += BATCH) {
+        batches.push({ spaceId, class: className, reason, entries: entries.slice(i, i + BATCH) });
+      }
+    }
     asking = verb;
   }
 </script>
@@ -48,8 +70,10 @@
       {asking === 'Remove'
         ? 'A removed entry is gone for all clients. This cannot be undone.'
         : 'A retried entry is ready again, with all its attempts.'}
-      {#if entries.length > 1}Entries that have died since the count are not affected.{/if}
+      {#if total > 1}Only the counted entries are affected.{/if}
+      An entry is skipped if it is no longer dead, or is found dead for another reason.
+      {#if groups.some((group) => group.reason === '')}The reasons of ungrouped entries are not checked.{/if}
     </p>
-    {#if sent > 0 && sent < entries.length}<p role="status">{count(sent)} of {count(entries.length)} are done.</p>{/if}
+    {#if sent > 0 && sent < total}<p role="status">{count(sent)} of {count(total)} are done.</p>{/if}
   </Ask>
 {/if}

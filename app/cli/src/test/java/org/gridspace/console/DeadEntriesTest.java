@@ -179,6 +179,8 @@ class DeadEntriesTest {
         assertThat(space.contents(ORDERS.where("state").lessThan(State.PAID))).containsExactly(new Order(2));
         assertThat(space.contents(ORDERS.where("state").is(State.PAID))).containsExactly(new Order(3));
         assertThat(run("take", ORDER, "state=PAID").out()).contains("amount=3");
+        assertThat(run("write", ORDER, "amount=int:4", "state=enum:PAID").exitCode()).isZero();
+        assertThat(run("take", ORDER, "state=enum:PAID").out()).contains("amount=4");
     }
 
     @Test

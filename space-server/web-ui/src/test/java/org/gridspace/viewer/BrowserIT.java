@@ -269,6 +269,7 @@ class BrowserIT {
             await("dialog", "Retry 2 dead Invoice entries");
             await("dialog button", "Retry").click();
             await("main h2", "1 dead Invoice entry");
+            await("main [role=status]", "Retried 2 of 2");
             await(".group a", "#3").click();
             await(".line", "dead");
             await("aside", "too late");

@@ -11,11 +11,12 @@ import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.viewer.model.FieldEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A command-line argument of the form {@code field=type:value} that sets one field of an entry or template.
- * The form {@code field=NAME} stands for an enum constant. Immutable.
+ * The form {@code field=NAME} or {@code field=enum:NAME} stands for an enum constant. Immutable.
  *
  * @param name the field name
  * @param typeName the value's type, as accepted by {@link FieldValueTextConverter}, or {@value #CONSTANT}
@@ -31,8 +32,8 @@ record FieldArgument(String name, String typeName, String text) {
             "Value that a field must have, or field=NAME for an enum constant. Omitted fields match any value.";
 
     private static final String CONSTANT = "enum";
-    private static final Pattern NAMES_CONSTANT =
-            Pattern.compile("([^=]+)=(\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*)");
+    private static final Pattern NAMES_CONSTANT = Pattern.compile(
+            "([^=]+)=((?:" + FieldEncoder.ENUM_PREFIX + ")?\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*)");
 
     /** Parses and validates one argument. */
     static FieldArgument parse(String argument) {
@@ -96,7 +97,7 @@ record FieldArgument(String name, String typeName, String text) {
                     ? UsageErrors.checking(
                                     "field '" + field.name() + "'",
                                     name -> FieldValueTextConverter.constant(declared, name, spaceVersion))
-                            .apply(field.text())
+                            .apply(field.text().replace(FieldEncoder.ENUM_PREFIX, ""))
                     : field.encoded();
         }
         return new PackedEntry(type, PackedFields.pack(values));

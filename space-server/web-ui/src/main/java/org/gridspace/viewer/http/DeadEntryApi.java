@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.viewer.model.SpaceEditor;
@@ -26,15 +27,23 @@ final class DeadEntryApi {
         return path.size() == 4 && path.get(0).equals("spaces") && path.get(2).equals("dead");
     }
 
-    static CompletableFuture<?> list(SpacePoller sight, long type, Map<String, List<String>> query) throws IOException {
+    /** One page of dead entries, with the ID of the space in which their numbers are valid. */
+    record Page(String spaceId, List<Answer.DeadGroup> groups, long reached, boolean end) {}
+
+    static CompletableFuture<Page> list(SpacePoller sight, long type, Map<String, List<String>> query)
+            throws IOException {
         long after = ConsoleApi.number(query.getOrDefault("after", List.of("0")).get(0));
         var question = new Question.Dead((int) Math.min(Integer.MAX_VALUE, type), after);
-        return sight.space().version() < ClaimRequest.SINCE
-                ? CompletableFuture.completedFuture(new Answer.Dead(List.of(), after, true))
-                : sight.space().onlooker().look(question, Answer.Dead.class);
+        SpaceClient space = sight.space();
+        String spaceId = space.address().spaceId().toString();
+        return space.version() < ClaimRequest.SINCE
+                ? CompletableFuture.completedFuture(new Page(spaceId, List.of(), after, true))
+                : space.onlooker()
+                        .look(question, Answer.Dead.class)
+                        .thenApply(dead -> new Page(spaceId, dead.groups(), dead.reached(), dead.end()));
     }
 
-    static CompletableFuture<?> change(SpaceEditor editor, String action, JsonNode body) throws IOException {
+    static CompletableFuture<?> change(SpaceEditor editor, String action, JsonNode body) {
         if (!action.equals("retry") && !action.equals("remove")) {
             throw ConsoleApi.notFound();
         }
@@ -45,6 +54,14 @@ final class DeadEntryApi {
             throw new HttpStatusException(
                     HttpResponseStatus.BAD_REQUEST, "\"entries\" must list at most " + MAX_ENTRIES + " entry numbers");
         }
-        return editor.revive(entries, action.equals("remove")).thenApply(count -> Map.of("changed", count));
+        var seen = new SpaceEditor.Seen(text(body, "spaceId"), text(body, "class"), text(body, "reason"));
+        return SpaceEditor.call(() -> Map.of("changed", editor.revive(entries, seen, action.equals("remove"))));
+    }
+
+    private static String text(JsonNode body, String name) {
+        if (body.has(name) && !body.get(name).isTextual()) {
+            throw new HttpStatusException(HttpResponseStatus.BAD_REQUEST, "\"" + name + "\" must be a string");
+        }
+        return body.path(name).asText();
     }
 }

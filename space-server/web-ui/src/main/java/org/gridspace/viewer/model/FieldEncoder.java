@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * stored entries show which fields are enums, and which ordinals their constants have. Not thread-safe; methods block.
  */
 public final class FieldEncoder {
+    /** The prefix with which a user states that a field is an enum, as in {@code enum:OPEN}. */
+    public static final String ENUM_PREFIX = "enum:";
+
     private static final int MAX_PAGES = 64;
     private static final Set<String> PRIMITIVES =
             Set.of("boolean", "byte", "char", "short", "int", "long", "float", "double");
@@ -88,7 +91,10 @@ public final class FieldEncoder {
         String enumClass = enumClass(field, old)
                 .orElseThrow(() -> new IllegalArgumentException("a value of type "
                         + EntryType.sourceName(field.typeName()) + " cannot be entered as text; write it from a program"));
-        return constant(field.name(), enumClass, text.strip());
+        String name = text.strip();
+        return name.startsWith(ENUM_PREFIX)
+                ? constant(field.name(), enumClass, name.substring(ENUM_PREFIX.length()), true)
+                : constant(field.name(), enumClass, name, old != null && isConstantOf(enumClass, old));
     }
 
     /** Returns the type as which text is parsed: the declared one or, if that is a supertype, that of the old value. */
@@ -133,7 +139,7 @@ public final class FieldEncoder {
                 .toList();
     }
 
-    private byte[] constant(String field, String enumClass, String name) throws Exception {
+    private byte[] constant(String field, String enumClass, String name, boolean isKnownEnum) throws Exception {
         if (!name.matches("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*")) {
             throw new IllegalArgumentException("'" + name + "' is not the name of an enum constant");
         }
@@ -145,6 +151,10 @@ public final class FieldEncoder {
             if (EnumValues.hasOrdinal(value) && value.length == named.length) {
                 return value;
             }
+        }
+        if (!isKnownEnum && constantNames(field, enumClass).isEmpty()) {
+            throw new IllegalArgumentException("no recent entry shows that " + enumClass + " is an enum. If it is one,"
+                    + " enter " + ENUM_PREFIX + name + "; otherwise write the value from a program");
         }
         warnings.add("No entry that a program wrote has " + field + "=" + name + ", so the name is unverified. A program"
                 + " cannot read the entry unless " + enumClass + " has this constant, and ranges treat it as the last one.");

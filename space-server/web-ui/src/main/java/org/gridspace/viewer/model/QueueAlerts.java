@@ -97,7 +97,8 @@ final class QueueAlerts {
         QueueFigures oldest = state.oldest().orElse(null);
         long taken = state.sum(Answer.TypeFigures::taken);
         long reads = state.queues().stream().mapToLong(QueueFigures::reads).sum();
-        if (oldest == null || state.ready() == 0 || taken == 0 && reads > 0) {
+        boolean isTable = taken == 0 && reads >= Math.max(state.sum(Answer.TypeFigures::written), state.ready());
+        if (oldest == null || state.ready() == 0 || isTable) {
             return Optional.empty();
         }
         long lastTake = state.queues().stream()

@@ -2,11 +2,13 @@ package org.gridspace.viewer.model;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -14,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import net.jini.core.lease.Lease;
 import net.jini.core.lease.LeaseDeniedException;
 import net.jini.core.lease.UnknownLeaseException;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
@@ -41,6 +42,9 @@ public final class SpaceEditor {
 
     /** The time for reading one large field, which takes many requests. */
     private static final Duration FIELD_TIMEOUT = Duration.ofMinutes(1);
+
+    /** An entry that returns goes straight to the next blocked take, so it may never be free. */
+    private static final String STOP_CONSUMERS = " If the entry keeps being taken, stop its consumers first.";
 
     private final SpacePoller sight;
 
@@ -138,7 +142,8 @@ public final class SpaceEditor {
             throw switch (hold.keeping()) {
                 case FREE, DELAYED, DEAD ->
                     new IllegalArgumentException(
-                            "Entry #" + entry + " was not changed, because it was held at that moment. Try again.");
+                            "Entry #" + entry + " was not changed, because it was held at that moment. Try again."
+                                    + STOP_CONSUMERS);
                 case WRITTEN, TAKEN, UNCONFIRMED, READ, TOKEN -> entryHeld(entry, hold, "edited");
             };
         }
@@ -182,19 +187,42 @@ public final class SpaceEditor {
     }
 
     /**
-     * Revives or removes those of the given entries that are still dead, and returns their number. It sends one request
-     * for each, because a range of IDs could include an entry that the user has not seen.
+     * Describes dead entries as the user has seen them. An empty component matches anything.
+     *
+     * @param spaceId the ID of the space, because a space that restarts without its data reuses entry numbers
      */
-    public CompletableFuture<Long> revive(List<Long> entries, boolean removes) throws IOException {
+    public record Seen(String spaceId, String className, String reason) {
+        private boolean matches(RowFields entry) {
+            return (className.isEmpty() || className.equals(entry.type().className()))
+                    && (reason.isEmpty() || reason.equals(entry.row().hold().reason()));
+        }
+    }
+
+    /**
+     * Revives or removes those of the given entries that are still dead and as the user has seen them, and returns their
+     * number. Each entry is compared and then changed, in two requests.
+     */
+    public long revive(List<Long> entries, Seen seen, boolean removes) throws Exception {
         permission.require(Right.TAKE);
         if (!removes) {
             permission.require(Right.WRITE);
         }
-        Onlooker onlooker = sight.space().onlooker();
-        List<CompletableFuture<Boolean>> changes =
-                entries.stream().map(entry -> onlooker.revive(entry, removes)).toList();
-        return CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new))
-                .thenApply(all -> changes.stream().filter(CompletableFuture::join).count());
+        SpaceClient space = sight.space();
+        if (!seen.spaceId().isEmpty()
+                && !seen.spaceId().equals(space.address().spaceId().toString())) {
+            throw new IllegalArgumentException("The space has been replaced since the count. Reload the page.");
+        }
+        var changes = new ArrayList<CompletableFuture<Boolean>>();
+        for (long entry : entries) {
+            if (find(space, entry).filter(seen::matches).isPresent()) {
+                changes.add(space.onlooker().revive(entry, removes));
+            }
+        }
+        long changed = 0;
+        for (CompletableFuture<Boolean> change : changes) {
+            changed += SpacePoller.get(change) ? 1 : 0;
+        }
+        return changed;
     }
 
     /** Renews the lease of an entry for the given duration from now. */
@@ -218,8 +246,12 @@ public final class SpaceEditor {
 
     /** Returns an entry that exists. */
     static RowFields inspect(SpaceClient space, long entry) throws Exception {
+        return find(space, entry).orElseThrow(() -> entryNotFound(entry));
+    }
+
+    private static Optional<RowFields> find(SpaceClient space, long entry) throws Exception {
         Answer.Page page = SpacePoller.get(space.onlooker().look(new Question.Inspect(entry), Answer.Page.class));
-        return RowFields.in(space, page).stream().findFirst().orElseThrow(() -> entryNotFound(entry));
+        return RowFields.in(space, page).stream().findFirst();
     }
 
     private IllegalArgumentException entryHeld(long entry, Row.Hold hold, String action) {
@@ -229,7 +261,7 @@ public final class SpaceEditor {
             case UNCONFIRMED -> "Try again when that client's session has expired.";
             case DELAYED -> "Try again when it is due.";
             case DEAD -> "Retry or remove it instead.";
-            case FREE, WRITTEN, TAKEN, READ -> "Wait for the transaction to end, or abort it.";
+            case FREE, WRITTEN, TAKEN, READ -> "Wait for the transaction to end, or abort it." + STOP_CONSUMERS;
         };
         return new IllegalArgumentException("Entry #" + entry + " cannot be " + action + " because it is held"
                 + (who.isEmpty() ? "" : " by " + who) + " (" + hold.keeping().name().toLowerCase(Locale.ROOT) + "). "

@@ -62,9 +62,9 @@ class DeadEntryApiTest {
         return space.claim(ORDERS, Retry.attempts(1), LONG).orElseThrow();
     }
 
-    private Answer.Dead list(long after) throws Exception {
+    private DeadEntryApi.Page list(long after) throws Exception {
         int type = sight.refresh().classes().get(0).type();
-        return (Answer.Dead) DeadEntryApi.list(sight, type, Map.of("after", List.of(Long.toString(after))))
+        return DeadEntryApi.list(sight, type, Map.of("after", List.of(Long.toString(after))))
                 .get();
     }
 
@@ -98,6 +98,28 @@ class DeadEntryApiTest {
         assertThat(sight.refresh().queues().get(0).ready()).isEqualTo(2);
     }
 
+    private Object removeBoth(String spaceId, String className) throws Exception {
+        String body = "[1,2],\"reason\":\"no stock\",\"spaceId\":\"%s\",\"class\":\"%s\"";
+        return change("remove", body.formatted(spaceId, className), Right.TAKE);
+    }
+
+    @Test
+    void change_ofAnotherReasonClassOrSpace_sparesTheEntry() throws Exception {
+        claim().reject("no stock");
+        claim().reject("no stock");
+        String spaceId = list(0).spaceId();
+        String order = Order.class.getName();
+        change("retry", "[2]", Right.TAKE, Right.WRITE);
+        space.claim(ORDERS, Retry.attempts(1), LONG).orElseThrow().reject("no street");
+
+        assertThatThrownBy(() -> removeBoth(UUID.randomUUID().toString(), order)).hasMessageContaining("replaced");
+        assertThat(removeBoth(spaceId, "shop.Invoice")).isEqualTo(Map.of("changed", 0L));
+        assertThat(removeBoth(spaceId, order)).isEqualTo(Map.of("changed", 1L));
+
+        assertThat(spaceId).isEqualTo(server.address().spaceId().toString());
+        assertThat(list(0).groups()).containsExactly(new Answer.DeadGroup("no street", List.of(2L)));
+    }
+
     @Test
     void list_ofTooManyReasons_collectsTheRest() throws Exception {
         for (int i = 0; i < 102; i++) {
@@ -109,10 +131,10 @@ class DeadEntryApiTest {
     @Test
     void change_withoutItsRightsOrWithBadInput_isRefused() throws Exception {
         claim().reject("no stock");
-        assertThatThrownBy(() -> change("retry", "[1]", Right.TAKE)).isInstanceOf(PolicyDenied.class);
-        assertThatThrownBy(() -> change("retry", "[1]", Right.WRITE)).isInstanceOf(PolicyDenied.class);
-        assertThatThrownBy(() -> change("remove", "[1]", Right.WRITE)).isInstanceOf(PolicyDenied.class);
-        for (String bad : List.of("1", "null", "[1,0]", "[1.5]", "[\"1\"]", "[" + "1,".repeat(4096) + "1]")) {
+        assertThatThrownBy(() -> change("retry", "[1]", Right.TAKE)).hasCauseInstanceOf(PolicyDenied.class);
+        assertThatThrownBy(() -> change("retry", "[1]", Right.WRITE)).hasCauseInstanceOf(PolicyDenied.class);
+        assertThatThrownBy(() -> change("remove", "[1]", Right.WRITE)).hasCauseInstanceOf(PolicyDenied.class);
+        for (String bad : List.of("1", "null", "[1,0]", "[1.5]", "[1],\"reason\":[]", "[\"1\"]", "[" + "1,".repeat(4096) + "1]")) {
             assertThatThrownBy(() -> change("remove", bad, Right.TAKE)).isInstanceOf(HttpStatusException.class);
         }
         assertThat(ConsoleApi.changes(List.of("spaces", "shop", "dead", "remove")))

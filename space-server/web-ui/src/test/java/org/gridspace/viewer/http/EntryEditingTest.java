@@ -244,7 +244,8 @@ class EntryEditingTest {
     void replace_heldOrTakenEntry_writesNothingAndSaysWhy() throws Exception {
         JsonNode line = write(new Order(1, State.OPEN));
         try (Claim<Order> claim = claim()) {
-            assertThat(change(line, "replace", Map.of("amount", "2")).toString()).contains("is held");
+            assertThat(change(line, "replace", Map.of("amount", "2")).toString())
+                    .contains("is held", "stop its consumers");
             claim.commit(List.of());
         }
         assertThat(change(line, "replace", Map.of("amount", "2")).toString()).contains("no longer exists");
@@ -312,6 +313,18 @@ class EntryEditingTest {
 
         assertThat(answer.path("problem").asText()).contains("field '" + field + "'");
         assertThat(newest().get("entry")).isEqualTo(line.get("entry"));
+    }
+
+    @Test
+    void replace_nameForAFieldThatIsAlwaysNull_needsTheExplicitType() throws Exception {
+        record Parcel(Address address, State state) {}
+        JsonNode line = write(new Parcel(null, null));
+
+        JsonNode answer = change(line, "replace", Map.of("address", "Main"));
+        assertThat(answer.path("problem").asText()).contains("field 'address'", "enum:Main");
+        change(line, "replace", Map.of("state", "enum:PAID"));
+
+        assertThat(space.contents(Query.of(Parcel.class))).containsExactly(new Parcel(null, State.PAID));
     }
 
     @Test

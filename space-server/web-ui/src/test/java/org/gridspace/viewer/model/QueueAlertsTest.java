@@ -190,7 +190,11 @@ class QueueAlertsTest {
     }
 
     @Test
-    void table_thatIsOnlyRead_isHealthy() throws Exception {
+    void table_thatIsOnlyRead_isADoubtUntilItsReadsEqualItsWrites() throws Exception {
+        for (int reads = 1; reads < 10; reads++) {
+            space.read(ORDERS, LONG).orElseThrow();
+            assertFinding(LONG, "", "10 Order entries", "may be a table");
+        }
         space.read(ORDERS, LONG).orElseThrow();
         assertThat(after(Duration.ofDays(1), false)).isEmpty();
     }
