@@ -14,11 +14,17 @@ public class LogEntry implements Entry {
     /** The number of log entries in a space above which any master may remove the oldest: 64 MiB if all are full. */
     public static final int MAX_PER_SPACE = 4_096;
 
+    /**
+     * The value of {@link #first} in a short-lived entry that carries stacks to the console. Readers of the output skip
+     * it, because its lines seem to precede the first one.
+     */
+    public static final long NOT_OUTPUT = Integer.MIN_VALUE;
+
     private static final long serialVersionUID = 1L;
 
     /** The ID of the job. */
     public @Nullable UUID job;
-    /** The index of this entry's first line in the job's whole output, starting at 0. */
+    /** The index of this entry's first line in the job's whole output, starting at 0, or {@link #NOT_OUTPUT}. */
     public @Nullable Long first;
     /**
      * The lines. Each consists of the task number, a prefix of the worker's ID and the printed text, separated by

@@ -66,6 +66,16 @@ final class BackgroundRunRegistry {
             return ProcessHandle.of(process).filter(its -> its.isAlive() && startMillis(its) == startMillis);
         }
 
+        /** Returns the tracker of the program's grid, if an earlier release has launched that grid. */
+        Optional<String> tracker() {
+            try {
+                return Optional.of(Files.readString(output.resolveSibling(id + TRACKER_FILE_SUFFIX)))
+                        .filter(address -> !address.isEmpty());
+            } catch (IOException e) {
+                return Optional.empty();
+            }
+        }
+
         /** Returns the prefix of the ID that is shown to users. */
         String shortId() {
             return id.toString().substring(0, SHORT_ID_LENGTH);

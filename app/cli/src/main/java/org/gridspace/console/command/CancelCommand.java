@@ -78,12 +78,11 @@ public final class CancelCommand extends BaseCommand {
         }
         try (JobSearch search = network.jobs(space, JobAdvisor.NONE, this)) {
             JobListing jobs = search.listing();
-            JobSummary chosen = jobs.named(job);
+            JobSummary chosen = search.choose(job);
             Optional<LocalGridLookup> local = search.localGridOf(chosen);
             if (!chosen.isOpen() || local.isPresent() && chosen.name().equals(JobInspector.shown(job))) {
                 jobs.requireComplete(); // a running job may have the same name
             }
-            local.ifPresent(grid -> warn("using the local grid " + grid));
             end(chosen, search);
             printResult(chosen.job(), jobs.shortId(chosen), chosen.name(), chosen.isOpen());
         }
@@ -101,6 +100,7 @@ public final class CancelCommand extends BaseCommand {
      * keep running the tasks for a while. Most programs then exit by themselves.
      */
     private void end(BackgroundRunRegistry.Run run, ProcessHandle process) throws Exception {
+        run.tracker().ifPresent(network::preferTracker);
         try (JobSearch search = network.jobs(null, JobAdvisor.NONE, this)) {
             for (JobSummary its : search.listing().all()) {
                 if (its.job().equals(run.id())) {

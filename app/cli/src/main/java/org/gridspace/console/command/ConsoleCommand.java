@@ -1,5 +1,7 @@
 package org.gridspace.console.command;
 
+import org.gridspace.local.registry.LocalGridRegistry;
+import org.gridspace.failure.GridUnavailable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Comparator;
@@ -81,7 +83,10 @@ public final class ConsoleCommand extends BaseCommand {
             Identity onlyThisUser = Identity.ANONYMOUS.asPrivate();
             ConsoleServer own = ConsoleServer.start(GridNetwork.LOOPBACK, port, chosen.consoleSpaces(), onlyThisUser, token);
             CloseOnShutdown.of(own);
-            return serve(own, "URL that opens the console: ");
+            return serve(own, "URL that opens the console: ", () -> {
+                LocalGridRegistry.ofThisUser().awaitEnd(chosen.grid());
+                throw new GridUnavailable("the local grid " + chosen + " has ended");
+            });
         }
         GridNetwork grid = network.network();
         ConsoleServer console =
@@ -91,14 +96,14 @@ public final class ConsoleCommand extends BaseCommand {
         if (keys != null && "https".equals(console.uri().getScheme())) {
             HostNameCertifier.certify(keys, grid.advertisedHost()).ifPresent(this::warnUncertified);
         }
-        return serve(console, "URL that also allows changes: ");
+        return serve(console, "URL that also allows changes: ", new CountDownLatch(1)::await);
     }
 
-    private int serve(ConsoleServer console, String linkLabel) throws Exception {
+    private int serve(ConsoleServer console, String linkLabel, ServiceLifecycle.Termination<RuntimeException> end) throws Exception {
         return ServiceLifecycle.serve(out(), "console - " + console.uri(), () -> {
             out().println(linkLabel + console.unlockedUri());
             out().flush();
-            new CountDownLatch(1).await();
+            end.await();
         });
     }
 

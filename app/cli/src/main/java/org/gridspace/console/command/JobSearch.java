@@ -73,6 +73,23 @@ final class JobSearch implements AutoCloseable {
         return listing;
     }
 
+    /** Returns the job that the user has named, and says which grid it is in, unless that is the standing grid. */
+    JobSummary choose(String typed) {
+        JobSummary chosen = listing.named(typed);
+        localGridOf(chosen).ifPresent(this::announce);
+        return chosen;
+    }
+
+    /** Says which local grids have been read, and whether they are the only ones. */
+    void announceLocalGrids() {
+        List<GridLookup> local = grids.stream().filter(LocalGridLookup.class::isInstance).toList();
+        local.forEach(local.size() == grids.size() ? this::announce : grid -> warnings.accept("also using the local grid " + grid));
+    }
+
+    private void announce(GridLookup local) {
+        warnings.accept("using the local grid " + local);
+    }
+
     /** Returns the space of a listed job. */
     RemoteSpace spaceOf(JobSummary job) throws InterruptedException {
         return Objects.requireNonNull(gridsByJob.get(job.job()))

@@ -54,6 +54,7 @@ public final class JobsCommand extends BaseCommand {
         List<BackgroundRunRegistry.Run> runs = BackgroundRunRegistry.ofThisUser().all().stream()
                 .filter(run -> space == null && run.alive().isPresent())
                 .toList();
+        runs.forEach(run -> run.tracker().ifPresent(network::preferTracker));
         JobListing jobs = jobs(runs);
         List<JobSummary> shown =
                 jobs.all().stream().filter(job -> all || job.isOpen()).toList();
@@ -81,6 +82,7 @@ public final class JobsCommand extends BaseCommand {
     /** Reads the grid's jobs. An unreachable grid is not an error if there are background programs to list. */
     private JobListing jobs(List<BackgroundRunRegistry.Run> runs) throws Exception {
         try (JobSearch search = network.jobs(space, new TimelineAdvisor(new JobTimelines()), this)) {
+            search.announceLocalGrids();
             JobListing jobs = search.listing();
             for (JobSummary job : jobs.all()) {
                 if (!output.json() && (all || job.isOpen())) {

@@ -79,7 +79,7 @@ public final class LogsCommand extends BaseCommand {
             return ExitCode.DONE.number();
         }
         try (JobSearch search = network.jobs(space, JobAdvisor.NONE, this)) {
-            JobSummary chosen = search.listing().named(job);
+            JobSummary chosen = search.choose(job);
             if (task != null
                     && (task < 0 || !chosen.isOpen() && chosen.submitted() >= 0 && task >= chosen.submitted())) {
                 throw new CommandFailedException(

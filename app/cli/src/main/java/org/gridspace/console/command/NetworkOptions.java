@@ -32,6 +32,7 @@ class NetworkOptions extends BindOptions {
                     + " repeated. Default: previously seen members.")
     private List<String> peers = new ArrayList<>();
 
+    private List<TrackerAddress> preferred = List.of();
     private @Nullable GridNetwork network;
 
     /**
@@ -41,7 +42,7 @@ class NetworkOptions extends BindOptions {
     final GridNetwork network() {
         GridNetwork known = network;
         if (known == null) {
-            List<TrackerAddress> addresses = trackers();
+            List<TrackerAddress> addresses = isNamed() ? trackers() : preferred;
             List<HostPort> members = peers.stream()
                     .map(UsageErrors.checking("--peer", Gossip::peer))
                     .toList();
@@ -94,6 +95,16 @@ class NetworkOptions extends BindOptions {
     /** Returns whether a tracker or peer was specified explicitly. */
     boolean isNamed() {
         return !trackers.isEmpty() || !peers.isEmpty();
+    }
+
+    /**
+     * Selects the tracker of a grid that an earlier release has launched, unless the options, a node or credentials select
+     * another grid. Local grids are still found.
+     */
+    final void preferTracker(String address) {
+        if (NodeCard.find().isEmpty() && ProcessCredentials.ofProcess() == null) {
+            preferred = List.of(TrackerAddress.parse(address));
+        }
     }
 
     /** Returns whether any option says which grid is meant. */

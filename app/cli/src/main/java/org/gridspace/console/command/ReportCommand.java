@@ -70,7 +70,7 @@ public final class ReportCommand extends BaseCommand {
             check(file);
         }
         try (JobSearch search = network.jobs(space, JobAdvisor.NONE, this)) {
-            JobSummary chosen = search.listing().named(job);
+            JobSummary chosen = search.choose(job);
             if (chosen.overMillis() >= 0 && chosen.overMillis() < LAST_TIMINGS_MILLIS) {
                 Thread.sleep(LAST_TIMINGS_MILLIS - chosen.overMillis());
             }

@@ -40,7 +40,7 @@ public final class StackCommand extends BaseCommand {
     public Integer call() throws Exception {
         int printed;
         try (JobSearch search = network.jobs(space, JobAdvisor.NONE, this)) {
-            JobSummary chosen = search.listing().named(job);
+            JobSummary chosen = search.choose(job);
             if (!chosen.isOpen()) {
                 throw new CommandFailedException(
                         ExitCode.FAILED,

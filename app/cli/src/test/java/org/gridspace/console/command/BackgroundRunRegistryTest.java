@@ -1,5 +1,6 @@
 package org.gridspace.console.command;
 
+import picocli.CommandLine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -105,5 +106,18 @@ class BackgroundRunRegistryTest {
                 .containsExactly("java", "-Dgridspace.run=" + ID, "-cp", "x", "Main", "run", "a.jar");
         assertThatThrownBy(() -> BackgroundLauncher.command(List.of("java", "M\uFFFDller.jar"), ID))
                 .hasMessageContaining("LC_ALL");
+    }
+
+    @Test
+    void tracker_recordedByThePreviousRelease_isUsedWithoutHidingLocalGrids() throws Exception {
+        BackgroundRunRegistry.Run run = begun().of(ID).orElseThrow();
+        assertThat(run.tracker()).isEmpty();
+        Files.writeString(run.output().resolveSibling(ID + ".tracker"), "127.0.0.1:4999");
+        LookupOptions options = CommandLine.populateCommand(new LookupOptions());
+
+        run.tracker().ifPresent(options::preferTracker);
+
+        assertThat(options.network().trackers()).singleElement().asString().contains("127.0.0.1:4999");
+        assertThat(options.isSpecified()).isFalse();
     }
 }

@@ -81,14 +81,15 @@ class LocalGridsIT {
         Launched first = hanging("first");
         Launched second = hanging("second");
 
-        assertThat(run(0, "jobs")).contains("first", "second").doesNotContain("tracker", "no worker");
-        assertThat(run(0, "stack second")).contains("[second 0 @", "Hanging.stuck(");
+        assertThat(run(0, "jobs")).contains("first", "second", "using the local grid").doesNotContain("tracker", "no worker");
+        assertThat(run(0, "stack second")).contains("[second 0 @", "Hanging.stuck(", "process " + pid(second));
         assertThat(run(2, "workers")).contains("--local", "process " + pid(first), "process " + pid(second));
         assertThat(run(0, "workers --local " + pid(first))).contains("working");
         Launched console = start(null, "console", "--http", "0", "--local", "second");
         console.awaitOut("URL that opens the console");
 
         second.process().destroyForcibly().waitFor();
+        assertThat(console.awaitExit(PATIENCE)).isEqualTo(4);
         assertThat(run(0, "ls local")).contains("using the local grid", "process " + pid(first));
         assertThat(folder.resolve("grids").toFile().list()).hasSize(2);
         assertThat(run(0, "cancel first")).contains("process " + pid(first), "first was cancelled");

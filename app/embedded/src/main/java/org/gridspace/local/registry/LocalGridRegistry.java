@@ -110,6 +110,13 @@ public final class LocalGridRegistry {
         return grids;
     }
 
+    /** Blocks until a grid no longer runs. */
+    public void awaitEnd(LocalGridRecord grid) throws InterruptedException {
+        while (running().stream().anyMatch(current -> current.space().equals(grid.space()))) {
+            TimeUnit.SECONDS.sleep(1);
+        }
+    }
+
     private static Optional<LocalGridRecord> readOrDelete(Path lock) {
         try {
             if (Files.size(lock) == 0) { // its program is about to lock it

@@ -1,5 +1,7 @@
 package org.gridspace.local.inprocess;
 
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.WorkNames;
 import org.junit.jupiter.api.Test;
 import org.gridspace.grid.TaskOutput;
 import java.util.stream.Stream;
@@ -116,5 +118,43 @@ class WorkNamesTest {
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(names(pool).map(its -> its.ofTask(1))).contains("batch with element 13 (13.jpg)"));
             assertThat(NAMED).hasValue(1);
         }
+    }
+
+    private static TaskFuture<Integer> task(int number) {
+        var task = new TaskFuture<Integer>(new Picture(number), Picture.class, Runnable::run);
+        task.submitted(number, null, mayInterrupt -> {});
+        return task;
+    }
+
+    @Test
+    void publicNameOf_jobThatLeavesItsOutput_isEmpty() {
+        var names = new WorkNames();
+        assertThat(names.publicNameOf(task(1))).isEqualTo("1.jpg");
+
+        names.publishOnlyNumbers();
+
+        assertThat(names.publicNameOf(task(1))).isEmpty();
+    }
+
+    @Test
+    void onSlow_manyTasks_asksOnlyThePublishedOnesAndOnlyOnce() {
+        NAMED.set(0);
+        var names = new WorkNames();
+        IntStream.range(0, 64).forEach(number -> names.onSlow(task(number), 0));
+        assertThat(NAMED).hasValue(0);
+
+        assertThat(names.current().tasks()).hasSize(20).isEqualTo(names.current().tasks());
+        assertThat(NAMED).hasValue(20);
+
+        IntStream.range(0, 63).forEach(names::onEnded);
+        assertThat(names.current().ofTask(63)).isEqualTo("task 63 (63.jpg)");
+    }
+
+    @Test
+    void current_onlyQuickBatches_isNone() {
+        var names = new WorkNames();
+        names.onBatchReturned(task(0), 1_000);
+
+        assertThat(names.current()).isEqualTo(JobNames.NONE);
     }
 }

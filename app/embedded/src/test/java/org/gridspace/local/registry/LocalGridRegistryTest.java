@@ -1,5 +1,7 @@
 package org.gridspace.local.registry;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -110,5 +112,16 @@ class LocalGridRegistryTest {
         unwritable.register(() -> GRID).run();
 
         assertThat(unwritable.running()).isEmpty();
+    }
+
+    @Test
+    void awaitEnd_runningGrid_returnsWhenItEnds() throws InterruptedException {
+        Runnable unregister = registry.register(() -> GRID);
+        await().until(() -> !registry.running().isEmpty());
+        CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS).execute(unregister);
+
+        registry.awaitEnd(GRID);
+
+        assertThat(registry.running()).isEmpty();
     }
 }

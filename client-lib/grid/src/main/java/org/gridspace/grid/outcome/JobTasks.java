@@ -376,7 +376,7 @@ public final class JobTasks {
         }
 
         private String name() {
-            return lifecycle.statistics().names().nameOf(submitted.future(), WorkNames.WHOLE);
+            return lifecycle.statistics().names().publicNameOf(submitted.future());
         }
 
         void stopReading() {

@@ -80,10 +80,11 @@ final class JobDetailsWriter {
 
     private CompletableFuture<?> send(TaskCounters.Counts counts, boolean isFinal) {
         JobDetails details = statistics.details(job, counts.unfinished(), isFinal, clock);
-        JobNames current = statistics.names().current();
         JobDetailsEntry ofDetails = details.toEntry();
+        CompletableFuture<?> written = entry.write(ofDetails); // first, because the names may take a while
+        JobNames current = statistics.names().current();
         JobDetailsEntry ofNames = current.toEntry(job, details.writtenMillis());
         isLarge = Objects.requireNonNull(ofDetails.data).length + Objects.requireNonNull(ofNames.data).length > LARGE_BYTES;
-        return current.equals(JobNames.NONE) ? entry.write(ofDetails) : CompletableFuture.allOf(names.write(ofNames), entry.write(ofDetails));
+        return current.equals(JobNames.NONE) ? written : CompletableFuture.allOf(names.write(ofNames), written);
     }
 }

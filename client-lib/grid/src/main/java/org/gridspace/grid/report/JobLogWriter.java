@@ -1,5 +1,6 @@
 package org.gridspace.grid.report;
 
+import org.gridspace.job.ControlEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,11 +24,17 @@ public final class JobLogWriter {
     /** Maximum number of characters in the space, and also in the buffer. */
     static final int MAX_TOTAL_CHARS = 1 << 20;
 
+    /** Maximum number of buffered characters of the console's stacks, which never displace output. */
+    private static final int MAX_STACK_CHARS = 512 << 10;
+
+    private static final long STACK_LEASE_MILLIS = 8_000;
+
     private final @Nullable SpaceClient client;
     private final UUID job;
     private final long leaseMillis;
     private final Deque<String> buffered = new ArrayDeque<>(); // guarded by this, as are the fields below
     private final Deque<WrittenEntry> kept = new ArrayDeque<>();
+    private final StringBuilder stacks = new StringBuilder();
     private int bufferedChars;
     private int charactersKept;
     private long next; // the number of the next line
@@ -55,9 +62,13 @@ public final class JobLogWriter {
         text.lines().forEach(line -> {
             String whole = heading
                     + (line.length() > MAX_ENTRY_CHARS ? line.substring(0, MAX_ENTRY_CHARS) + " …" : line) + "\n";
-            buffered.add(whole);
-            next++;
-            bufferedChars += whole.length();
+            if (!line.startsWith(ControlEntry.STACK_LINE + "-")) {
+                buffered.add(whole);
+                next++;
+                bufferedChars += whole.length();
+            } else if (stacks.length() < MAX_STACK_CHARS) {
+                stacks.append(whole);
+            }
         });
         while (bufferedChars > MAX_TOTAL_CHARS && buffered.size() > 1) {
             bufferedChars -= buffered.remove().length();
@@ -66,7 +77,7 @@ public final class JobLogWriter {
 
     /** Returns whether there are buffered lines to write or leases to renew. */
     synchronized boolean isDue(DualClockTime now) {
-        return !buffered.isEmpty() || !kept.isEmpty() && now.nanosSince(renewed) > leaseMillis * 1_000_000 / 3;
+        return !buffered.isEmpty() || !stacks.isEmpty() || !kept.isEmpty() && now.nanosSince(renewed) > leaseMillis * 1_000_000 / 3;
     }
 
     /** Returns whether any line has been added. */
@@ -83,11 +94,23 @@ public final class JobLogWriter {
         while (client != null && !buffered.isEmpty()) {
             written.add(write(client));
         }
+        while (client != null && !stacks.isEmpty()) {
+            written.add(writeStacks(client));
+        }
         if (now.nanosSince(renewed) > leaseMillis * 1_000_000 / 3) {
             renewed = now;
             kept.forEach(part -> part.lease.thenAccept(lease -> lease.renewAsync(leaseMillis)));
         }
         return CompletableFuture.allOf(written.toArray(CompletableFuture[]::new));
+    }
+
+    private CompletableFuture<?> writeStacks(SpaceClient to) {
+        int end = stacks.indexOf("\n", Math.min(MAX_ENTRY_CHARS, stacks.length()) - 1) + 1;
+        LogEntry entry = LogEntry.template(job);
+        entry.first = LogEntry.NOT_OUTPUT;
+        entry.text = stacks.substring(0, end);
+        stacks.delete(0, end);
+        return to.write(entry, STACK_LEASE_MILLIS);
     }
 
     /** Writes one entry, which either replaces the last entry with a longer one or starts a new one. */

@@ -1,5 +1,6 @@
 package org.gridspace.grid.state;
 
+import java.util.function.Supplier;
 import org.gridspace.grid.naming.ValueNamer;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,22 @@ public final class WorkNames {
     private final Set<Integer> failedTasks = new HashSet<>();
 
     /** @param nanos the start of a running task, or the run time of a finished one */
-    private record Named(int task, String label, long nanos) {}
+    private record Named(int task, Label label, long nanos) {}
+
+    /** A text that is made when it is first needed, and then no longer refers to the work. */
+    private static final class Label {
+        private volatile Supplier<String> source;
+
+        Label(Supplier<String> source) {
+            this.source = source;
+        }
+
+        String text() {
+            String text = source.get();
+            source = () -> text;
+            return text;
+        }
+    }
 
     public void setDescriber(ElementDescriber ofElements) {
         describer = ofElements;
@@ -68,24 +84,37 @@ public final class WorkNames {
 
     /** Returns the name of a task or of an element of its batch, or an empty string. */
     public String nameOf(TaskFuture<?> task, int position) {
-        Object body = task.body();
-        if (body instanceof MapBatch batch) {
-            return position < 0 ? "" : namer.nameOf(batch.elements().get(position));
-        }
-        // Only administrators may see the values of an entry that a consumer has removed.
-        return body == null || task.handlerAttempt() != null ? "" : namer.nameOf(body);
+        return lazyNameOf(task, position).get();
     }
 
-    private String labelOf(TaskFuture<?> task, int position, boolean isNamed) {
+    /** Returns the name of a task for a message that may reach the space, or an empty string. */
+    public String publicNameOf(TaskFuture<?> task) {
+        return publishesNames ? nameOf(task, WHOLE) : "";
+    }
+
+    /** The supplier also works after the task has finished and dropped its body. */
+    private Supplier<String> lazyNameOf(TaskFuture<?> task, int position) {
+        Object body = task.body();
+        if (body instanceof MapBatch batch) {
+            Object element = position < 0 ? null : batch.elements().get(position);
+            return () -> position < 0 ? "" : namer.nameOf(element);
+        }
+        // Only administrators may see the values of an entry that a consumer has removed.
+        return body == null || task.handlerAttempt() != null ? () -> "" : () -> namer.nameOf(body);
+    }
+
+    private Label labelOf(String prefix, TaskFuture<?> task, int position, boolean isNamed) {
         BatchAttempt batch = task.attempt();
         int at = batch != null && batch.count() == 1 ? 0 : position;
-        String name = isNamed && publishesNames ? nameOf(task, at) : "";
+        Supplier<String> name = isNamed && publishesNames ? lazyNameOf(task, at) : () -> "";
         if (batch == null) {
-            return ValueNamer.label("task", task.task(), name);
+            int number = task.task();
+            return new Label(() -> ValueNamer.label("task", number, name.get()));
         }
         ElementDescriber terms = describer;
         long number = batch.index() + Math.max(0, at) + (terms == null ? 0 : terms.firstNumber());
-        return (at == WHOLE ? "batch from " : "") + ValueNamer.label(terms == null ? "element" : terms.noun(), number, name);
+        String noun = terms == null ? "element" : terms.noun();
+        return new Label(() -> (at == WHOLE ? "batch from " : prefix) + ValueNamer.label(noun, number, name.get()));
     }
 
     private static int sizeOf(TaskFuture<?> task) {
@@ -93,14 +122,14 @@ public final class WorkNames {
         return batch == null ? 1 : batch.count();
     }
 
-    /** Records a worker's claim that a task is slow, and that its batch, if any, is at the given position. */
+    /** Records a worker's claim that a task is slow, and that its batch, if any, is at the given position. Never blocks. */
     public void onSlow(TaskFuture<?> task, long position) {
         if (position < 0 || position >= sizeOf(task)) {
             return;
         }
         // A batch that may stop early ends with its slow element, so that its time is that of the element.
         boolean isPart = sizeOf(task) > 1 && !(task.body() instanceof MapBatch batch && batch.mayStopEarly());
-        String label = (isPart ? "batch with " : "") + labelOf(task, (int) position, true);
+        Label label = labelOf(isPart ? "batch with " : "", task, (int) position, true);
         running.merge(
                 task.task(),
                 new Named(task.task(), label, System.nanoTime() - SLOW_NANOS),
@@ -115,7 +144,7 @@ public final class WorkNames {
     public void onBatchReturned(TaskFuture<?> batch, long ranNanos) {
         addIfAmongFirst(batch);
         if (!running.containsKey(batch.task()) && isAmongSlowest(ranNanos)) {
-            keep(new Named(batch.task(), labelOf(batch, WHOLE, ranNanos >= SLOW_NANOS), ranNanos));
+            keep(new Named(batch.task(), labelOf("", batch, WHOLE, ranNanos >= SLOW_NANOS), ranNanos));
         }
     }
 
@@ -129,7 +158,7 @@ public final class WorkNames {
 
     private synchronized void addIfAmongFirst(TaskFuture<?> batch) {
         if (firstBatches.size() < MAX_FIRST_BATCHES) {
-            firstBatches.put(batch.task(), labelOf(batch, WHOLE, false));
+            firstBatches.put(batch.task(), labelOf("", batch, WHOLE, false).text());
             changes.increment();
         }
     }
@@ -154,7 +183,7 @@ public final class WorkNames {
         boolean isInBatch = sizeOf(task) > 1;
         int ofCause = isInBatch && position == WHOLE ? -1 : cause; // such a batch is divided, until one element fails
         if (hasRoom(ofCause) || hasRoomForTask()) {
-            String label = labelOf(task, position, true);
+            String label = labelOf("", task, position, true).text();
             addFailure(task.task(), isInBatch && position != WHOLE ? "batch with " + label : label, ofCause, label);
         }
     }
@@ -197,20 +226,37 @@ public final class WorkNames {
         return changes.sum() + reused.sum();
     }
 
-    /** Returns the current names. The name of slow work replaces that of a failure in the same batch. */
-    public synchronized JobNames current() {
-        Map<Integer, String> tasks = new HashMap<>(failed);
-        for (Named each : slowest) {
-            if (!tasks.containsKey(each.task) || each.nanos >= SLOW_NANOS && !each.label.startsWith("batch from ")) {
-                tasks.put(each.task, each.label);
-            }
-        }
-        firstBatches.forEach(tasks::putIfAbsent);
+    /**
+     * Returns the current names, or none if nothing has been slow, failed or reused. The name of slow work replaces that
+     * of a failure in the same batch. Blocks while slow work is asked for its name.
+     */
+    public JobNames current() {
         long now = System.nanoTime();
-        running.values().stream()
+        List<Named> oldest = running.values().stream()
                 .sorted(Comparator.comparingLong(each -> each.nanos - now))
                 .limit(MAX_TASKS)
-                .forEach(each -> tasks.put(each.task, each.label));
-        return new JobNames(reused.sum(), tasks, causes.stream().map(List::copyOf).toList(), Set.copyOf(failedTasks));
+                .toList();
+        JobNames names;
+        List<Named> finished;
+        Map<Integer, String> first;
+        synchronized (this) {
+            names = new JobNames(
+                    reused.sum(), new HashMap<>(failed), causes.stream().map(List::copyOf).toList(), Set.copyOf(failedTasks));
+            finished = List.copyOf(slowest);
+            first = Map.copyOf(firstBatches);
+        }
+        if (names.equals(JobNames.NONE) && oldest.isEmpty() && finished.stream().allMatch(each -> each.nanos < SLOW_NANOS)) {
+            return JobNames.NONE;
+        }
+        Map<Integer, String> tasks = names.tasks();
+        for (Named each : finished) {
+            String label = each.label.text();
+            if (!tasks.containsKey(each.task) || each.nanos >= SLOW_NANOS && !label.startsWith("batch from ")) {
+                tasks.put(each.task, label);
+            }
+        }
+        first.forEach(tasks::putIfAbsent);
+        oldest.forEach(each -> tasks.put(each.task, each.label.text()));
+        return names;
     }
 }

@@ -1,5 +1,8 @@
 package org.gridspace.grid.report;
 
+import org.gridspace.vocabulary.DualClockTime;
+import org.gridspace.job.LogEntry;
+import org.gridspace.job.ControlEntry;
 import org.gridspace.grid.state.WorkNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -110,6 +113,31 @@ class TaskOutputCollectorTest {
             await().atMost(PATIENCE).until(() -> shown.contains("[job 0 @w] end"));
             collector.stop();
             assertThat(shown).hasSize(11);
+        }
+    }
+
+    @Test
+    void log_megabytesOfStacksForTheConsole_keepsTheOutputAndItsNumbers() throws Exception {
+        var config = new SpaceServerConfig("output", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard());
+        try (SpaceServer server = SpaceServer.start(config);
+                SpaceClient client = SpaceClient.connect(server.address())) {
+            var log = new JobLogWriter(client, job, PATIENCE.toMillis());
+            log.add("0 w ", "before\n");
+            for (int request = 0; request < 3; request++) {
+                log.add("0 w ", (ControlEntry.STACK_LINE + "-10000 " + "x".repeat(1_000) + "\n").repeat(500));
+                log.flush(DualClockTime.now()).get();
+            }
+            log.add("0 w ", "after\n");
+            log.flush(DualClockTime.now()).get();
+
+            LogEntry output = LogEntry.template(job);
+            output.first = 0L;
+            output.text = "0 w before\n0 w after\n";
+            LogEntry stacks = LogEntry.template(job);
+            stacks.first = LogEntry.NOT_OUTPUT;
+            assertThat(client.readIfExists(output, 0).future().get()).isPresent();
+            assertThat(client.readIfExists(stacks, 0).future().get())
+                    .hasValueSatisfying(entry -> assertThat(entry.text).startsWith("0 w Gridspace stack -").endsWith("x\n"));
         }
     }
 }

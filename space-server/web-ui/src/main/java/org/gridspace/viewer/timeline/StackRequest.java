@@ -76,12 +76,13 @@ public final class StackRequest {
         return received;
     }
 
-    /** An entry may repeat the lines of the one before it. */
+    /** An entry of the output may repeat the lines of the one before it. */
     private void read(LogEntry log, Consumer<Stack> receiver) {
         long number = log.first == null ? nextLine : log.first;
         String mark = " " + ControlEntry.STACK_LINE + request + " ";
         for (String line : String.valueOf(log.text).lines().toList()) {
-            int at = number++ < nextLine ? -1 : line.indexOf(mark);
+            int at = number >= 0 && number < nextLine ? -1 : line.indexOf(mark);
+            number++;
             if (at > 0) {
                 add(
                         DeathCertificate.cleaned(line.substring(0, at), at),
