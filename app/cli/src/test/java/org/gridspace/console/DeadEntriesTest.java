@@ -163,7 +163,9 @@ class DeadEntriesTest {
 
         assertThat(run("dead").out()).contains("state=OPEN");
         assertThat(run("read", ORDER, "state=PAID").out()).contains("state=PAID");
-        assertThat(run("why", ORDER, "state=PAID", "amount=9").out()).contains("PAID").doesNotContain("{");
+        assertThat(run("why", ORDER, "state=PAID", "amount=9").out())
+                .contains("PAID")
+                .doesNotContain("{");
         assertThat(listed().get(0).at("/fields/state/name").asText()).isEqualTo("OPEN");
     }
 
@@ -179,7 +181,8 @@ class DeadEntriesTest {
         assertThat(space.contents(ORDERS.where("state").lessThan(State.PAID))).containsExactly(new Order(2));
         assertThat(space.contents(ORDERS.where("state").is(State.PAID))).containsExactly(new Order(3));
         assertThat(run("take", ORDER, "state=PAID").out()).contains("amount=3");
-        assertThat(run("write", ORDER, "amount=int:4", "state=enum:PAID").exitCode()).isZero();
+        assertThat(run("write", ORDER, "amount=int:4", "state=enum:PAID").exitCode())
+                .isZero();
         assertThat(run("take", ORDER, "state=enum:PAID").out()).contains("amount=4");
     }
 

@@ -128,8 +128,12 @@ class HistoryCommandTest {
         JsonNode commit = new ObjectMapper()
                 .readTree(history(ORDER, "id=A-1", "--json").out())
                 .at("/entries/0/events/8");
-        assertThat(Instant.parse(commit.get("time").asText())).isAfter(Instant.now().minus(Duration.ofHours(1)));
-        assertThat(lines(Shipment.class.getName(), "--number", commit.at("/links/0").asText()))
+        assertThat(Instant.parse(commit.get("time").asText()))
+                .isAfter(Instant.now().minus(Duration.ofHours(1)));
+        assertThat(lines(
+                        Shipment.class.getName(),
+                        "--number",
+                        commit.at("/links/0").asText()))
                 .startsWith("Shipment N order=\"A-1\"", "written by shipping, from Order N");
     }
 
@@ -186,7 +190,9 @@ class HistoryCommandTest {
             space.write(new Order("many", "s" + i), TypedSpace.FOREVER);
         }
 
-        assertThat(lines(ORDER, "id=many")).filteredOn(line -> line.startsWith("Order")).hasSize(60);
+        assertThat(lines(ORDER, "id=many"))
+                .filteredOn(line -> line.startsWith("Order"))
+                .hasSize(60);
         assertThat(lines(ORDER, "id=many", "--limit", "30"))
                 .startsWith("Order N id=\"many\" street=\"s30\"")
                 .anyMatch(line -> line.contains("raise --limit"));

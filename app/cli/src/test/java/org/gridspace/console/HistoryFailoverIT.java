@@ -63,7 +63,8 @@ class HistoryFailoverIT {
 
     private String run(String command, String... arguments) {
         return Ran.gridspace(Stream.concat(
-                                Stream.of(command, "--tracker", tracker.address().toString(), "shop"),
+                                Stream.of(
+                                        command, "--tracker", tracker.address().toString(), "shop"),
                                 Stream.of(arguments))
                         .toArray(String[]::new))
                 .out();

@@ -338,7 +338,8 @@ class LenderIT {
         long entry = writeJobEntry();
         String write = "{\"class\":\"" + ControlEntry.class.getName() + "\",\"values\":{\"kind\":\"cancel-job\"}}";
         Browser lender = logIn("attic");
-        for (String path : List.of("entries", "stories", "write", "entries/" + entry + "/take", "entries/" + entry + "/renew")) {
+        for (String path :
+                List.of("entries", "stories", "write", "entries/" + entry + "/take", "entries/" + entry + "/renew")) {
             assertThat(lender.post("/api/spaces/render/" + path, write)).contains("403", "lacks the right 'read'");
         }
         Browser worker = logIn("office");

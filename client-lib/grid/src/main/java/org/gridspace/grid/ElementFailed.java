@@ -1,10 +1,10 @@
 package org.gridspace.grid;
 
-import org.gridspace.grid.naming.ValueNamer;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletionException;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.grid.naming.ValueNamer;
 import org.gridspace.grid.state.FailureCauses;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when an element of a {@link Mapping} has failed. The cause is the function's own exception, with its stack

@@ -1,6 +1,5 @@
 package org.gridspace.grid;
 
-import org.gridspace.grid.state.WorkNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +56,7 @@ import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.grid.state.TaskStatusReader;
 import org.gridspace.grid.state.TaskWindow;
 import org.gridspace.grid.state.TrustedWorkers;
+import org.gridspace.grid.state.WorkNames;
 import org.gridspace.grid.state.WorkerAvailabilityMonitor;
 import org.gridspace.grid.state.WorkerPlacement;
 import org.gridspace.grid.submit.JobDispatchContext;

@@ -1,11 +1,10 @@
 package org.gridspace.grid;
 
-import org.gridspace.grid.naming.ValueNamer;
-import java.util.Map;
-import java.util.HashMap;
 import static org.gridspace.grid.state.TaskWindow.MAX_MAPPING_BYTES;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -28,6 +27,7 @@ import org.gridspace.grid.map.MapResultBuffer;
 import org.gridspace.grid.map.MapWindow;
 import org.gridspace.grid.map.SourceReader;
 import org.gridspace.grid.map.ThreadedSourceReader;
+import org.gridspace.grid.naming.ValueNamer;
 import org.gridspace.grid.result.MapBatchResult;
 import org.gridspace.grid.result.MapBatchResult.Part;
 import org.gridspace.grid.result.ResultRefusedException;
@@ -88,7 +88,7 @@ final class MapRun implements AutoCloseable {
     private @Nullable Object reducer;
 
     private long failedIndex = Long.MAX_VALUE;
-    
+
     private @Nullable IllegalArgumentException unsendable;
     private long resultBytesEach;
     private long done;
@@ -184,7 +184,11 @@ final class MapRun implements AutoCloseable {
 
     private ElementFailed failed(long index, Throwable failure, String note) {
         ElementSlice slice = failedSlices.get(index);
-        return new ElementFailed(index, slice == null ? "" : namer.nameOf(slice.element(index).values().get(0)), failure, note);
+        return new ElementFailed(
+                index,
+                slice == null ? "" : namer.nameOf(slice.element(index).values().get(0)),
+                failure,
+                note);
     }
 
     private void reportIfDue() {
@@ -458,7 +462,9 @@ final class MapRun implements AutoCloseable {
                 && task.certificate().isPresent();
         if (hasDied && plan.delivery() == Delivery.OUTCOMES && ++deaths == MAX_DEATHS) {
             failedSlices.put(slice.index(), slice);
-            throw failed(slice.index(), failure,
+            throw failed(
+                    slice.index(),
+                    failure,
                     "; the mapping was cancelled because " + MAX_DEATHS + " elements have ended their sandbox process");
         } else if (!isOfGrid) { // an exception carries no running time, but it was at most the round trip
             long ranNanos = Math.min(batch.roundTripNanos(), sizer.limitNanos() - 1);

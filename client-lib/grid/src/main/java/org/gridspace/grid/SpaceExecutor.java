@@ -1,6 +1,5 @@
 package org.gridspace.grid;
 
-import org.gridspace.grid.naming.ElementDescriber;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +32,7 @@ import org.gridspace.grid.consume.HandlerTasks;
 import org.gridspace.grid.executor.JdkFutureCommand;
 import org.gridspace.grid.executor.JvmKeepAlive;
 import org.gridspace.grid.executor.WrapperTaskAdvice;
+import org.gridspace.grid.naming.ElementDescriber;
 import org.gridspace.grid.state.BatchAttempt;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.task.GridCallable;
@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link GridExecutor} and the contract of {@code ExecutorService} on top of a {@link JobMaster}.
  * Thread-safe.
  */
-final class SpaceExecutor extends AbstractExecutorService implements GridExecutor, ElementDescriber.Target, Serializable {
+final class SpaceExecutor extends AbstractExecutorService
+        implements GridExecutor, ElementDescriber.Target, Serializable {
     private static final long serialVersionUID = 1L;
     private static final System.Logger LOG = System.getLogger(SpaceExecutor.class.getName());
 

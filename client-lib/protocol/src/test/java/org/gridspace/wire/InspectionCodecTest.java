@@ -66,7 +66,11 @@ class InspectionCodecTest {
                 new Answer.Gone(),
                 new Answer.Time(90_000),
                 new Answer.History(
-                        List.of(new Story(77, 2, true, List.of(CELL, Cell.NULL), List.of(EVENT), 5)), true, 6, 7, false),
+                        List.of(new Story(77, 2, true, List.of(CELL, Cell.NULL), List.of(EVENT), 5)),
+                        true,
+                        6,
+                        7,
+                        false),
                 new Answer.Explanation(
                         WAIT,
                         900,

@@ -172,10 +172,14 @@ class BrowserIT {
         Duration wait = Duration.ofSeconds(30);
         typed.write(new Parcel("A-1007", markup), TypedSpace.FOREVER);
         for (int i = 0; i < 3; i++) {
-            typed.claim(Query.of(Parcel.class), Retry.attempts(3), wait).orElseThrow().retryIn(Duration.ZERO, markup);
+            typed.claim(Query.of(Parcel.class), Retry.attempts(3), wait)
+                    .orElseThrow()
+                    .retryIn(Duration.ZERO, markup);
         }
         assertThat(typed.revive(Query.of(Parcel.class))).isOne();
-        typed.claim(Query.of(Parcel.class), Retry.attempts(3), wait).orElseThrow().commit(List.of(new Receipt(7)));
+        typed.claim(Query.of(Parcel.class), Retry.attempts(3), wait)
+                .orElseThrow()
+                .commit(List.of(new Receipt(7)));
         open("history");
         await(".class", "Parcel");
 
@@ -252,14 +256,17 @@ class BrowserIT {
 
     @Test
     void deadEntries_areFoundFromTheFirstPageAndRetriedByReason() throws Exception {
-        try (SpaceServer depot = SpaceServer.start(
-                        new SpaceServerConfig("depot", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
+        try (SpaceServer depot = SpaceServer.start(new SpaceServerConfig(
+                        "depot", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
                 var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(depot), Identity.ANONYMOUS)) {
             var remote = new RemoteSpace(depot.address());
             Query<Invoice> invoices = Query.of(Invoice.class);
             for (String reason : List.of("<b>no</b> year", "<b>no</b> year", "too late")) {
                 remote.typed().write(new Invoice(1), TypedSpace.FOREVER);
-                remote.typed().claim(invoices, Retry.attempts(1), Duration.ZERO).orElseThrow().reject(reason);
+                remote.typed()
+                        .claim(invoices, Retry.attempts(1), Duration.ZERO)
+                        .orElseThrow()
+                        .reject(reason);
             }
             chromium.open(viewer.unlockedUri().toString());
             assertThat(await("main", "3 dead entries").getText()).doesNotContain("Jobs", "Workers");

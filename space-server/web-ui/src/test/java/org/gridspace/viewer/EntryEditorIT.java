@@ -91,7 +91,9 @@ class EntryEditorIT {
         chromium.await("dialog", "This entry is dead");
         type("amount", "forty");
         type("state", "PAID");
-        chromium.driver().findElement(By.cssSelector("[aria-label='note is null']")).click();
+        chromium.driver()
+                .findElement(By.cssSelector("[aria-label='note is null']"))
+                .click();
         chromium.await("dialog button", "Save and retry").click();
         chromium.await("dialog [role=alert]", "field 'amount'");
         assertThat(chromium.violations()).isEmpty();
@@ -102,10 +104,12 @@ class EntryEditorIT {
         assertThat(space.contents(ORDERS)).containsExactly(new Order(40, null, State.PAID));
         chromium.await("summary", "of 8 columns are hidden").click();
         chromium.await("details button", "Show all").click();
-        chromium.until("the last column", () -> chromium.driver()
-                .findElement(By.cssSelector(".line"))
-                .getDomProperty("textContent")
-                .contains("PAID"));
+        chromium.until(
+                "the last column",
+                () -> chromium.driver()
+                        .findElement(By.cssSelector(".line"))
+                        .getDomProperty("textContent")
+                        .contains("PAID"));
         assertThat(chromium.overflowPixels()).isZero();
         assertThat(chromium.violations()).isEmpty();
     }

@@ -1,12 +1,11 @@
 package org.gridspace.viewer;
 
-import java.util.Set;
-import org.gridspace.grid.naming.JobNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +13,7 @@ import net.jini.core.entry.Entry;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.grid.HostedGrid;
+import org.gridspace.grid.naming.JobNames;
 import org.gridspace.job.JobDetails;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
@@ -70,7 +70,8 @@ class JobPagesIT {
                 1,
                 List.of(new JobDetails.MachineCount("machine" + MARKUP, 1)));
         markupJob = writeJob("name" + MARKUP, "machine" + MARKUP, 40, List.of(failure));
-        write(new JobNames(7, Map.of(0, "slow" + MARKUP), List.of(List.of("element" + MARKUP)), Set.of()).toEntry(markupJob, 1));
+        write(new JobNames(7, Map.of(0, "slow" + MARKUP), List.of(List.of("element" + MARKUP)), Set.of())
+                .toEntry(markupJob, 1));
         LogEntry output = LogEntry.template(markupJob);
         output.first = 0L;
         output.text = "3 00000000 printed" + MARKUP + "\n4 00000000 second line\n";
@@ -241,7 +242,8 @@ class JobPagesIT {
         browser.await("h1", "name" + MARKUP);
         browser.await(".output", "printed" + MARKUP);
         assertThat(browser.await(".failure", "").getText())
-                .contains("Class" + MARKUP, "message" + MARKUP, "trace" + MARKUP, "machine" + MARKUP, "element" + MARKUP);
+                .contains(
+                        "Class" + MARKUP, "message" + MARKUP, "trace" + MARKUP, "machine" + MARKUP, "element" + MARKUP);
         browser.await(".slowest", "slow" + MARKUP);
         browser.await(".progress .legend", "7 reused");
         browser.await(".stream button", "Show as table").click();

@@ -1,8 +1,5 @@
 package org.gridspace.worker;
 
-import org.gridspace.grid.TaskOutput;
-import java.util.stream.Stream;
-import org.gridspace.grid.naming.JobNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.worker.TestGrid.PATIENCE;
@@ -14,10 +11,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gridspace.client.Query;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
+import org.gridspace.grid.TaskOutput;
+import org.gridspace.grid.naming.JobNames;
 import org.gridspace.job.JobDetails;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.StatusEntry;
@@ -132,14 +132,17 @@ class TaskTimingIT {
     /** Keeps the job open until it has details, however quickly its tasks have finished. */
     @Test
     void element_hangsInASandbox_isNamedWhileItHangs() {
-        try (GridExecutor pool = grid.executor("hanging", JobOptions.builder().output(TaskOutput.KEPT).build());
-                Stream<String> results = pool.map(List.of("1", "2", "3", "a", "b", "c"), Work.hangingAtC()).batch(3).stream()) {
+        try (GridExecutor pool = grid.executor(
+                        "hanging", JobOptions.builder().output(TaskOutput.KEPT).build());
+                Stream<String> results =
+                        pool.map(List.of("1", "2", "3", "a", "b", "c"), Work.hangingAtC()).batch(3).stream()) {
             assertThat(results.iterator().next()).isEqualTo("1");
 
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(contents(JobDetailsEntry.template(pool.jobId())).stream()
-                            .flatMap(entry -> JobNames.of(entry).stream())
-                            .map(names -> names.ofTask(1)))
-                    .contains("batch with element 5 (c)"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(contents(JobDetailsEntry.template(pool.jobId())).stream()
+                                    .flatMap(entry -> JobNames.of(entry).stream())
+                                    .map(names -> names.ofTask(1)))
+                            .contains("batch with element 5 (c)"));
         }
     }
 

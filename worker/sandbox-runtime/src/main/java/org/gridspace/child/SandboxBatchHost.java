@@ -1,9 +1,9 @@
 package org.gridspace.child;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.graph.GraphSizeEstimator;
 import org.gridspace.travel.batch.BatchHost;
 import org.gridspace.travel.batch.MapBatch;

@@ -1,7 +1,5 @@
 package org.gridspace.console.command;
 
-import org.gridspace.local.registry.LocalGridRegistry;
-import org.gridspace.failure.GridUnavailable;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Comparator;
@@ -15,10 +13,12 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.failure.GridUnavailable;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.local.registry.LocalGridRegistry;
 import org.gridspace.viewer.GridSpaceDirectory;
 import org.gridspace.viewer.http.ConsoleLoginLink;
 import org.gridspace.viewer.http.ConsoleServer;
@@ -78,10 +78,12 @@ public final class ConsoleCommand extends BaseCommand {
         }
         MetricsToken token = metrics.token();
         int port = PortValidator.check("--http", http);
-        LocalGridLookup chosen = local.finder(network, WaitLimit.standard(), this).localGrid(null);
+        LocalGridLookup chosen =
+                local.finder(network, WaitLimit.standard(), this).localGrid(null);
         if (chosen != null) {
             Identity onlyThisUser = Identity.ANONYMOUS.asPrivate();
-            ConsoleServer own = ConsoleServer.start(GridNetwork.LOOPBACK, port, chosen.consoleSpaces(), onlyThisUser, token);
+            ConsoleServer own =
+                    ConsoleServer.start(GridNetwork.LOOPBACK, port, chosen.consoleSpaces(), onlyThisUser, token);
             CloseOnShutdown.of(own);
             return serve(own, "URL that opens the console: ", () -> {
                 LocalGridRegistry.ofThisUser().awaitEnd(chosen.grid());
@@ -99,7 +101,8 @@ public final class ConsoleCommand extends BaseCommand {
         return serve(console, "URL that also allows changes: ", new CountDownLatch(1)::await);
     }
 
-    private int serve(ConsoleServer console, String linkLabel, ServiceLifecycle.Termination<RuntimeException> end) throws Exception {
+    private int serve(ConsoleServer console, String linkLabel, ServiceLifecycle.Termination<RuntimeException> end)
+            throws Exception {
         return ServiceLifecycle.serve(out(), "console - " + console.uri(), () -> {
             out().println(linkLabel + console.unlockedUri());
             out().flush();

@@ -53,7 +53,8 @@ record FieldArgument(String name, String typeName, String text) {
 
     /** Parses the arguments for an entry or a template, and rejects duplicate field names. */
     static List<FieldArgument> parseAll(List<String> arguments) {
-        return distinct(arguments.stream().map(FieldArgument::parseValueOrConstant).toList());
+        return distinct(
+                arguments.stream().map(FieldArgument::parseValueOrConstant).toList());
     }
 
     private static FieldArgument parseValueOrConstant(String argument) {
@@ -75,8 +76,9 @@ record FieldArgument(String name, String typeName, String text) {
     static EntryType define(String className, List<FieldArgument> fields) {
         for (FieldArgument field : fields) {
             if (field.isConstant()) {
-                throw UsageErrors.of("field '" + field.name() + "' needs a type, as in " + field.name() + "=string:"
-                        + field.text() + ". It cannot be an enum constant until a program has used the class " + className);
+                throw UsageErrors.of(
+                        "field '" + field.name() + "' needs a type, as in " + field.name() + "=string:" + field.text()
+                                + ". It cannot be an enum constant until a program has used the class " + className);
             }
         }
         return UsageErrors.validate(() -> new EntryType(List.of(new EntryType.Level(

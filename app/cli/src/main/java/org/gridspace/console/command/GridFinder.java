@@ -122,8 +122,8 @@ final class GridFinder {
     }
 
     private LocalGridLookup named(String typed) {
-        List<LocalGridLookup> matches = running(
-                its -> its.id().equals(typed) || Long.toString(its.grid().process()).equals(typed));
+        List<LocalGridLookup> matches = running(its ->
+                its.id().equals(typed) || Long.toString(its.grid().process()).equals(typed));
         if (!matches.isEmpty()) {
             return only(matches);
         }

@@ -91,7 +91,8 @@ public final class HistoryCommand extends BaseCommand {
             var pages = new ArrayList<>(List.of(page));
             while (page.answer().hasOlder() && pages.size() * Question.History.MOST_STORIES < limit) {
                 List<Story> stories = page.answer().stories();
-                page = read(sight.space(), filter, stories.get(stories.size() - 1).entry() - 1);
+                page = read(
+                        sight.space(), filter, stories.get(stories.size() - 1).entry() - 1);
                 pages.add(page);
             }
             new HistoryPrinter(pages, limit).print(out(), output.json());

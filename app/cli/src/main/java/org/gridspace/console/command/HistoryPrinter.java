@@ -53,7 +53,8 @@ final class HistoryPrinter {
             Json.print(
                     out,
                     Json.object(
-                            "entries", entries.stream().map(HistoryPrinter::json).toList(),
+                            "entries",
+                                    entries.stream().map(HistoryPrinter::json).toList(),
                             "hasOlder", hasOlder,
                             "since", instant(last.sinceMillis()),
                             "showsRemovedValues", last.showsRemoved()));
@@ -98,7 +99,10 @@ final class HistoryPrinter {
                         "text", line.says(),
                         "client", line.client(),
                         "reason", line.reason(),
-                        "links", line.links().stream().map(StoryTeller.Link::entry).toList()))
+                        "links",
+                                line.links().stream()
+                                        .map(StoryTeller.Link::entry)
+                                        .toList()))
                 .toList();
         return Json.object(
                 "number", story.entry(),
@@ -121,7 +125,9 @@ final class HistoryPrinter {
             fields.putAll(FieldValueTextConverter.describe(new PackedEntry(type, PackedFields.pack(values))));
             for (int i = 0; i < values.length; i++) {
                 if (values[i] == null && cells.get(i).shown() != null) {
-                    fields.put(type.fields().get(i).name(), FieldValueFormat.of(cells.get(i)).text() + "…");
+                    fields.put(
+                            type.fields().get(i).name(),
+                            FieldValueFormat.of(cells.get(i)).text() + "…");
                 }
             }
         }

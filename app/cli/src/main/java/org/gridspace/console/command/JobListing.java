@@ -1,7 +1,5 @@
 package org.gridspace.console.command;
 
-import org.gridspace.viewer.model.TimelineAdvisor;
-import org.gridspace.viewer.timeline.FailureList;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +26,8 @@ import org.gridspace.viewer.model.JobInspector;
 import org.gridspace.viewer.model.JobSummary;
 import org.gridspace.viewer.model.SpaceDirectory;
 import org.gridspace.viewer.model.SpaceJobs;
+import org.gridspace.viewer.model.TimelineAdvisor;
+import org.gridspace.viewer.timeline.FailureList;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a snapshot of the jobs of a grid, oldest first, and finds a job by name or ID prefix. Immutable. */
@@ -103,7 +103,9 @@ final class JobListing {
     /** Returns one line for each cause of a job's failures, which names the first tasks or elements. */
     static List<String> failuresOf(JobSummary job, JobSearch search) throws InterruptedException {
         try {
-            return job.work().failed() <= 0 ? List.of() : FailureList.linesOf(search.spaceOf(job), TimelineAdvisor.facts(job));
+            return job.work().failed() <= 0
+                    ? List.of()
+                    : FailureList.linesOf(search.spaceOf(job), TimelineAdvisor.facts(job));
         } catch (GridException e) { // a job is worth showing without them
             return List.of();
         }

@@ -82,8 +82,12 @@ final class JobSearch implements AutoCloseable {
 
     /** Says which local grids have been read, and whether they are the only ones. */
     void announceLocalGrids() {
-        List<GridLookup> local = grids.stream().filter(LocalGridLookup.class::isInstance).toList();
-        local.forEach(local.size() == grids.size() ? this::announce : grid -> warnings.accept("also using the local grid " + grid));
+        List<GridLookup> local =
+                grids.stream().filter(LocalGridLookup.class::isInstance).toList();
+        local.forEach(
+                local.size() == grids.size()
+                        ? this::announce
+                        : grid -> warnings.accept("also using the local grid " + grid));
     }
 
     private void announce(GridLookup local) {

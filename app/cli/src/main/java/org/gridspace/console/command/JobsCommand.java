@@ -1,7 +1,7 @@
 package org.gridspace.console.command;
 
-import java.util.ArrayList;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -86,7 +86,8 @@ public final class JobsCommand extends BaseCommand {
             JobListing jobs = search.listing();
             for (JobSummary job : jobs.all()) {
                 if (!output.json() && (all || job.isOpen())) {
-                    JobListing.failuresOf(job, search).forEach(line -> failures.add(jobs.shortId(job) + " " + job.name() + ": " + line));
+                    JobListing.failuresOf(job, search)
+                            .forEach(line -> failures.add(jobs.shortId(job) + " " + job.name() + ": " + line));
                 }
             }
             return jobs;

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-
 import java.util.Map;
 import org.gridspace.cache.SavedFailure;
 import org.gridspace.cache.SavedFailure.Key;
@@ -77,7 +76,9 @@ public final class ReplayCommand extends BaseCommand {
             Map<String, String> saved = failure.description();
             String job = saved.getOrDefault(Key.JOB_NAME.name(), "");
             err().println("gridspace replay: running "
-                    + saved.getOrDefault(Key.WHAT.name(), "").replaceFirst("^Element", "element").replaceFirst("^Task", "task")
+                    + saved.getOrDefault(Key.WHAT.name(), "")
+                            .replaceFirst("^Element", "element")
+                            .replaceFirst("^Task", "task")
                     + " of " + DeathCertificate.cleaned(job, job.length()) + " without a sandbox"
                     + (debugger == null
                             ? ""

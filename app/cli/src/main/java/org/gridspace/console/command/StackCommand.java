@@ -47,7 +47,11 @@ public final class StackCommand extends BaseCommand {
                         "job " + chosen.name() + " has finished; for its output, use `gridspace logs`");
             }
             printed = StackRequest.ofAll()
-                    .send(search.spaceOf(chosen).typed(), chosen.job(), chosen.running(), stack -> print(chosen.name(), stack));
+                    .send(
+                            search.spaceOf(chosen).typed(),
+                            chosen.job(),
+                            chosen.running(),
+                            stack -> print(chosen.name(), stack));
         }
         if (printed == 0) {
             throw new CommandFailedException(

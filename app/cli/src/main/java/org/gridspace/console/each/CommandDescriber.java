@@ -1,14 +1,14 @@
 package org.gridspace.console.each;
 
 import java.io.IOException;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import org.gridspace.task.GridFile;
-import org.gridspace.grid.GridExecutor;
-import org.gridspace.grid.naming.ElementDescriber;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.naming.ElementDescriber;
+import org.gridspace.task.GridFile;
+import org.jspecify.annotations.Nullable;
 
 /** Shows the elements of {@code each} to inspection clients as commands, which fail by their exit codes. Stateless. */
 final class CommandDescriber implements ElementDescriber {

@@ -1,6 +1,5 @@
 package org.gridspace.console.each;
 
-import org.gridspace.grid.naming.ValueNamer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
@@ -25,6 +24,7 @@ import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.Mapping;
 import org.gridspace.grid.Outcome;
+import org.gridspace.grid.naming.ValueNamer;
 import org.gridspace.task.GridFile;
 import org.gridspace.task.GridFunction;
 import org.jspecify.annotations.Nullable;

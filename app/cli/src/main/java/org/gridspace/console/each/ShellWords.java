@@ -28,9 +28,10 @@ final class ShellWords {
             + "|\\{(\\d{1,9})\\.\\.(\\d{1,9})(?:\\.\\.\\d++)?}|\\{([a-zA-Z])\\.\\.([a-zA-Z])}|\\{([^{},]*+,[^{}]*+)}");
 
     /** The keywords that are also usual names of folders, each after the text that makes it a keyword. */
-private static final Pattern KEYWORD = Pattern.compile("(\\b(?:for|select|case) ++\\S++\\s++(?=in)|[;&\\n][ \\t]*+(?=done))(?:in|done)(?![^\\s;|&<>)])");
+    private static final Pattern KEYWORD = Pattern.compile(
+            "(\\b(?:for|select|case) ++\\S++\\s++(?=in)|[;&\\n][ \\t]*+(?=done))(?:in|done)(?![^\\s;|&<>)])");
 
-private static final Pattern BRACED = Pattern.compile("\\$\\{(\\w++)}");
+    private static final Pattern BRACED = Pattern.compile("\\$\\{(\\w++)}");
     private static final int MAX_READINGS = 10_000;
 
     private ShellWords() {}
@@ -42,18 +43,21 @@ private static final Pattern BRACED = Pattern.compile("\\$\\{(\\w++)}");
 
     /** Returns the words, also those inside quotes, and the values in those that look like {@code --input=FILE}. */
     static Stream<String> of(String line) {
-String text = KEYWORD.matcher(line).replaceAll("$1");
-return Stream.concat(expand(wordsOf(text)), expand(QUOTE.splitAsStream(text)).filter(ShellWords::isNoFolder)).distinct();
-}
+        String text = KEYWORD.matcher(line).replaceAll("$1");
+        return Stream.concat(
+                        expand(wordsOf(text)), expand(QUOTE.splitAsStream(text)).filter(ShellWords::isNoFolder))
+                .distinct();
+    }
 
-private static Stream<String> expand(Stream<String> words) {
-return words.distinct()
-.flatMap(word -> addReadings(word, new LinkedHashSet<>()).stream())
-.flatMap(word -> Stream.of(word, word.substring(word.indexOf('=') + 1)))
-.flatMap(word -> Stream.of(word, withValues(VARIABLE, word)))
-.flatMap(word -> Stream.concat(Stream.of(word), SEPARATOR.splitAsStream(word).filter(ShellWords::isNoFolder)))
-.map(word -> word.startsWith("~/") ? UserFolder.base() + word.substring(1) : word);
-}
+    private static Stream<String> expand(Stream<String> words) {
+        return words.distinct()
+                .flatMap(word -> addReadings(word, new LinkedHashSet<>()).stream())
+                .flatMap(word -> Stream.of(word, word.substring(word.indexOf('=') + 1)))
+                .flatMap(word -> Stream.of(word, withValues(VARIABLE, word)))
+                .flatMap(word -> Stream.concat(
+                        Stream.of(word), SEPARATOR.splitAsStream(word).filter(ShellWords::isNoFolder)))
+                .map(word -> word.startsWith("~/") ? UserFolder.base() + word.substring(1) : word);
+    }
 
     /** A mere part of a word, as in {@code PATH=/opt/bin:/usr/bin}, should not make the cache read a whole folder. */
     private static boolean isNoFolder(String name) {

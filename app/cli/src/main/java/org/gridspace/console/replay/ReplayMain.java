@@ -1,9 +1,8 @@
 package org.gridspace.console.replay;
 
-import org.gridspace.grid.naming.OwnFrames;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import org.gridspace.cache.SavedFailure;
 import org.gridspace.cache.SavedFailure.Key;
 import org.gridspace.child.UnconfinedJob;
+import org.gridspace.grid.naming.OwnFrames;
 import org.gridspace.task.TaskHost;
 import org.gridspace.travel.batch.MapBatch;
 

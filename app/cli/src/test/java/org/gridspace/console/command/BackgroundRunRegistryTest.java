@@ -1,6 +1,5 @@
 package org.gridspace.console.command;
 
-import picocli.CommandLine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import org.gridspace.disk.Os;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class BackgroundRunRegistryTest {
     private static final UUID ID = UUID.fromString("3f2a91c0-0000-4000-8000-000000000001");

@@ -1,21 +1,22 @@
 package org.gridspace.console.each;
 
-import org.junit.jupiter.api.Test;
-import org.gridspace.job.StatusEntry;
-import java.util.Set;
-import org.gridspace.client.Query;
-import java.util.Map;
-import java.util.List;
-import org.gridspace.grid.naming.JobNames;
-import org.gridspace.job.JobDetailsEntry;
-import org.gridspace.job.JobDetails;
-import org.gridspace.grid.GridExecutor;
-import org.gridspace.job.ElementCountEntry;
-import java.time.Duration;
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.gridspace.client.Query;
 import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.naming.JobNames;
+import org.gridspace.job.ElementCountEntry;
+import org.gridspace.job.JobDetails;
+import org.gridspace.job.JobDetailsEntry;
+import org.gridspace.job.StatusEntry;
+import org.junit.jupiter.api.Test;
 
 class CommandDescriberTest {
     private static final ShellCommand.Settings ONCE = new ShellCommand.Settings(1, 0, Map.of());
@@ -29,19 +30,27 @@ class CommandDescriberTest {
     @Test
     void command_exitsWithAnError_isAFailureOfTheJobAndStillAResult() {
         String failing = "seq 9999; echo broken >&2; exit 3";
-        List<ShellCommand> commands = List.of(new ShellCommand(1, "true", null, null, ONCE), new ShellCommand(2, failing, null, null, ONCE));
+        List<ShellCommand> commands =
+                List.of(new ShellCommand(1, "true", null, null, ONCE), new ShellCommand(2, failing, null, null, ONCE));
         try (Grid grid = Grid.inProcess();
                 GridExecutor pool = grid.executor("each")) {
             CommandDescriber.install(pool);
 
-            assertThat(pool.map(commands, ShellCommand::run).batch(1).toList()).extracting(ShellCommand.Result::exitCode).containsExactly(0, 3);
+            assertThat(pool.map(commands, ShellCommand::run).batch(1).toList())
+                    .extracting(ShellCommand.Result::exitCode)
+                    .containsExactly(0, 3);
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 List<JobDetailsEntry> entries = contents(grid, JobDetailsEntry.template(pool.jobId()));
                 assertThat(entries.stream().flatMap(entry -> JobNames.of(entry).stream()))
-                        .anyMatch(names -> names.ofCause(0).equals(List.of("command 2 (" + failing + ")")) && names.failedTasks().equals(Set.of(1)));
-                assertThat(entries.stream().flatMap(entry -> JobDetails.of(entry).stream()).flatMap(details -> details.failures().stream()))
-                        .anyMatch(cause -> cause.className().equals("exit code 3") && cause.stackTrace().endsWith("9999\nbroken\n"));
-                assertThat(contents(grid, new ElementCountEntry())).anyMatch(counts -> counts.returned == 1 && counts.failed == 1);
+                        .anyMatch(names -> names.ofCause(0).equals(List.of("command 2 (" + failing + ")"))
+                                && names.failedTasks().equals(Set.of(1)));
+                assertThat(entries.stream()
+                                .flatMap(entry -> JobDetails.of(entry).stream())
+                                .flatMap(details -> details.failures().stream()))
+                        .anyMatch(cause -> cause.className().equals("exit code 3")
+                                && cause.stackTrace().endsWith("9999\nbroken\n"));
+                assertThat(contents(grid, new ElementCountEntry()))
+                        .anyMatch(counts -> counts.returned == 1 && counts.failed == 1);
                 assertThat(contents(grid, StatusEntry.template(pool.jobId()))).anyMatch(status -> status.failed == 1);
             });
         }

@@ -43,14 +43,16 @@ class ShellWordsTest {
                 .contains("N", "L", "R", "A");
     }
 
-@Test
-void of_keywords_countOnlyWhereTheyAreArguments() {
-assertThat(ShellWords.of("for x in a; do case $x in *) :;; esac; done <list")).contains("a", "list").doesNotContain("in", "done");
-assertThat(ShellWords.of("for x in in; do ls done; done")).contains("in", "done");
-}
+    @Test
+    void of_keywords_countOnlyWhereTheyAreArguments() {
+        assertThat(ShellWords.of("for x in a; do case $x in *) :;; esac; done <list"))
+                .contains("a", "list")
+                .doesNotContain("in", "done");
+        assertThat(ShellWords.of("for x in in; do ls done; done")).contains("in", "done");
+    }
 
-@Test
-void of_argumentThatLooksLikeAVariable_isNoFolder() {
-assertThat(ShellWords.of("touch out/'$HOME'.up")).doesNotContain(System.getenv("HOME"));
-}
+    @Test
+    void of_argumentThatLooksLikeAVariable_isNoFolder() {
+        assertThat(ShellWords.of("touch out/'$HOME'.up")).doesNotContain(System.getenv("HOME"));
+    }
 }

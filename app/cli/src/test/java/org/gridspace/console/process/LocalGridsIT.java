@@ -81,7 +81,9 @@ class LocalGridsIT {
         Launched first = hanging("first");
         Launched second = hanging("second");
 
-        assertThat(run(0, "jobs")).contains("first", "second", "using the local grid").doesNotContain("tracker", "no worker");
+        assertThat(run(0, "jobs"))
+                .contains("first", "second", "using the local grid")
+                .doesNotContain("tracker", "no worker");
         assertThat(run(0, "stack second")).contains("[second 0 @", "Hanging.stuck(", "process " + pid(second));
         assertThat(run(2, "workers")).contains("--local", "process " + pid(first), "process " + pid(second));
         assertThat(run(0, "workers --local " + pid(first))).contains("working");

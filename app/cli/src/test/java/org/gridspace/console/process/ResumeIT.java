@@ -220,7 +220,8 @@ class ResumeIT {
         Path source = copy("Failing.java");
         String original = Files.readString(source);
         Ended failed = run("run", "--launch-with", "sh", "--slots", "1", "Failing.java");
-        Matcher hint = Pattern.compile("\\[failing] Element 90 (?:\\(.*\\) )?failed on \\S+\\. To reproduce: gridspace replay (\\S+)")
+        Matcher hint = Pattern.compile(
+                        "\\[failing] Element 90 (?:\\(.*\\) )?failed on \\S+\\. To reproduce: gridspace replay (\\S+)")
                 .matcher(failed.err());
         assertThat(hint.find()).as(failed.err()).isTrue();
         String id = hint.group(1);

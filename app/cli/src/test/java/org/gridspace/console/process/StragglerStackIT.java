@@ -43,7 +43,10 @@ class StragglerStackIT {
                 Browser browser = Browser.start();
                 ConsoleServer console = consoleOf(grid)) {
             try {
-                DaemonThreads.start("mapping", new FutureTask<>(() -> pool.map(files, Thumbnails::scale).toList()));
+                DaemonThreads.start(
+                        "mapping",
+                        new FutureTask<>(
+                                () -> pool.map(files, Thumbnails::scale).toList()));
                 browser.open(console.uri() + "/#jobs/" + pool.jobId());
                 browser.await(CARD, "gridspace stack");
 

@@ -1,11 +1,7 @@
 package org.gridspace.local.cache;
 
-import org.gridspace.client.Query;
-import org.gridspace.grid.naming.JobNames;
-import org.gridspace.job.JobDetailsEntry;
-import java.time.Duration;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.File;
 import java.io.IOException;
@@ -18,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -34,11 +31,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.gridspace.client.Query;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.grid.Outcome;
+import org.gridspace.grid.naming.JobNames;
+import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.local.cache.CacheRuns.Program;
 import org.gridspace.local.cache.CacheRuns.Run;
 import org.gridspace.task.GridCallable;
@@ -129,7 +129,10 @@ class ResultReuseTest {
             List<Long> all = squares(numbers(40)).run(pool);
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 try (var entries = grid.typedSpace().contents(Query.like(JobDetailsEntry.template(pool.jobId())))) {
-                    assertThat(entries.flatMap(entry -> JobNames.of(entry).stream()).map(JobNames::reused).toList()).contains(30L);
+                    assertThat(entries.flatMap(entry -> JobNames.of(entry).stream())
+                                    .map(JobNames::reused)
+                                    .toList())
+                            .contains(30L);
                 }
             });
             return all;

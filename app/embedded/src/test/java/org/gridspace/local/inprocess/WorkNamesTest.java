@@ -1,28 +1,29 @@
 package org.gridspace.local.inprocess;
 
-import org.gridspace.grid.state.TaskFuture;
-import org.gridspace.grid.state.WorkNames;
-import org.junit.jupiter.api.Test;
-import org.gridspace.grid.TaskOutput;
-import java.util.stream.Stream;
-import org.gridspace.client.Query;
-import org.gridspace.grid.Mapping;
-import java.util.List;
-import org.gridspace.grid.JobOptions;
-import org.gridspace.grid.naming.JobNames;
-import org.gridspace.job.JobDetailsEntry;
-import java.util.stream.IntStream;
-import org.gridspace.grid.GridExecutor;
-import org.gridspace.task.GridCallable;
-import org.gridspace.grid.ElementFailed;
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.gridspace.client.Query;
+import org.gridspace.grid.ElementFailed;
 import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
+import org.gridspace.grid.Mapping;
+import org.gridspace.grid.TaskOutput;
+import org.gridspace.grid.naming.JobNames;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.WorkNames;
+import org.gridspace.job.JobDetailsEntry;
+import org.gridspace.task.GridCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Tasks of an in-process grid share the static fields of this class with the tests. */
 class WorkNamesTest {
@@ -72,17 +73,21 @@ class WorkNamesTest {
     }
 
     private void awaitFailure(GridExecutor pool, String label) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(names(pool).flatMap(its -> its.ofCause(0).stream())).contains(label));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(names(pool).flatMap(its -> its.ofCause(0).stream()))
+                        .contains(label));
     }
 
     @Test
     void elementFailed_listAndStream_nameTheElement() {
         try (GridExecutor pool = grid.executor("names")) {
             for (boolean isStream : List.of(false, true)) {
-                Mapping<Integer> mapping = pool.map(pictures(100), WorkNamesTest::failAt77).batch(10);
+                Mapping<Integer> mapping =
+                        pool.map(pictures(100), WorkNamesTest::failAt77).batch(10);
 
                 assertThatExceptionOfType(ElementFailed.class)
-                        .isThrownBy(() -> assertThat(isStream ? mapping.stream().toList() : mapping.toList()).isEmpty())
+                        .isThrownBy(() -> assertThat(isStream ? mapping.stream().toList() : mapping.toList())
+                                .isEmpty())
                         .withMessageStartingWith("element 77 (77.jpg) failed")
                         .matches(failed -> failed.name().equals("77.jpg"));
             }
@@ -101,7 +106,8 @@ class WorkNamesTest {
 
     @Test
     void task_ofJobThatLeavesItsOutput_isPublishedWithoutItsName() {
-        try (GridExecutor pool = grid.executor("names", JobOptions.builder().output(TaskOutput.LEFT).build())) {
+        try (GridExecutor pool = grid.executor(
+                "names", JobOptions.builder().output(TaskOutput.LEFT).build())) {
             assertThat(pool.submit(new Picture(77)).toCompletableFuture()).failsWithin(PATIENCE);
 
             awaitFailure(pool, "task 0");
@@ -115,7 +121,9 @@ class WorkNamesTest {
                 Stream<Integer> results = pool.map(pictures(50), WorkNamesTest::hangAt13).batch(10).stream()) {
             assertThat(results.iterator().next()).isZero();
 
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(names(pool).map(its -> its.ofTask(1))).contains("batch with element 13 (13.jpg)"));
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(names(pool).map(its -> its.ofTask(1)))
+                            .contains("batch with element 13 (13.jpg)"));
             assertThat(NAMED).hasValue(1);
         }
     }
@@ -143,7 +151,9 @@ class WorkNamesTest {
         IntStream.range(0, 64).forEach(number -> names.onSlow(task(number), 0));
         assertThat(NAMED).hasValue(0);
 
-        assertThat(names.current().tasks()).hasSize(20).isEqualTo(names.current().tasks());
+        assertThat(names.current().tasks())
+                .hasSize(20)
+                .isEqualTo(names.current().tasks());
         assertThat(NAMED).hasValue(20);
 
         IntStream.range(0, 63).forEach(names::onEnded);

@@ -1,7 +1,5 @@
 package org.gridspace.local.registry;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridNetwork;
@@ -72,12 +72,13 @@ class LocalGridRegistryTest {
         file(killed + ".grid", "");
         file(killed + ".new", "");
         UUID foreign = UUID.randomUUID();
-        List<Path> kept = List.of(file("notes.lock", "1"), file(foreign + ".lock", "mine"), file(foreign + ".grid", ""));
+        List<Path> kept =
+                List.of(file("notes.lock", "1"), file(foreign + ".lock", "mine"), file(foreign + ".grid", ""));
 
         registry.register(() -> GRID).run();
 
         await().untilAsserted(
-                () -> assertThat(OwnFolders.find(folder(), ".*")).containsExactlyInAnyOrderElementsOf(kept));
+                        () -> assertThat(OwnFolders.find(folder(), ".*")).containsExactlyInAnyOrderElementsOf(kept));
     }
 
     @Test

@@ -36,6 +36,7 @@ public final class Session {
     final Name name;
     /** Whether the space has already opened this session for a task. It closes without waiting for requests. */
     final boolean isScoped;
+
     volatile String program = ""; // see ClientName.introduceAs
 
     final RegistrationHandover handover;

@@ -70,7 +70,14 @@ public final class JobConnection {
         this.leases = new JobLeaseRenewer(client, id, job.leaseMillis(), this::reportOutage);
         this.results = new ResultCollector(client, id, job.name(), listener::onResult, this::onFailure);
         this.output = new TaskOutputCollector(
-                client, id, job.name(), job.options(), job.lifecycle()::future, job.lifecycle().statistics().names(), job.standardError(), log);
+                client,
+                id,
+                job.name(),
+                job.options(),
+                job.lifecycle()::future,
+                job.lifecycle().statistics().names(),
+                job.standardError(),
+                log);
         this.status = new JobStatusReporter(client, job, log, listener::onCancelled);
         this.keys = new JobKeyResponder(client, id, job.trusted(), threads);
     }

@@ -1,7 +1,7 @@
 package org.gridspace.grid.naming;
 
-import org.jspecify.annotations.Nullable;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Describes the elements of a job that has its own terms for them, as {@code gridspace each} has. Thread-safe. */
 public interface ElementDescriber {

@@ -1,21 +1,21 @@
 package org.gridspace.grid.naming;
 
-import java.io.IOException;
-import java.util.UUID;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import org.gridspace.job.JobDetailsEntry;
-import java.util.HashSet;
-import java.util.HashMap;
-import org.gridspace.failure.DeathCertificate;
-import java.util.ArrayList;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.job.JobDetailsEntry;
 
 /**
  * The names of a job's slow and failed work, and what else only its master can say about the results. It is stored as a

@@ -1,22 +1,22 @@
 package org.gridspace.grid.naming;
 
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
-import java.util.Set;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.concurrent.ExecutionException;
-import org.gridspace.failure.DeathCertificate;
-import org.gridspace.common.DaemonThreads;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.Collection;
-import java.util.ArrayList;
 import java.lang.reflect.Array;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.failure.DeathCertificate;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a user's object into one short line that is safe to print, whatever its {@code toString()} does. Thread-safe. */
 public final class ValueNamer {

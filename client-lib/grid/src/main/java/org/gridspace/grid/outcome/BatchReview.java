@@ -1,16 +1,17 @@
 package org.gridspace.grid.outcome;
 
-import org.gridspace.grid.state.WorkNames;
-import org.gridspace.grid.state.TaskFuture;
-import org.gridspace.job.ResultEntry;
-import java.util.Objects;
-import org.gridspace.grid.result.MapBatchResult;
 import java.util.List;
-import org.gridspace.grid.state.JobLifecycle;
-import org.gridspace.grid.state.FailureCauses;
+import java.util.Objects;
 import org.gridspace.grid.naming.ElementDescriber;
-import org.gridspace.grid.state.BatchAttempt;
+import org.gridspace.grid.result.MapBatchResult;
 import org.gridspace.grid.result.MapBatchResult.Part;
+import org.gridspace.grid.state.BatchAttempt;
+import org.gridspace.grid.state.FailureCauses;
+import org.gridspace.grid.state.JobLifecycle;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.WorkNames;
+import org.gridspace.job.ResultEntry;
+
 /** Records the failures and the run time in the value that a batch has returned. Stateless. */
 final class BatchReview {
     private BatchReview() {}
@@ -21,12 +22,19 @@ final class BatchReview {
         WorkNames names = job.statistics().names();
         FailureCauses causes = job.statistics().failures();
         ElementDescriber describer = names.describer();
-        MapBatchResult reply = MapBatchResult.parse(items, 0, batch == null ? Integer.MAX_VALUE : batch.count(), describer == null, false);
+        MapBatchResult reply = MapBatchResult.parse(
+                items, 0, batch == null ? Integer.MAX_VALUE : batch.count(), describer == null, false);
         if (reply == null) {
             return;
         }
-        List<Part> failed = reply.parts().stream().filter(part -> part.failure() != null).toList();
-        List<Integer> found = causes.addElements(future.task(), result, failed.stream().map(part -> Objects.requireNonNull(part.failure())).toList());
+        List<Part> failed =
+                reply.parts().stream().filter(part -> part.failure() != null).toList();
+        List<Integer> found = causes.addElements(
+                future.task(),
+                result,
+                failed.stream()
+                        .map(part -> Objects.requireNonNull(part.failure()))
+                        .toList());
         if (batch == null) { // the program has submitted the batch through an executor of its own
             return;
         }
@@ -37,7 +45,8 @@ final class BatchReview {
         boolean hasFailed = false;
         for (Part part : reply.parts()) {
             for (int i = 0; describer != null && i < part.values().size(); i++) {
-                ElementDescriber.Failure failure = describer.failureIn(part.values().get(i));
+                ElementDescriber.Failure failure =
+                        describer.failureIn(part.values().get(i));
                 if (failure != null) {
                     hasFailed = true;
                     job.elements().onFailureReturned();

@@ -1,6 +1,5 @@
 package org.gridspace.grid.outcome;
 
-import org.gridspace.grid.naming.ValueNamer;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +32,7 @@ import org.gridspace.disk.PathFingerprint;
 import org.gridspace.disk.TreeDeleter;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.WorkerLost;
+import org.gridspace.grid.naming.ValueNamer;
 import org.gridspace.grid.result.MapBatchResult;
 import org.gridspace.grid.state.BatchAttempt;
 import org.gridspace.grid.state.FailureCauses;
@@ -116,7 +116,9 @@ public final class FailureSaver {
             SubmittedTask task, PackedTask packed, CapturedValueStore captured, Failed failed, String machine) {
         BatchAttempt batch = task.future().attempt();
         String name = job.lifecycle().statistics().names().nameOf(task.future(), failed.position);
-        String what = batch == null ? ValueNamer.label("Task", task.number(), name) : ValueNamer.label("Element", batch.index() + failed.position, name);
+        String what = batch == null
+                ? ValueNamer.label("Task", task.number(), name)
+                : ValueNamer.label("Element", batch.index() + failed.position, name);
         String headline = what + " failed" + (machine.isEmpty() ? "" : " on " + machine);
         SavedFailure saved = null;
         try {

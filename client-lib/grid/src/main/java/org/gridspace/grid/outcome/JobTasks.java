@@ -1,6 +1,5 @@
 package org.gridspace.grid.outcome;
 
-import org.gridspace.grid.state.WorkNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +32,7 @@ import org.gridspace.grid.state.TaskCounters;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.grid.state.TaskStatusReader;
 import org.gridspace.grid.state.TrustedWorkers;
+import org.gridspace.grid.state.WorkNames;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;

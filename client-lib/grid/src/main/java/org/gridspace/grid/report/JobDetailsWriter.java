@@ -1,13 +1,13 @@
 package org.gridspace.grid.report;
 
 import java.util.Objects;
-import org.gridspace.grid.naming.JobNames;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClockEstimate;
+import org.gridspace.grid.naming.JobNames;
 import org.gridspace.grid.state.JobStatistics;
 import org.gridspace.grid.state.TaskCounters;
 import org.gridspace.job.JobDetails;
@@ -56,7 +56,9 @@ final class JobDetailsWriter {
             return false;
         }
         long nanos = now.nanosSince(writtenAt);
-        boolean hasChanged = !counts.equals(lastCounts) || statistics.failures().total() != lastFailures || statistics.names().version() != lastNames;
+        boolean hasChanged = !counts.equals(lastCounts)
+                || statistics.failures().total() != lastFailures
+                || statistics.names().version() != lastNames;
         if (hasChanged && !isLarge) {
             return lastCounts == null || nanos > CHANGE_PAUSE_NANOS;
         }
@@ -84,7 +86,8 @@ final class JobDetailsWriter {
         CompletableFuture<?> written = entry.write(ofDetails); // first, because the names may take a while
         JobNames current = statistics.names().current();
         JobDetailsEntry ofNames = current.toEntry(job, details.writtenMillis());
-        isLarge = Objects.requireNonNull(ofDetails.data).length + Objects.requireNonNull(ofNames.data).length > LARGE_BYTES;
+        isLarge = Objects.requireNonNull(ofDetails.data).length + Objects.requireNonNull(ofNames.data).length
+                > LARGE_BYTES;
         return current.equals(JobNames.NONE) ? written : CompletableFuture.allOf(names.write(ofNames), written);
     }
 }

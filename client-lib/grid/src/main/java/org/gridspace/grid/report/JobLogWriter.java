@@ -1,6 +1,5 @@
 package org.gridspace.grid.report;
 
-import org.gridspace.job.ControlEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,6 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
+import org.gridspace.job.ControlEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.vocabulary.DualClockTime;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,9 @@ public final class JobLogWriter {
 
     /** Returns whether there are buffered lines to write or leases to renew. */
     synchronized boolean isDue(DualClockTime now) {
-        return !buffered.isEmpty() || !stacks.isEmpty() || !kept.isEmpty() && now.nanosSince(renewed) > leaseMillis * 1_000_000 / 3;
+        return !buffered.isEmpty()
+                || !stacks.isEmpty()
+                || !kept.isEmpty() && now.nanosSince(renewed) > leaseMillis * 1_000_000 / 3;
     }
 
     /** Returns whether any line has been added. */

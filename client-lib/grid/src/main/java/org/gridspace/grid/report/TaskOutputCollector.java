@@ -1,6 +1,5 @@
 package org.gridspace.grid.report;
 
-import org.gridspace.grid.state.WorkNames;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -27,6 +26,7 @@ import org.gridspace.failure.DeathCertificate;
 import org.gridspace.grid.space.UnusableEntryDetector;
 import org.gridspace.grid.state.JobSettings;
 import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.WorkNames;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.ResultEntry;

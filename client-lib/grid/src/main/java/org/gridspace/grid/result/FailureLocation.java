@@ -1,7 +1,7 @@
 package org.gridspace.grid.result;
 
-import java.util.function.Supplier;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.state.FailureCauses;
@@ -40,7 +40,8 @@ public final class FailureLocation {
             return failure;
         }
         String task = failure instanceof TaskFailed ? name.get() : "";
-        Throwable copy = withMessage(failure, failure.getMessage() + (task.isEmpty() ? "" : "; the task was " + task) + " (" + place + ")");
+        Throwable copy = withMessage(
+                failure, failure.getMessage() + (task.isEmpty() ? "" : "; the task was " + task) + " (" + place + ")");
         if (copy == null) {
             return failure;
         }

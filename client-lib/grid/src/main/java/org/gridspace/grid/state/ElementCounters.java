@@ -117,6 +117,13 @@ public final class ElementCounters {
         var ofTasks = new Counts(tasks, true, returnedTasks, failedTasks, cancelledTasks, tasks, 0);
         Counts all = running.values().stream().reduce(ofTasks.plus(ended), Counts::plus);
         long moved = Math.min(returnedFailures, all.returned); // the mapping counts a value a moment later
-        return new Counts(all.total, all.isTotalKnown, all.returned - moved, all.failed + moved, all.cancelled, all.tasks, all.unsentBatches);
+        return new Counts(
+                all.total,
+                all.isTotalKnown,
+                all.returned - moved,
+                all.failed + moved,
+                all.cancelled,
+                all.tasks,
+                all.unsentBatches);
     }
 }

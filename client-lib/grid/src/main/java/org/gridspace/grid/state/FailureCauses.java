@@ -1,9 +1,8 @@
 package org.gridspace.grid.state;
 
-import org.gridspace.grid.naming.ElementDescriber;
-import java.util.ArrayList;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.grid.naming.ElementDescriber;
 import org.gridspace.job.JobDetails;
 import org.gridspace.job.JobDetails.FailureCause;
 import org.gridspace.job.JobDetails.MachineCount;
@@ -83,7 +83,8 @@ public final class FailureCauses {
             String place = placeOf(failure);
             String key = keyOf(className, place);
             String trace = isNew(key) ? traceOf(failure) : "";
-            positions.add(add(task, className, place, messageOf(failure), trace, keys.add(key) ? machineOf(result) : ""));
+            positions.add(
+                    add(task, className, place, messageOf(failure), trace, keys.add(key) ? machineOf(result) : ""));
         }
         return positions;
     }

@@ -1,23 +1,23 @@
 package org.gridspace.grid.state;
 
-import java.util.function.Supplier;
-import org.gridspace.grid.naming.ValueNamer;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.gridspace.travel.batch.MapBatch;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashSet;
-import org.gridspace.grid.naming.JobNames;
-import java.util.HashSet;
-import java.util.HashMap;
-import org.gridspace.grid.naming.ElementDescriber;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import org.gridspace.grid.naming.ElementDescriber;
+import org.gridspace.grid.naming.JobNames;
+import org.gridspace.grid.naming.ValueNamer;
+import org.gridspace.travel.batch.MapBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the {@link JobNames} of a job, in bounded memory. Only failed and slow work is asked for its name, and never
@@ -241,11 +241,16 @@ public final class WorkNames {
         Map<Integer, String> first;
         synchronized (this) {
             names = new JobNames(
-                    reused.sum(), new HashMap<>(failed), causes.stream().map(List::copyOf).toList(), Set.copyOf(failedTasks));
+                    reused.sum(),
+                    new HashMap<>(failed),
+                    causes.stream().map(List::copyOf).toList(),
+                    Set.copyOf(failedTasks));
             finished = List.copyOf(slowest);
             first = Map.copyOf(firstBatches);
         }
-        if (names.equals(JobNames.NONE) && oldest.isEmpty() && finished.stream().allMatch(each -> each.nanos < SLOW_NANOS)) {
+        if (names.equals(JobNames.NONE)
+                && oldest.isEmpty()
+                && finished.stream().allMatch(each -> each.nanos < SLOW_NANOS)) {
             return JobNames.NONE;
         }
         Map<Integer, String> tasks = names.tasks();

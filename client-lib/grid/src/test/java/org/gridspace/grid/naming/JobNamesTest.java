@@ -1,18 +1,20 @@
 package org.gridspace.grid.naming;
 
-import org.junit.jupiter.api.Test;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
-import org.gridspace.job.JobDetailsEntry;
-import org.gridspace.job.JobDetails;
-import java.util.Arrays;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import org.gridspace.job.JobDetails;
+import org.gridspace.job.JobDetailsEntry;
+import org.junit.jupiter.api.Test;
 
 class JobNamesTest {
     private static final UUID JOB = UUID.randomUUID();
-    private static final JobNames NAMES = new JobNames(3, Map.of(6, "element 137"), List.of(List.of(), List.of("a", "b")), Set.of(2));
+    private static final JobNames NAMES =
+            new JobNames(3, Map.of(6, "element 137"), List.of(List.of(), List.of("a", "b")), Set.of(2));
 
     @Test
     void entry_isReadAsNamesButNotAsDetails() {

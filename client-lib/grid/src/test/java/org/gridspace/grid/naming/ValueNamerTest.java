@@ -1,13 +1,14 @@
 package org.gridspace.grid.naming;
 
-import org.junit.jupiter.api.Test;
-import java.util.function.Supplier;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.Collections;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
 
 class ValueNamerTest {
     private final ValueNamer namer = new ValueNamer();
@@ -37,7 +38,10 @@ class ValueNamerTest {
 
     @Test
     void nameOf_hugeValue_isShortAndKeepsBothEnds() {
-        assertThat(namer.nameOf("start" + "x".repeat(1 << 20) + "end")).hasSize(120).startsWith("start").endsWith("end");
+        assertThat(namer.nameOf("start" + "x".repeat(1 << 20) + "end"))
+                .hasSize(120)
+                .startsWith("start")
+                .endsWith("end");
         assertThat(namer.nameOf(Collections.nCopies(Integer.MAX_VALUE, 7))).isEqualTo("[7, 7, 7, 7, 7, 7, 7, 7, ...]");
     }
 
@@ -50,8 +54,9 @@ class ValueNamerTest {
     void nameOf_toStringThrowsOrReturnsNull_isEmpty() {
         assertThat(namer.nameOf(new Says(() -> null))).isEmpty();
         assertThat(namer.nameOf(new Says(() -> {
-            throw new StackOverflowError();
-        }))).isEmpty();
+                    throw new StackOverflowError();
+                })))
+                .isEmpty();
     }
 
     @Test

@@ -72,7 +72,9 @@ class EngineHistoryModelTest {
         var told = new ArrayList<Noted>();
         story.events().forEach(event -> told.addAll(Collections.nCopies(event.times(), noted(event))));
 
-        assertThat(told.size() + story.omitted()).as("%s: %s, not %s", what, told, expected).isEqualTo(expected.size());
+        assertThat(told.size() + story.omitted())
+                .as("%s: %s, not %s", what, told, expected)
+                .isEqualTo(expected.size());
         if (told.size() == story.events().size() && story.omitted() == 0) {
             assertThat(told).as(what).isEqualTo(expected);
         } else if (story.omitted() == 0) {

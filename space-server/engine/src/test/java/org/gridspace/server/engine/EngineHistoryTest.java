@@ -54,7 +54,8 @@ class EngineHistoryTest extends EngineScenario {
 
     private void release(ClaimRequest.Release.Kind kind, String reason) {
         var retry = new RetryPolicy(10_000, 0, 0);
-        var claimed = (Outcome.Attempted) ask(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, retry, 1, 0));
+        var claimed =
+                (Outcome.Attempted) ask(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, retry, 1, 0));
         ask(n -> new ClaimRequest.Release(n, claimed.entries().get(0).transaction(), kind, 0, reason));
     }
 
@@ -163,7 +164,9 @@ class EngineHistoryTest extends EngineScenario {
 
     @Test
     void entry_withLongValuesInAllPossibleFields_fitsAndIsFound() {
-        String[] names = IntStream.range(0, EntryType.MAX_FIELDS).mapToObj(i -> "f" + (1_000 + i)).toArray(String[]::new);
+        String[] names = IntStream.range(0, EntryType.MAX_FIELDS)
+                .mapToObj(i -> "f" + (1_000 + i))
+                .toArray(String[]::new);
         int wide = define(new EntryType(List.of(level("Wide", names))));
         pass(wide, Collections.nCopies(names.length, "v".repeat(1_000)).toArray(String[]::new));
         pass(base, "v".repeat(1_000), "b");
@@ -182,7 +185,9 @@ class EngineHistoryTest extends EngineScenario {
         }
         write(task, "j", "waiting");
 
-        assertThat(Histories.all(engine, Filter.ALL, true)).extracting(Story::entry).containsExactly(1L);
+        assertThat(Histories.all(engine, Filter.ALL, true))
+                .extracting(Story::entry)
+                .containsExactly(1L);
         assertThat(ring().bytes()).isEqualTo(HistoryRing.PAGE_BYTES);
     }
 

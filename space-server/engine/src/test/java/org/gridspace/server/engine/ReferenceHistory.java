@@ -29,7 +29,8 @@ final class ReferenceHistory {
     void note(Item item, Kind kind, Object detail) {
         List<Noted> its = events.computeIfAbsent(item.id, id -> new ArrayList<>());
         boolean isUnconfirmed = item.taker != null && item.taker.id == 0;
-        boolean isReleased = kind == Kind.ABORTED && its.get(its.size() - 1).kind.isReturn();
+        boolean isReleased =
+                kind == Kind.ABORTED && its.get(its.size() - 1).kind.isReturn();
         if (!(isUnconfirmed && kind.isRemoval()) && !isReleased) {
             its.add(new Noted(kind, detail.toString()));
             items.put(item.id, item);

@@ -24,7 +24,9 @@ final class HistoryBudget {
 
     static HistoryBudget ofThisProcess() {
         return new HistoryBudget(
-                totalBytes(System.getProperty(PROPERTY, ""), Runtime.getRuntime().maxMemory()), IN_THIS_PROCESS);
+                totalBytes(
+                        System.getProperty(PROPERTY, ""), Runtime.getRuntime().maxMemory()),
+                IN_THIS_PROCESS);
     }
 
     static long totalBytes(String setting, long heapBytes) {

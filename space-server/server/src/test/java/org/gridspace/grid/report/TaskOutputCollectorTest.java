@@ -1,9 +1,5 @@
 package org.gridspace.grid.report;
 
-import org.gridspace.vocabulary.DualClockTime;
-import org.gridspace.job.LogEntry;
-import org.gridspace.job.ControlEntry;
-import org.gridspace.grid.state.WorkNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -17,13 +13,17 @@ import java.util.function.Consumer;
 import org.gridspace.client.LockSessions;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.grid.state.JobSettings;
+import org.gridspace.grid.state.WorkNames;
+import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobTrust;
+import org.gridspace.job.LogEntry;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.Scheduling;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.vocabulary.DualClockTime;
 import org.junit.jupiter.api.Test;
 
 class TaskOutputCollectorTest {
@@ -64,7 +64,14 @@ class TaskOutputCollectorTest {
                 thawed.join();
             };
             var collector = new TaskOutputCollector(
-                    program.client(), job, "job", SHOWING, number -> null, new WorkNames(), screen, new JobLogWriter(null, job, 0));
+                    program.client(),
+                    job,
+                    "job",
+                    SHOWING,
+                    number -> null,
+                    new WorkNames(),
+                    screen,
+                    new JobLogWriter(null, job, 0));
             collector.start();
             program.client().readIfExists(OutputEntry.template(job), 0).future().get(); // follows the collector's takes
             print(worker, 0, "tick\n");
@@ -97,7 +104,8 @@ class TaskOutputCollectorTest {
                     job,
                     "job",
                     SHOWING,
-                    number -> null, new WorkNames(),
+                    number -> null,
+                    new WorkNames(),
                     text -> text.lines().forEach(shown::add),
                     new JobLogWriter(null, job, 0));
             collector.start();
@@ -137,7 +145,9 @@ class TaskOutputCollectorTest {
             stacks.first = LogEntry.NOT_OUTPUT;
             assertThat(client.readIfExists(output, 0).future().get()).isPresent();
             assertThat(client.readIfExists(stacks, 0).future().get())
-                    .hasValueSatisfying(entry -> assertThat(entry.text).startsWith("0 w Gridspace stack -").endsWith("x\n"));
+                    .hasValueSatisfying(entry -> assertThat(entry.text)
+                            .startsWith("0 w Gridspace stack -")
+                            .endsWith("x\n"));
         }
     }
 }

@@ -38,10 +38,13 @@ class HistoryRightsTest extends JobScenario {
     void removedEntry_withoutAdminister_isNeitherShownNorMatched() throws Exception {
         ada.put(new Note("secret", 1));
         Template notes = ada.template(new Note());
-        var claimed = (Reply.Attempted) ada.ask(n -> new ClaimRequest.Claim(n, notes, 0, new RetryPolicy(9, 0, 0), 1, 0));
+        var claimed =
+                (Reply.Attempted) ada.ask(n -> new ClaimRequest.Claim(n, notes, 0, new RetryPolicy(9, 0, 0), 1, 0));
         long claim = claimed.entries().get(0).transaction();
         assertAccepted(ada.ask(n -> new ClaimRequest.Release(n, claim, ClaimRequest.Release.Kind.FAILED, 0, "quote")));
-        assertThat(stories(ada, text(Filter.Comparison.IS, "secret"))).asString().contains("quote");
+        assertThat(stories(ada, text(Filter.Comparison.IS, "secret")))
+                .asString()
+                .contains("quote");
         assertAccepted(ada.take(new Note()));
 
         for (Filter.Comparison comparison : Filter.Comparison.values()) {
@@ -50,12 +53,16 @@ class HistoryRightsTest extends JobScenario {
         }
         assertThat(stories(ada)).singleElement().satisfies(story -> {
             assertThat(story.cells()).isEmpty();
-            assertThat(story.events()).hasSize(4).allMatch(event -> event.reason().isEmpty());
+            assertThat(story.events())
+                    .hasSize(4)
+                    .allMatch(event -> event.reason().isEmpty());
         });
-        assertThat(stories(admin, text(Filter.Comparison.IS, "secret"))).singleElement().satisfies(story -> {
-            assertThat(story.cells()).isNotEmpty();
-            assertThat(story.events().get(2).reason()).isEqualTo("quote");
-        });
+        assertThat(stories(admin, text(Filter.Comparison.IS, "secret")))
+                .singleElement()
+                .satisfies(story -> {
+                    assertThat(story.cells()).isNotEmpty();
+                    assertThat(story.events().get(2).reason()).isEqualTo("quote");
+                });
     }
 
     @Test

@@ -17,7 +17,8 @@ class HistoryBudgetTest {
     void totalBytes_withASetting_isThatSize() {
         assertThat(HistoryBudget.totalBytes("0", 100_000_000)).isZero();
         assertThat(HistoryBudget.totalBytes("8m", 100_000_000)).isEqualTo(8 << 20);
-        assertThatThrownBy(() -> HistoryBudget.totalBytes("much", 1)).hasMessageContainingAll("gridspace.history", "much");
+        assertThatThrownBy(() -> HistoryBudget.totalBytes("much", 1))
+                .hasMessageContainingAll("gridspace.history", "much");
     }
 
     @Test

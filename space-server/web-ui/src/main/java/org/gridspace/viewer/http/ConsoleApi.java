@@ -179,7 +179,9 @@ final class ConsoleApi {
             if (each.getValue().isContainerNode()) {
                 throw new IllegalArgumentException("field '" + each.getKey() + "': the value must be a string or null");
             }
-            values.put(each.getKey(), each.getValue().isNull() ? null : each.getValue().asText());
+            values.put(
+                    each.getKey(),
+                    each.getValue().isNull() ? null : each.getValue().asText());
         }
         return values;
     }

@@ -50,7 +50,9 @@ final class DeadEntryApi {
         JsonNode listed = body.path("entries");
         var entries = new ArrayList<Long>();
         listed.forEach(each -> entries.add(each.isIntegralNumber() && each.canConvertToLong() ? each.asLong() : 0));
-        if (!listed.isArray() || entries.size() > MAX_ENTRIES || entries.stream().anyMatch(each -> each <= 0)) {
+        if (!listed.isArray()
+                || entries.size() > MAX_ENTRIES
+                || entries.stream().anyMatch(each -> each <= 0)) {
             throw new HttpStatusException(
                     HttpResponseStatus.BAD_REQUEST, "\"entries\" must list at most " + MAX_ENTRIES + " entry numbers");
         }

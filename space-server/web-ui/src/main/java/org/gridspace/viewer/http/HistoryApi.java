@@ -25,7 +25,12 @@ final class HistoryApi {
     record Stories(List<Told> stories, boolean hasOlder, long since, long now, String withheld, String problem) {}
 
     record Told(
-            long entry, String name, String className, boolean gone, List<Field> fields, List<StoryTeller.Line> lines) {}
+            long entry,
+            String name,
+            String className,
+            boolean gone,
+            List<Field> fields,
+            List<StoryTeller.Line> lines) {}
 
     record Field(String name, FieldValueFormat.@Nullable DisplayValue value) {}
 

@@ -89,8 +89,9 @@ public final class FieldEncoder {
             return FieldValueTextConverter.parse(textType.get(), text);
         }
         String enumClass = enumClass(field, old)
-                .orElseThrow(() -> new IllegalArgumentException("a value of type "
-                        + EntryType.sourceName(field.typeName()) + " cannot be entered as text; write it from a program"));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("a value of type " + EntryType.sourceName(field.typeName())
+                                + " cannot be entered as text; write it from a program"));
         String name = text.strip();
         return name.startsWith(ENUM_PREFIX)
                 ? constant(field.name(), enumClass, name.substring(ENUM_PREFIX.length()), true)
@@ -156,8 +157,9 @@ public final class FieldEncoder {
             throw new IllegalArgumentException("no recent entry shows that " + enumClass + " is an enum. If it is one,"
                     + " enter " + ENUM_PREFIX + name + "; otherwise write the value from a program");
         }
-        warnings.add("No entry that a program wrote has " + field + "=" + name + ", so the name is unverified. A program"
-                + " cannot read the entry unless " + enumClass + " has this constant, and ranges treat it as the last one.");
+        warnings.add("No entry that a program wrote has " + field + "=" + name
+                + ", so the name is unverified. A program" + " cannot read the entry unless " + enumClass
+                + " has this constant, and ranges treat it as the last one.");
         return named;
     }
 

@@ -141,9 +141,8 @@ public final class SpaceEditor {
             Row.Hold hold = inspect(space, entry).row().hold();
             throw switch (hold.keeping()) {
                 case FREE, DELAYED, DEAD ->
-                    new IllegalArgumentException(
-                            "Entry #" + entry + " was not changed, because it was held at that moment. Try again."
-                                    + STOP_CONSUMERS);
+                    new IllegalArgumentException("Entry #" + entry
+                            + " was not changed, because it was held at that moment. Try again." + STOP_CONSUMERS);
                 case WRITTEN, TAKEN, UNCONFIRMED, READ, TOKEN -> entryHeld(entry, hold, "edited");
             };
         }
@@ -264,7 +263,8 @@ public final class SpaceEditor {
             case FREE, WRITTEN, TAKEN, READ -> "Wait for the transaction to end, or abort it." + STOP_CONSUMERS;
         };
         return new IllegalArgumentException("Entry #" + entry + " cannot be " + action + " because it is held"
-                + (who.isEmpty() ? "" : " by " + who) + " (" + hold.keeping().name().toLowerCase(Locale.ROOT) + "). "
+                + (who.isEmpty() ? "" : " by " + who) + " ("
+                + hold.keeping().name().toLowerCase(Locale.ROOT) + "). "
                 + remedy);
     }
 

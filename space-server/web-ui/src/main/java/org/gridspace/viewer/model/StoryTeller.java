@@ -72,7 +72,8 @@ public final class StoryTeller {
                 at++;
             } else {
                 boolean isFirst = story.events().get(0).equals(event);
-                lines.add(line(event, event, event.kind() == Kind.PUBLISHED ? published(event, isFirst) : words(event)));
+                lines.add(
+                        line(event, event, event.kind() == Kind.PUBLISHED ? published(event, isFirst) : words(event)));
             }
         }
     }
@@ -89,7 +90,8 @@ public final class StoryTeller {
     private String words(Event event) {
         String times = event.times() == 1 ? "" : " " + QuantityFormat.count(event.times()) + " times";
         return switch (event.kind()) {
-            case WRITTEN -> "written" + by(event) + (event.transaction() == 0 ? "" : " in a transaction") + delay(event);
+            case WRITTEN ->
+                "written" + by(event) + (event.transaction() == 0 ? "" : " in a transaction") + delay(event);
             case PUBLISHED -> published(event, false);
             case READ -> "read" + (times.isEmpty() ? "" : times + ", last") + by(event) + " under a transaction";
             case HELD -> "taken" + by(event) + " under a transaction";
@@ -146,7 +148,9 @@ public final class StoryTeller {
     }
 
     private static String delay(Event event) {
-        return event.delayMillis() == 0 ? "" : "; delayed for " + QuantityFormat.preciseTime((double) event.delayMillis());
+        return event.delayMillis() == 0
+                ? ""
+                : "; delayed for " + QuantityFormat.preciseTime((double) event.delayMillis());
     }
 
     private static boolean isConsole(Event event) {

@@ -37,6 +37,7 @@ record Attempt(
     }
 
     Attempt asFailed() {
-        return new Attempt(task, worker, machine, slot, start, runMillis, cpuMillis, peakMemoryBytes, Bar.Outcome.FAILED, isCold);
+        return new Attempt(
+                task, worker, machine, slot, start, runMillis, cpuMillis, peakMemoryBytes, Bar.Outcome.FAILED, isCold);
     }
 }

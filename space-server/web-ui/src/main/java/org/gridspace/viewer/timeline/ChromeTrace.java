@@ -1,6 +1,5 @@
 package org.gridspace.viewer.timeline;
 
-import org.gridspace.grid.naming.JobNames;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.gridspace.grid.naming.JobNames;
 
 /** Writes a timeline in the Trace Event Format, with a process for each worker and a thread for each slot. */
 final class ChromeTrace {

@@ -1,14 +1,14 @@
 package org.gridspace.viewer.timeline;
 
-import org.gridspace.client.RemoteSpace;
-import org.gridspace.grid.naming.OwnFrames;
-import org.gridspace.grid.naming.JobNames;
-import java.util.stream.IntStream;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.grid.naming.JobNames;
+import org.gridspace.grid.naming.OwnFrames;
 import org.gridspace.job.JobDetails;
 
 /**
@@ -22,14 +22,22 @@ public record FailureList(List<Group> groups, List<String> notes) {
      *
      * @param names the labels of the first few; never empty
      */
-    record Group(String cause, String message, long count, List<Integer> tasks, List<String> names, List<String> machines, String trace) {}
+    record Group(
+            String cause,
+            String message,
+            long count,
+            List<Integer> tasks,
+            List<String> names,
+            List<String> machines,
+            String trace) {}
 
     /** Reads the failures of a job without its timings, and returns one line for each cause. */
     public static List<String> linesOf(RemoteSpace space, JobFacts job) {
         var timeline = new JobTimeline(0);
         TimelineReader.readDetails(space, job, timeline);
         return of(job, timeline).groups.stream()
-                .map(group -> count(group.count, "failure", "failures") + " with " + group.cause + ", first in " + String.join(", ", group.names))
+                .map(group -> count(group.count, "failure", "failures") + " with " + group.cause + ", first in "
+                        + String.join(", ", group.names))
                 .toList();
     }
 

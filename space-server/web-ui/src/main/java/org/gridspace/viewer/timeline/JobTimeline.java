@@ -1,8 +1,5 @@
 package org.gridspace.viewer.timeline;
 
-import java.util.Objects;
-import org.gridspace.grid.naming.JobNames;
-import org.gridspace.job.JobDetailsEntry;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
 
@@ -12,7 +9,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.gridspace.grid.naming.JobNames;
 import org.gridspace.job.JobDetails;
+import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.TaskTiming;
 import org.gridspace.job.TimingReport;
 import org.jspecify.annotations.Nullable;
@@ -199,7 +199,8 @@ final class JobTimeline {
     List<Bar> bars(WorkerTimeline worker, int slot, boolean isOpen) {
         sort();
         List<Bar> all = new ArrayList<>(worker.lanes.getOrDefault(slot, List.of()));
-        all.replaceAll(bar -> bar.count() == 1 && hasFailed(bar.task(), bar.outcome()) ? bar.as(Bar.Outcome.FAILED, 0) : bar);
+        all.replaceAll(
+                bar -> bar.count() == 1 && hasFailed(bar.task(), bar.outcome()) ? bar.as(Bar.Outcome.FAILED, 0) : bar);
         TaskTiming running = worker.running.get(slot);
         if (running != null) {
             Bar bar = bar(worker, running);

@@ -1,6 +1,5 @@
 package org.gridspace.viewer.timeline;
 
-import org.gridspace.grid.naming.JobNames;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.count;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.names;
 import static org.gridspace.viewer.diagnosis.QuantityFormat.preciseTime;
@@ -9,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.gridspace.grid.naming.JobNames;
 
 /** Finds the few tasks that hold up a job because they run much longer than the others. Stateless. */
 final class StragglerRule {
@@ -82,14 +82,16 @@ final class StragglerRule {
                 ? "One straggler " + (isHolding ? "holds" : "held")
                 : "A few stragglers " + (isHolding ? "hold" : "held");
         List<String> tasks = slow.stream()
-                .map(its -> labels.ofTask(its.task()) + " on " + its.machine() + " (" + preciseTime(its.runMillis()) + ")")
+                .map(its ->
+                        labels.ofTask(its.task()) + " on " + its.machine() + " (" + preciseTime(its.runMillis()) + ")")
                 .toList();
         return new Advice(
                 Advice.STRAGGLERS,
                 subject + " up the job: " + labels.ofTask(worst.task()) + " on " + worst.machine()
                         + (isRunning(worst) ? " has been running for " : " took ") + preciseTime(worst.runMillis())
                         + ", whereas a typical task takes " + preciseTime(median) + ".",
-                "The workers report " + count(others) + " tasks of ordinary length, and " + (slow.size() == 1 ? "this slow one." : "these slow ones: " + names(tasks) + "."),
+                "The workers report " + count(others) + " tasks of ordinary length, and "
+                        + (slow.size() == 1 ? "this slow one." : "these slow ones: " + names(tasks) + "."),
                 slow.size() == 1
                         ? "If this task has more work, split it or submit it first. If its machine is slow, the job option secondCopies() lets an idle worker run it too."
                         : "If these tasks have more work, split them or submit them first. If their machine is slow, the job option secondCopies() lets an idle worker run them too.");

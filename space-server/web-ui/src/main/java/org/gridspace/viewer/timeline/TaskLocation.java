@@ -28,7 +28,8 @@ public record TaskLocation(int task, String frame, String calls, String stack, S
                 .map(line -> line.strip().replaceFirst("^at ", ""))
                 .toList();
         int top = (int) frames.stream()
-                .takeWhile(frame -> frame.equals("...") || NOT_THE_USERS.matcher(frame).matches())
+                .takeWhile(frame ->
+                        frame.equals("...") || NOT_THE_USERS.matcher(frame).matches())
                 .count();
         String threads = String.join("\n", answer.lines());
         if (top == frames.size()) {
@@ -38,7 +39,8 @@ public record TaskLocation(int task, String frame, String calls, String stack, S
                 answer.task(),
                 frames.get(top),
                 top == 0 ? "" : method(frames.get(top - 1)),
-                OwnFrames.fold(String.join("\n", lines.subList(top + 1, lines.size()))).stripIndent(),
+                OwnFrames.fold(String.join("\n", lines.subList(top + 1, lines.size())))
+                        .stripIndent(),
                 threads);
     }
 

@@ -61,7 +61,8 @@ final class TimelineReader {
 
     /** Reads only what the job's master has written. */
     static void readDetails(RemoteSpace space, JobFacts job, JobTimeline into) {
-        try (Stream<JobDetailsEntry> entries = space.typed().contents(Query.of(JobDetailsEntry.class).where("ofJob").is(job.job()))) {
+        try (Stream<JobDetailsEntry> entries = space.typed()
+                .contents(Query.of(JobDetailsEntry.class).where("ofJob").is(job.job()))) {
             entries.limit(MAX_DETAILS).forEach(into::add);
         }
     }

@@ -112,7 +112,8 @@ class DeadEntryApiTest {
         change("retry", "[2]", Right.TAKE, Right.WRITE);
         space.claim(ORDERS, Retry.attempts(1), LONG).orElseThrow().reject("no street");
 
-        assertThatThrownBy(() -> removeBoth(UUID.randomUUID().toString(), order)).hasMessageContaining("replaced");
+        assertThatThrownBy(() -> removeBoth(UUID.randomUUID().toString(), order))
+                .hasMessageContaining("replaced");
         assertThat(removeBoth(spaceId, "shop.Invoice")).isEqualTo(Map.of("changed", 0L));
         assertThat(removeBoth(spaceId, order)).isEqualTo(Map.of("changed", 1L));
 
@@ -134,7 +135,8 @@ class DeadEntryApiTest {
         assertThatThrownBy(() -> change("retry", "[1]", Right.TAKE)).hasCauseInstanceOf(PolicyDenied.class);
         assertThatThrownBy(() -> change("retry", "[1]", Right.WRITE)).hasCauseInstanceOf(PolicyDenied.class);
         assertThatThrownBy(() -> change("remove", "[1]", Right.WRITE)).hasCauseInstanceOf(PolicyDenied.class);
-        for (String bad : List.of("1", "null", "[1,0]", "[1.5]", "[1],\"reason\":[]", "[\"1\"]", "[" + "1,".repeat(4096) + "1]")) {
+        for (String bad : List.of(
+                "1", "null", "[1,0]", "[1.5]", "[1],\"reason\":[]", "[\"1\"]", "[" + "1,".repeat(4096) + "1]")) {
             assertThatThrownBy(() -> change("remove", bad, Right.TAKE)).isInstanceOf(HttpStatusException.class);
         }
         assertThat(ConsoleApi.changes(List.of("spaces", "shop", "dead", "remove")))

@@ -295,13 +295,18 @@ class EntryEditingTest {
 
     @Test
     void replace_withNewValues_keepsTheirTypes() throws Exception {
-        change(write(MIXED), "replace", Map.of("day", "FRIDAY", "extra", "8", "price", "2.10", "step", "PAID", "text", ""));
+        change(
+                write(MIXED),
+                "replace",
+                Map.of("day", "FRIDAY", "extra", "8", "price", "2.10", "step", "PAID", "text", ""));
 
         assertThat(space.contents(Query.of(Mixed.class).where("day").greaterThan(DayOfWeek.THURSDAY)))
                 .extracting(Mixed::day, Mixed::extra, Mixed::price, Mixed::step, Mixed::text)
                 .containsExactly(tuple(DayOfWeek.FRIDAY, 8L, new BigDecimal("2.10"), State.PAID, ""));
         change(newest(), "replace", Collections.singletonMap("text", null));
-        assertThat(space.contents(Query.of(Mixed.class))).extracting(Mixed::text).containsOnlyNulls();
+        assertThat(space.contents(Query.of(Mixed.class)))
+                .extracting(Mixed::text)
+                .containsOnlyNulls();
     }
 
     @ParameterizedTest
@@ -346,7 +351,8 @@ class EntryEditingTest {
 
         assertThat(seen.get("warnings")).isEmpty();
         assertThat(unseen.get("warnings").toString()).contains("state=NEW");
-        assertThat(space.contents(ORDERS.where("state").atLeast(State.OPEN).where("state").lessThan(State.PAID)))
+        assertThat(space.contents(
+                        ORDERS.where("state").atLeast(State.OPEN).where("state").lessThan(State.PAID)))
                 .extracting(Order::amount)
                 .containsExactly(0, 1);
         assertThat(space.contents(ORDERS.where("state").is(State.NEW)))

@@ -1,8 +1,5 @@
 package org.gridspace.viewer.timeline;
 
-import java.util.Set;
-import java.util.Map;
-import org.gridspace.grid.naming.JobNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gridspace.job.TaskTiming.Outcome.RUNNING;
 import static org.gridspace.job.TaskTiming.Outcome.THREW;
@@ -16,10 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.grid.naming.JobNames;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.TimingEntry;
 import org.gridspace.job.TimingReport;

@@ -26,7 +26,9 @@ class TaskLocationTest {
 
         assertThat(location.frame()).isEqualTo("Pictures.load(Pictures.java:9)");
         assertThat(location.calls()).isEqualTo("org.gridspace.client.TypedSpace.take");
-        assertThat(location.stack()).contains("at Pictures.scale", "2 frames").doesNotContain("Lambda", "MapBatch", "Helper");
+        assertThat(location.stack())
+                .contains("at Pictures.scale", "2 frames")
+                .doesNotContain("Lambda", "MapBatch", "Helper");
         assertThat(location.threads()).contains("Unsafe.park", "MapBatch", "Helper.run");
     }
 

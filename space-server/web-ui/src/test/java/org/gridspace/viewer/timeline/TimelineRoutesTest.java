@@ -1,8 +1,5 @@
 package org.gridspace.viewer.timeline;
 
-import java.util.Set;
-import java.util.Map;
-import org.gridspace.grid.naming.JobNames;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.job.TaskTiming.Outcome.THREW;
@@ -14,8 +11,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.grid.naming.JobNames;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
@@ -99,7 +99,11 @@ class TimelineRoutesTest {
         assertThat(json("/failures").at("/groups/0/names/0").asText()).isEqualTo("element 77 (a.jpg)");
         assertThat(get("/report").body()).contains("element 77 (a.jpg)").doesNotContain("(<b>)");
         assertThat(get("/trace").body()).contains("command 4 (<b>) (failed)");
-        assertThat(FailureList.linesOf(space, JOB.facts())).singleElement().asString().startsWith("9 failures").endsWith("element 77 (a.jpg)");
+        assertThat(FailureList.linesOf(space, JOB.facts()))
+                .singleElement()
+                .asString()
+                .startsWith("9 failures")
+                .endsWith("element 77 (a.jpg)");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.gridspace.worker.job;
 
-import org.gridspace.worker.sandbox.TaskRunner;
 import java.io.ByteArrayOutputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -12,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
+import org.gridspace.worker.sandbox.TaskRunner;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -54,8 +54,10 @@ public final class StackReporter {
             String start = ControlEntry.STACK_LINE + number + " ";
             long leastNanos = TimeUnit.SECONDS.toNanos(Math.max(0, -(number / ControlEntry.STACK_REQUESTS_PER_SECOND)));
             long now = System.nanoTime();
-            tasks.stream().filter(task -> now - task.startNanos >= leastNanos).forEach(task -> task.runner.showStacks(text ->
-                    task.output.remark(start + text.stripTrailing().replace("\n", "\n" + start) + "\n" + start)));
+            tasks.stream()
+                    .filter(task -> now - task.startNanos >= leastNanos)
+                    .forEach(task -> task.runner.showStacks(text -> task.output.remark(
+                            start + text.stripTrailing().replace("\n", "\n" + start) + "\n" + start)));
         }
     }
 

@@ -1,7 +1,7 @@
 package org.gridspace.worker.sandbox;
 
-import java.util.function.IntConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Runs one task at a time, either in a sandbox process ({@link SandboxProcess}) or on a thread of a program that runs its own
