@@ -34,7 +34,7 @@ public record Story(long entry, int type, boolean isGone, List<Cell> cells, List
         return !type.isJobEntry() && !type.className().equals("org.gridspace.grid.LockToken");
     }
 
-    /** What has happened to an entry. The order of the constants is part of the wire format. */
+    /** The kinds of events of an entry. The order of the constants is part of the wire format. */
     public enum Kind {
         /** It was written, possibly under a transaction or with a delay. */
         WRITTEN,

@@ -63,6 +63,7 @@ class TaskTimingIT {
             return large::clone;
         }
 
+        @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the task under test prints and never ends
         static GridFunction<String, String> hangingAtC() {
             return name -> {
                 while (name.equals("c")) { // a process that prints is never pinged

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * themselves. Local grids count only if no option names another grid or space. Confined to one thread.
  */
 final class GridFinder {
-    /** How long to wait for a tracker's first sign of life while a local grid is running. */
+    /** Time to wait for a tracker's first sign of life while a local grid is running. */
     private static final Duration BRIEF = Duration.ofMillis(1_500);
 
     private final NetworkOptions network;

@@ -47,7 +47,7 @@ final class OutputWatch {
     private volatile boolean isShared;
 
     /**
-     * What a command has left under one name of {@code --return}.
+     * The files that a command has left under one name of {@code --return}.
      *
      * @param content null if the files stay where the command has made them, and cannot be restored
      * @param files by their relative names, of which that of the file or folder itself is empty

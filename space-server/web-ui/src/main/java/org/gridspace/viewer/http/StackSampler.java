@@ -19,7 +19,7 @@ final class StackSampler {
     private static final int MAX_STACKS = 64;
     private static final String NO_ANSWER =
             "The task has not answered. Its worker may be frozen, or the job's program may not collect the output of"
-                    + " its tasks, with which stacks travel.";
+                    + " its tasks, which carries the stacks.";
 
     private final LongSupplier nanos;
     private final Map<UUID, Sample> samples = new HashMap<>(); // guarded by this
