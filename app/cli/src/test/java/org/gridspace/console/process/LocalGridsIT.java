@@ -29,6 +29,7 @@ class LocalGridsIT {
 
     /** Runs one task that never ends on a local grid, in a job that its argument names. */
     static final class Hanging {
+        @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the task prints for the command logs
         private static int stuck() throws InterruptedException {
             System.out.println("started");
             new CountDownLatch(1).await();
