@@ -68,7 +68,7 @@ class GridspaceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"history"})
+    @ValueSource(strings = {"consume"})
     void execute_commandThatIsNotThereYet_isUnknown(String command) {
         Ran ran = Ran.gridspace(command);
         assertThat(ran.exitCode()).isEqualTo(2);
