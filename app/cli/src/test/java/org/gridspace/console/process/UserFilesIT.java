@@ -132,7 +132,11 @@ class UserFilesIT {
         try (InputStream source = UserFilesIT.class.getResourceAsStream("Failing.java")) {
             Files.copy(source, folder.resolve("work/Failing.java"));
         }
-        String failed = run("cd work; ! \"$gs\" run Failing.java");
+        // With Grid.connect(), the program could find the grid of another test, and would then start no worker.
+        Files.writeString(
+                Files.createDirectory(folder.resolve("work/own")).resolve("Failing.java"),
+                Files.readString(folder.resolve("work/Failing.java")).replace("Grid.connect()", "Grid.local(1)"));
+        String failed = run("cd work; ! \"$gs\" run own/Failing.java");
         assertThat(failed).contains("To reproduce: gridspace replay ").doesNotContain("without a cache");
         String id = failed.replaceFirst("(?s).*gridspace replay (\\S+).*", "$1");
         assertThat(run("cd work; ! \"$gs\" replay " + id)).contains("/ by zero");
