@@ -61,7 +61,8 @@ class EmbeddedGridIT {
         }
         during.removeAll(before);
         assertThat(during).hasSizeGreaterThanOrEqualTo(2);
-        await().atMost(Duration.ofSeconds(5))
+        // The first worker of a build writes its class archive after the grid has closed.
+        await().atMost(Duration.ofSeconds(60))
                 .until(() ->
                         during.stream().noneMatch(pid -> ProcessHandle.of(pid).isPresent()));
     }
