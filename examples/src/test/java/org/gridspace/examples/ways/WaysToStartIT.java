@@ -126,6 +126,7 @@ class WaysToStartIT {
                                     var squares = grid.<String, Square>map("module");
                                     squares.put("first", new Square(side, 9));
                                     System.out.println(pool.submit(() -> new Square(side, squares.get("first").area())).get());
+                                    grid.remove(squares);
                                 }
                             }
                         }
@@ -204,7 +205,7 @@ class WaysToStartIT {
                 "var boxes = grid.<String, Box>map(\"shell\");",
                 "boxes.put(\"first\", new Box(5));",
                 "System.out.println(pool.submit(() -> new Box(times(boxes.get(\"first\").content()))).get());",
-                "pool.close(); grid.close();",
+                "grid.remove(boxes); pool.close(); grid.close();",
                 "grid = Grid.inProcess(); pool = grid.executor(\"shell\");",
                 "System.out.println(pool.submit(() -> new Box(times(2))).get());",
                 "pool.close(); grid.close();",
