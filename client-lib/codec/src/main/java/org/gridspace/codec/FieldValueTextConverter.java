@@ -137,7 +137,7 @@ public final class FieldValueTextConverter {
         }
     }
 
-    private static int ordinal(String enumClass, String name) {
+    static int ordinal(String enumClass, String name) {
         Class<?> ofJdk = PrivilegedReflection.load(enumClass, ClassLoader.getPlatformClassLoader());
         Object[] constants = ofJdk == null ? null : ofJdk.getEnumConstants();
         if (constants == null) {

@@ -8,10 +8,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Date;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the description of an encoded value without loading or instantiating application classes. Use one instance per
@@ -23,7 +21,7 @@ final class ValueDescriber {
 
     private final ValueReader in;
     private final Observer observer;
-    private List<Named> names = new ArrayList<>(0);
+    private ScopedNames names = new ScopedNames();
 
     /** Receives the parts of an encoding that a description omits. */
     interface Observer {
@@ -32,18 +30,6 @@ final class ValueDescriber {
         default void onTag(int tag) {}
 
         default void onConstant(ValueDescription.Constant constant, int ordinal) {}
-    }
-
-    /** A class name in the current scope and, once an instance has been read, the names of its fields. */
-    private static final class Named {
-        final String name;
-
-        @Nullable
-        List<String> fields;
-
-        Named(String name) {
-            this.name = name;
-        }
     }
 
     private ValueDescriber(byte[] value, Observer observer) {
@@ -101,7 +87,7 @@ final class ValueDescriber {
             case TypeTag.ENUM -> constant();
             case TypeTag.CLASS -> new ValueDescription.Structure(in.text(), Map.of());
             case TypeTag.OBJECTS -> {
-                name();
+                names.read(in);
                 yield elements();
             }
             case TypeTag.HASH_SET, TypeTag.IMMUTABLE_SET -> scopedElements();
@@ -110,7 +96,7 @@ final class ValueDescriber {
                 yield elements();
             }
             case TypeTag.ENUM_SET -> {
-                name();
+                names.read(in);
                 yield texts();
             }
             case TypeTag.HASH_MAP, TypeTag.HASHTABLE, TypeTag.CONCURRENT_MAP, TypeTag.IMMUTABLE_MAP -> entries(true);
@@ -149,21 +135,8 @@ final class ValueDescriber {
         return isNull(held) ? new ValueDescription.Structure(holder, Map.of()) : held;
     }
 
-    private Named name() throws UnreadableValue {
-        int index = in.readVarInt(true);
-        if (index == 0) {
-            var named = new Named(in.text());
-            names.add(named);
-            return named;
-        }
-        if (index < 0 || index > names.size()) {
-            throw UnreadableValue.malformed("reference to an undefined class name");
-        }
-        return names.get(index - 1);
-    }
-
     private ValueDescription constant() throws UnreadableValue {
-        String className = name().name;
+        String className = names.read(in).name;
         int ordinal = in.rawShort();
         var constant = new ValueDescription.Constant(className, in.text());
         observer.onConstant(constant, ordinal);
@@ -171,18 +144,9 @@ final class ValueDescriber {
     }
 
     private ValueDescription object() throws UnreadableValue {
-        Named named = name();
-        List<String> fields = named.fields;
-        if (fields == null) {
-            int count = in.byteLength(1);
-            fields = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                fields.add(in.text());
-            }
-            named.fields = fields;
-        }
+        ScopedNames.Named named = names.read(in);
         var values = new LinkedHashMap<String, ValueDescription>();
-        for (String field : fields) {
+        for (String field : named.fields(in)) {
             values.put(field, value());
         }
         return new ValueDescription.Structure(named.name, values);
@@ -205,8 +169,8 @@ final class ValueDescriber {
     }
 
     private ValueDescription scoped() throws UnreadableValue {
-        List<Named> outer = names;
-        names = new ArrayList<>(0);
+        ScopedNames outer = names;
+        names = new ScopedNames();
         ValueDescription value = value();
         names = outer;
         return value;
@@ -230,7 +194,7 @@ final class ValueDescriber {
     }
 
     private ValueDescription enumEntries() throws UnreadableValue {
-        name();
+        names.read(in);
         var entries = new ArrayList<ValueDescription.Pair>();
         while (in.more()) {
             ValueDescription mapped = value();
