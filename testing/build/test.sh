@@ -85,6 +85,7 @@ install_packages() {
     need /usr/bin/chromedriver chromium-driver
     need parallel parallel # to compare gridspace each with
     need /usr/bin/python3 python3
+    need jq jq
     need make make
     need ffmpeg ffmpeg
     [ -z "$wants_signing" ] || need gpg-agent gnupg

@@ -16,6 +16,7 @@ import org.gridspace.console.command.BenchCommand;
 import org.gridspace.console.command.CacheCommand;
 import org.gridspace.console.command.CancelCommand;
 import org.gridspace.console.command.ConsoleCommand;
+import org.gridspace.console.command.ConsumeCommand;
 import org.gridspace.console.command.DeadCommand;
 import org.gridspace.console.command.DemoCommand;
 import org.gridspace.console.command.DoctorCommand;
@@ -159,8 +160,8 @@ public final class Gridspace implements Runnable {
                 .setUsageHelpWidth(80)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(args.length == 0
-                        || !args[0].equals(RUN)
-                                && !args[0].equals(EachCommand.NAME)) // pass @file arguments on to the user's program
+                        || !List.of(RUN, EachCommand.NAME, ConsumeCommand.NAME)
+                                .contains(args[0])) // pass @file arguments on to the user's program
                 .setParameterExceptionHandler((e, arguments) -> handleUsageError(e))
                 .setExecutionExceptionHandler(Gridspace::handleFailure)
                 .execute(args);
@@ -245,6 +246,7 @@ public final class Gridspace implements Runnable {
         commands.put("read", ReadCommand::new);
         commands.put("take", TakeCommand::new);
         commands.put("write", WriteCommand::new);
+        commands.put(ConsumeCommand.NAME, ConsumeCommand::new);
         commands.put("policy", PolicyCommand::new);
         commands.put("bench", BenchCommand::new);
         commands.put("verify", VerifyCommand::new);

@@ -67,9 +67,9 @@ class GridspaceTest {
         assertThat(Ran.gridspace("help").out()).containsPattern("\\n  " + command + " +[A-Z]");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"consume"})
-    void execute_commandThatIsNotThereYet_isUnknown(String command) {
+    @Test
+    void execute_commandThatDoesNotExist_isUnknown() {
+        String command = "produce";
         Ran ran = Ran.gridspace(command);
         assertThat(ran.exitCode()).isEqualTo(2);
         assertThat(ran.err()).startsWith("gridspace: unknown command '" + command + "'");
@@ -157,8 +157,10 @@ class GridspaceTest {
                         "gridspace bench: --tasks requires the row scale-large; for the task rows, use --size"),
                 Arguments.of("bench --size 0", "gridspace bench: --size 0.0: must be greater than 0 and at most 100"),
                 Arguments.of("read a", "gridspace read: missing CLASS; see `gridspace read --help`"),
-                Arguments.of("read a C x", "gridspace read: 'x' is not of the form field=type:value"),
-                Arguments.of("take a C x=5", "gridspace take: 'x=5' is not of the form field=type:value"),
+                Arguments.of("read a C x", "gridspace read: 'x' is not of the form field=value or field=type:value"),
+                Arguments.of(
+                        "write a C x>5",
+                        "gridspace write: field 'x' of a new entry needs a value after =, not a comparison"),
                 Arguments.of(
                         "take a C x=int:5 x=int:6",
                         "gridspace take: field 'x' is specified more than once; specify it once"),

@@ -18,6 +18,8 @@ import org.gridspace.client.session.Session;
 import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.TokenBucket;
+import org.gridspace.entry.EntryType;
+import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.LeaseExpired;
@@ -45,7 +47,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     private final Query<T> query;
     private final QuerySet<T> unpacker;
     private final Retry retry;
-    private final long leaseMillis;
+    private final ResultOptions options;
     private final long outageNanos = Timeout.SPACE_OUTAGE.nanos();
     private final TokenBucket warnings = new TokenBucket(1, 10L * WARNING_COST, System.nanoTime());
     private final AtomicInteger omittedWarnings = new AtomicInteger();
@@ -63,15 +65,15 @@ abstract class ConsumerCore<T> implements EntryConsumer {
 
     ConsumerCore(TypedSpace view, Query<T> query, Retry retry, ResultOptions results) {
         if (query.template().entry().type().isJobEntry()) {
-            throw new IllegalArgumentException(
-                    query.type().getName() + " is reserved for running jobs, and cannot be consumed");
+            throw new IllegalArgumentException(query.template().entry().type().className()
+                    + " is reserved for running jobs, and cannot be consumed");
         }
         var operations = new ClaimOperations(view);
         this.space = operations.space();
         this.query = query;
         this.unpacker = QuerySet.of(query);
         this.retry = Objects.requireNonNull(retry, "retry must not be null");
-        this.leaseMillis = results.leaseMillis();
+        this.options = results;
         this.client = operations.client();
     }
 
@@ -91,7 +93,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         SpaceClients.addExitAction(exitAction);
         for (int i = 1; i <= threadCount; i++) {
             threads.add(DaemonThreads.create(
-                    "gridspace-consumer-" + query.type().getSimpleName() + "-" + i, this::runToEnd));
+                    "gridspace-consumer-" + EntryType.simpleName(className()) + "-" + i, this::runToEnd));
         }
         List.copyOf(threads).forEach(Thread::start);
         return this;
@@ -249,7 +251,11 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         }
         CommitCall commit;
         try {
-            commit = SessionClaim.prepare(results, leaseMillis);
+            commit = options.commitOf(results);
+        } catch (EntryUnusable e) {
+            return fail(claim, String.valueOf(e.getMessage()), null);
+        } catch (GridUnavailable e) {
+            return postpone(claim, String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) {
             return fail(claim, "cannot write the handler's results: " + e, null);
         }
@@ -316,6 +322,10 @@ abstract class ConsumerCore<T> implements EntryConsumer {
 
     @Override
     public final String toString() {
-        return "The consumer of " + query.type().getName();
+        return "The consumer of " + className();
+    }
+
+    private String className() {
+        return query.template().entry().type().className();
     }
 }

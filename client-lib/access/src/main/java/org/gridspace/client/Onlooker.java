@@ -141,6 +141,11 @@ public final class Onlooker {
                         sequence -> new ClaimRequest.Replace(sequence, entry, fields));
     }
 
+    /** Reads a matching entry in packed form. */
+    public PendingMatch<PackedEntry> read(PackedTemplate template, long timeoutMillis) {
+        return client.matchPacked(MatchKind.READ, template, timeoutMillis, 0, null);
+    }
+
     /** Writes an entry and returns its ID. */
     public CompletableFuture<Long> write(PackedEntry entry, long leaseMillis) {
         return client.writePacked(entry, leaseMillis).thenApply(SpaceLease::id);
@@ -159,8 +164,9 @@ public final class Onlooker {
     }
 
     /** Notifies the receiver of matching entries as they become visible, until the lease ends. */
-    public CompletableFuture<SpaceLease> watchPacked(PackedEntry template, long leaseMillis, EventReceiver receiver) {
-        return client.registerPacked(EventKind.VISIBLE, List.of(new PackedTemplate(template)), leaseMillis, receiver, 0)
+    public CompletableFuture<SpaceLease> watchPacked(
+            PackedTemplate template, long leaseMillis, EventReceiver receiver) {
+        return client.registerPacked(EventKind.VISIBLE, List.of(template), leaseMillis, receiver, 0)
                 .thenApply(AcceptedEventRegistration::lease);
     }
 
@@ -172,12 +178,12 @@ public final class Onlooker {
      *     the entry returns to its position when the client is closed
      */
     public PendingMatch<PackedEntry> takeInto(
-            PackedEntry template, long timeoutMillis, Consumer<PackedEntry> receiver) {
+            PackedTemplate template, long timeoutMillis, Consumer<PackedEntry> receiver) {
         return new MatchCall<PackedEntry>(
                         client.session(),
                         MatchKind.TAKE,
                         0,
-                        new PackedTemplate(template),
+                        template,
                         JiniDurations.timeout(timeoutMillis),
                         0,
                         (session, entry, reply) -> {

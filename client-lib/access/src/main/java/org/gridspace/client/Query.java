@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.ValueBounds;
@@ -45,6 +46,17 @@ public final class Query<T> {
     private final List<Class<?>> fieldTypes;
     private final byte[] @Nullable [] values;
     private final PackedTemplate template;
+    private final @Nullable Function<PackedEntry, T> decoder;
+
+    /** Creates a query for a tool that has no entry classes. Conditions cannot be added. */
+    Query(PackedTemplate template, Class<T> type, Function<PackedEntry, T> decoder) {
+        this.type = type;
+        this.packedType = template.entry().type();
+        this.fieldTypes = List.of();
+        this.values = PackedFields.unpack(template.entry().fields(), packedType.fieldCount());
+        this.template = template;
+        this.decoder = decoder;
+    }
 
     private Query(
             Class<T> type,
@@ -57,6 +69,7 @@ public final class Query<T> {
         this.fieldTypes = fieldTypes;
         this.values = values;
         this.template = new PackedTemplate(new PackedEntry(packedType, PackedFields.pack(values)), conditions);
+        this.decoder = null;
     }
 
     /**
@@ -138,6 +151,12 @@ public final class Query<T> {
     /** Returns the class of the entries that this query matches. */
     public Class<T> type() {
         return type;
+    }
+
+    /** Returns the function that replaces the codec for the matches, if there is one. */
+    @Nullable
+    Function<PackedEntry, T> decoder() {
+        return decoder;
     }
 
     /** Returns this query in packed form. */

@@ -3,21 +3,27 @@ package org.gridspace.client;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import net.jini.core.entry.UnusableEntryException;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.EntryUnusable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A set of queries that matches an entry if any one of them does. Immutable.
  *
  * @param types the class of each query
  * @param templates the queries in packed form
+ * @param decoder replaces the codec, or null
  * @param <T> a common supertype of the queries' classes
  */
-record QuerySet<T>(List<Class<? extends T>> types, List<PackedTemplate> templates) {
+record QuerySet<T>(
+        List<Class<? extends T>> types,
+        List<PackedTemplate> templates,
+        @Nullable Function<PackedEntry, T> decoder) {
     /** Returns a set with a single query. */
     static <T> QuerySet<T> of(Query<T> query) {
-        return new QuerySet<>(List.of(query.type()), List.of(query.template()));
+        return new QuerySet<>(List.of(query.type()), List.of(query.template()), query.decoder());
     }
 
     /**
@@ -32,7 +38,7 @@ record QuerySet<T>(List<Class<? extends T>> types, List<PackedTemplate> template
             types.add(query.type());
             templates.add(query.template());
         }
-        return new QuerySet<>(List.copyOf(types), PackedTemplate.checked(templates));
+        return new QuerySet<>(List.copyOf(types), PackedTemplate.checked(templates), null);
     }
 
     /**
@@ -41,6 +47,9 @@ record QuerySet<T>(List<Class<? extends T>> types, List<PackedTemplate> template
      * @throws EntryUnusable if the entry cannot be unpacked in this process
      */
     T unpack(PackedEntry entry) {
+        if (decoder != null) {
+            return decoder.apply(entry);
+        }
         Object found;
         try {
             found = SpaceClients.codec().unpackObject(entry);

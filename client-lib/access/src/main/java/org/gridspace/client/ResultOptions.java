@@ -1,9 +1,13 @@
 package org.gridspace.client;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.entry.PackedEntry;
 
 /**
  * Determines how a consumer writes the entries that its handler returns. Immutable.
@@ -15,12 +19,16 @@ import org.gridspace.annotation.PublicApi;
 @PublicApi
 public final class ResultOptions {
     /** The entries never expire, and only trusted workers run the handler. */
-    public static final ResultOptions DEFAULT = new ResultOptions(Long.MAX_VALUE, Set.of());
+    public static final ResultOptions DEFAULT = new ResultOptions(Long.MAX_VALUE, Set.of(), SessionClaim::pack);
 
     private final long leaseMillis;
     private final Set<Class<?>> accepted;
 
-    private ResultOptions(long leaseMillis, Set<Class<?>> accepted) {
+    private final Function<Collection<?>, List<PackedEntry>> encoder;
+
+    private ResultOptions(
+            long leaseMillis, Set<Class<?>> accepted, Function<Collection<?>, List<PackedEntry>> encoder) {
+        this.encoder = encoder;
         this.leaseMillis = leaseMillis;
         this.accepted = accepted;
     }
@@ -31,7 +39,7 @@ public final class ResultOptions {
      * @param lease the maximum time for which each entry stays in the space; must be positive
      */
     public ResultOptions lease(Duration lease) {
-        return new ResultOptions(JiniDurations.lease(lease), accepted);
+        return new ResultOptions(JiniDurations.lease(lease), accepted, encoder);
     }
 
     /**
@@ -50,7 +58,7 @@ public final class ResultOptions {
             }
             more.add(type);
         }
-        return new ResultOptions(leaseMillis, Set.copyOf(more));
+        return new ResultOptions(leaseMillis, Set.copyOf(more), encoder);
     }
 
     /** Returns the classes that {@link #acceptFromUntrusted} has named. */
@@ -58,7 +66,12 @@ public final class ResultOptions {
         return accepted;
     }
 
-    long leaseMillis() {
-        return leaseMillis;
+    ResultOptions encodedBy(Function<Collection<?>, List<PackedEntry>> other) {
+        return new ResultOptions(leaseMillis, accepted, other);
+    }
+
+    /** Prepares the commit of what a handler has returned. */
+    CommitCall commitOf(Collection<?> results) {
+        return new CommitCall(encoder.apply(results), leaseMillis);
     }
 }

@@ -75,7 +75,7 @@ final class SessionClaim<T> implements Claim<T> {
 
     @Override
     public void commit(Collection<?> results, Duration lease) {
-        CommitCall commit = prepare(results, JiniDurations.lease(lease));
+        CommitCall commit = new CommitCall(pack(results), JiniDurations.lease(lease));
         decide(() -> send(commit, true));
     }
 
@@ -119,13 +119,13 @@ final class SessionClaim<T> implements Claim<T> {
         }
     }
 
-    /** @throws IllegalArgumentException if the results are no valid entries, or are too large */
-    static CommitCall prepare(Collection<?> results, long leaseMillis) {
+    /** @throws IllegalArgumentException if the results are no valid entries */
+    static List<PackedEntry> pack(Collection<?> results) {
         List<PackedEntry> entries = new ArrayList<>(results.size());
         for (Object result : results) {
             entries.add(RemoteTypedSpace.pack(result));
         }
-        return new CommitCall(entries, leaseMillis);
+        return entries;
     }
 
     /** Sends a commit. If {@code awaited}, the caller waits for the result immediately. */

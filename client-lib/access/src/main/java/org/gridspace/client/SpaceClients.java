@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -9,11 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.entry.PackedEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
@@ -115,6 +118,25 @@ public final class SpaceClients {
         running.add(started);
         var unused = consumer.ended().thenRun(() -> running.remove(started));
         return started;
+    }
+
+    /**
+     * Returns a query for a tool that has no entry classes.
+     *
+     * @param decoder converts each match; if it throws {@code EntryUnusable} in a consumer, the attempt fails with that message
+     */
+    public static <T> Query<T> query(PackedTemplate template, Class<T> type, Function<PackedEntry, T> decoder) {
+        return new Query<>(template, type, decoder);
+    }
+
+    /**
+     * Returns the options for a consumer whose handler returns something other than entries.
+     *
+     * @param encoder converts what the handler has returned; {@code EntryUnusable} fails the attempt with its message, and
+     *     {@code GridUnavailable} postpones the entry
+     */
+    public static ResultOptions encoding(ResultOptions options, Function<Collection<?>, List<PackedEntry>> encoder) {
+        return options.encodedBy(encoder);
     }
 
     /** Returns an identity's view of the locks of a space. */

@@ -1,14 +1,22 @@
 package org.gridspace.console.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gridspace.client.PackedTemplate;
 import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Filter;
 import org.gridspace.viewer.model.EntryBrowser;
 import org.gridspace.viewer.model.SpacePoller;
+import org.gridspace.vocabulary.Comparison;
+import org.gridspace.vocabulary.Condition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Command-line arguments that select entries by their fields, such as {@code state=open} or {@code amount>=int:100}.
@@ -31,6 +39,15 @@ record ConditionArguments(List<EntryBrowser.FieldCondition> conditions) {
                 arguments.stream().map(ConditionArguments::condition).toList());
     }
 
+    /** Checks that one template can hold the conditions, as far as that is possible without a space. */
+    ConditionArguments forTemplate() {
+        FieldArgument.distinct(conditions.stream()
+                .filter(each -> each.comparison().equals("is"))
+                .map(FieldArgument::of)
+                .toList());
+        return this;
+    }
+
     /** Encodes the conditions for a class of a space. An invalid value fails the command with exit code 2. */
     Filter filter(SpacePoller space, String className) throws Exception {
         try {
@@ -38,6 +55,29 @@ record ConditionArguments(List<EntryBrowser.FieldCondition> conditions) {
         } catch (IllegalArgumentException e) {
             throw UsageErrors.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns a template for a version of the class that has the fields. A mistake fails the command with exit code 2. */
+    PackedTemplate template(KnownEntryTypes known, String className, int spaceVersion) {
+        EntryType type = known.withFields(
+                className, conditions.stream().map(FieldArgument::of).toList());
+        byte[] @Nullable [] values = new byte[type.fieldCount()][];
+        List<Condition> others = new ArrayList<>();
+        for (EntryBrowser.FieldCondition each : conditions) {
+            Filter.Test test = UsageErrors.checking(
+                            "field '" + each.field() + "'",
+                            value -> EntryBrowser.test(each, List.of(type), spaceVersion))
+                    .apply(each.value());
+            int index = FieldArgument.of(each).positionIn(type);
+            switch (test.comparison()) {
+                case IS -> values[index] = test.value();
+                case IS_NOT -> others.add(new Condition(index, Comparison.NOT_EQUAL, test.value()));
+                default ->
+                    others.add(new Condition(
+                            index, Comparison.valueOf(test.comparison().name()), test.value()));
+            }
+        }
+        return UsageErrors.validate(() -> new PackedTemplate(new PackedEntry(type, PackedFields.pack(values)), others));
     }
 
     private static EntryBrowser.FieldCondition condition(String argument) {

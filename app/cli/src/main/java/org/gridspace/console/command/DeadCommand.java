@@ -1,6 +1,5 @@
 package org.gridspace.console.command;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +17,6 @@ import org.gridspace.viewer.model.EntryBrowser;
 import org.gridspace.viewer.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,19 +30,10 @@ import picocli.CommandLine.Parameters;
                     + " reason. The options --retry and --remove change the entries that the command would list."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
-public final class DeadCommand extends BaseCommand {
+public final class DeadCommand extends EntriesCommand {
     private static final long POLL_MILLIS = 250;
     private static final int ROWS_PER_TABLE = 1000;
     private static final int MAX_FIELDS_CHARS = 100;
-
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-    private String space;
 
     @Parameters(
             index = "1",
@@ -52,12 +41,6 @@ public final class DeadCommand extends BaseCommand {
             paramLabel = "CLASS",
             description = "Entry class or one of its superclasses, in any version. Default: all classes.")
     private @Nullable String className;
-
-    @Parameters(
-            index = "2..*",
-            paramLabel = "CONDITION",
-            description = {ConditionArguments.SYNTAX, FieldArgument.TYPES})
-    private List<String> conditions = new ArrayList<>();
 
     @Option(names = "--retry", description = "Make the entries available again, with all their attempts. Default: off.")
     private boolean retry;
@@ -84,7 +67,7 @@ public final class DeadCommand extends BaseCommand {
         } else if (timeoutMillis < 0) {
             throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
         }
-        ConditionArguments wanted = ConditionArguments.parse(conditions);
+        ConditionArguments wanted = conditions();
         try (GridLookup grid = network.lookup(space, this);
                 var sight = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);

@@ -15,7 +15,6 @@ import org.gridspace.viewer.model.EntryHistory;
 import org.gridspace.viewer.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -30,29 +29,14 @@ import picocli.CommandLine.Parameters;
                     + " values of removed entries requires the right 'administer'."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
-public final class HistoryCommand extends BaseCommand {
+public final class HistoryCommand extends EntriesCommand {
     private static final long POLL_MILLIS = 250;
-
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-    private String space;
 
     @Parameters(
             index = "1",
             paramLabel = "CLASS",
             description = "Entry class or one of its superclasses, in any version.")
     private String className;
-
-    @Parameters(
-            index = "2..*",
-            paramLabel = "CONDITION",
-            description = {ConditionArguments.SYNTAX, FieldArgument.TYPES})
-    private List<String> conditions = new ArrayList<>();
 
     @Option(names = "--number", paramLabel = "N", description = "Show only the entry with this number. Default: any.")
     private @Nullable Long number;
@@ -81,7 +65,7 @@ public final class HistoryCommand extends BaseCommand {
         } else if (limit < 1 || number != null && number < 1) {
             throw UsageErrors.of((limit < 1 ? "--limit " + limit : "--number " + number) + ": must be at least 1");
         }
-        ConditionArguments wanted = ConditionArguments.parse(conditions);
+        ConditionArguments wanted = conditions();
         try (GridLookup grid = network.lookup(space, this);
                 var sight = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);

@@ -1,6 +1,8 @@
 package org.gridspace.console.command;
 
+import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import org.gridspace.viewer.model.FieldEncoder;
  */
 final class KnownEntryTypes {
     private static final long POLL_MILLIS = 50;
+    private static final long MAX_POLL_MILLIS = 1_000;
 
     private final Set<EntryType> types = new LinkedHashSet<>();
 
@@ -34,6 +37,17 @@ final class KnownEntryTypes {
         }
     }
 
+    /** Like {@link #awaitNamed(SpaceClient, String, long)}, and says so if it has to wait. */
+    static KnownEntryTypes awaitNamed(SpaceClient client, String className, long timeoutMillis, PrintWriter err)
+            throws Exception {
+        KnownEntryTypes known = awaitNamed(client, className, 0);
+        if (timeoutMillis == 0 || !known.named(className).isEmpty()) {
+            return known;
+        }
+        err.println("The space has no class " + className + " yet" + known.hint(className));
+        return awaitNamed(client, className, timeoutMillis);
+    }
+
     /** Polls the space until it knows a class named {@code className} or {@code timeoutMillis} have passed. */
     static KnownEntryTypes awaitNamed(SpaceClient client, String className, long timeoutMillis) throws Exception {
         long start = System.nanoTime();
@@ -43,7 +57,7 @@ final class KnownEntryTypes {
             if (left <= 0) {
                 return known;
             }
-            long pause = Math.min(left, POLL_MILLIS);
+            long pause = Math.min(left, Math.min(MAX_POLL_MILLIS, POLL_MILLIS + (timeoutMillis - left) / 20));
             known = CompletableFuture.supplyAsync(
                             client::census, CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS))
                     .thenCompose(census -> census)
@@ -84,12 +98,15 @@ final class KnownEntryTypes {
     }
 
     /**
-     * Returns the type named {@code className} that has all {@code fields}.
+     * Returns the type named {@code className} that has all {@code fields}: the oldest version, or the newest if it must supply types.
      *
      * @throws org.gridspace.console.outcome.CommandFailedException with exit code 2 if no version of the class has them
      */
     EntryType withFields(String className, List<FieldArgument> fields) {
-        List<EntryType> candidates = named(className);
+        List<EntryType> candidates = new ArrayList<>(named(className));
+        if (!fields.stream().allMatch(FieldArgument::isTyped)) {
+            Collections.reverse(candidates);
+        }
         var mismatches = new ArrayList<String>();
         for (EntryType type : candidates) {
             String mismatch = mismatch(type, fields);
@@ -123,7 +140,7 @@ final class KnownEntryTypes {
         }
     }
 
-    private static String noSuchField(String className, String field, List<String> available) {
+    static String noSuchField(String className, String field, List<String> available) {
         return className + " has no field '" + field + "'"
                 + (available.isEmpty() ? "; it has no fields" : "; available fields: " + String.join(", ", available));
     }
@@ -137,10 +154,14 @@ final class KnownEntryTypes {
         for (EntryType.Field field : type.fields()) {
             if (FieldEncoder.isPrimitive(field)
                     && fields.stream().noneMatch(given -> given.name().equals(field.name()))) {
-                throw UsageErrors.of("field '" + field.name() + "' of " + type.className()
-                        + " requires a value because it has the primitive type " + field.typeName());
+                throw UsageErrors.of(needsValue(type, field));
             }
         }
+    }
+
+    static String needsValue(EntryType type, EntryType.Field field) {
+        return "field '" + field.name() + "' of " + type.className()
+                + " requires a value because it has the primitive type " + field.typeName();
     }
 
     /**
@@ -151,7 +172,7 @@ final class KnownEntryTypes {
     static void requireReadable(EntryType type, List<FieldArgument> fields) {
         for (FieldArgument field : fields) {
             String declared = type.fields().get(field.positionIn(type)).typeName();
-            if (!field.isConstant() && FieldValueTextConverter.mayBeEnum(declared)) {
+            if (field.isTyped() && FieldValueTextConverter.mayBeEnum(declared)) {
                 throw UsageErrors.of("field '" + field.name() + "' of " + type.className() + " is of type " + declared
                         + " and cannot hold a value of type " + field.typeName() + "; for an enum constant, use "
                         + field.name() + "=NAME");
@@ -172,14 +193,14 @@ final class KnownEntryTypes {
             String typeName = declared.get(position).typeName();
             Optional<String> held =
                     FieldValueTextConverter.className(typeName); // for example, Integer for a record's int
-            if (field.isConstant()
-                    ? !FieldValueTextConverter.mayBeEnum(typeName)
-                    : held.isPresent() && !held.get().equals(field.className())) {
+            if (field.isTyped()
+                    ? held.isPresent() && !held.get().equals(field.className())
+                    : held.isEmpty() && !FieldValueTextConverter.mayBeEnum(typeName)) {
                 return "field '" + field.name() + "' of " + type.className() + " is of type "
                         + EntryType.sourceName(typeName)
-                        + (field.isConstant()
-                                ? ", so the value needs a type"
-                                : " and cannot hold a value of type " + field.typeName())
+                        + (field.isTyped()
+                                ? " and cannot hold a value of type " + field.typeName()
+                                : ", so the value needs a type")
                         + FieldValueTextConverter.resolveTypeName(typeName)
                                 .map(own -> "; use " + field.name() + "=" + own + ":" + field.text())
                                 .orElse("");

@@ -1,38 +1,21 @@
 package org.gridspace.console.command;
 
-import java.util.ArrayList;
-import java.util.List;
+import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
 import org.gridspace.entry.PackedEntry;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Base class of {@code read} and {@code take}; builds a template from the arguments and prints one matching entry. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
-abstract class MatchCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-    private String space;
-
+abstract class MatchCommand extends EntriesCommand {
     @Parameters(
             index = "1",
             paramLabel = "CLASS",
             description = "Entry class or one of its superclasses; java.lang.Object matches every entry.")
     private String className;
-
-    @Parameters(
-            index = "2..*",
-            paramLabel = "field=type:value",
-            description = {FieldArgument.TEMPLATE, FieldArgument.TYPES})
-    private List<String> fields = new ArrayList<>();
 
     @Option(
             names = "--timeout",
@@ -44,7 +27,7 @@ abstract class MatchCommand extends BaseCommand {
     private long timeoutMillis;
 
     /** Requests one matching entry from the space and prints it. Returns whether there was one. */
-    abstract boolean printMatch(SpaceClient client, PackedEntry template, long timeoutMillis) throws Exception;
+    abstract boolean printMatch(SpaceClient client, PackedTemplate template, long timeoutMillis) throws Exception;
 
     final void print(PackedEntry entry) {
         new EntryPrinter(entry).print(out(), output.json());
@@ -55,17 +38,16 @@ abstract class MatchCommand extends BaseCommand {
         if (timeoutMillis < 0) {
             throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
         }
-        List<FieldArgument> wanted = FieldArgument.parseAll(fields);
+        ConditionArguments wanted = conditions().forTemplate();
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
             long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
-            var types = new KnownEntryTypes(FutureAwaiter.await(client.census()));
-            if (types.named(className).isEmpty() && timeoutMillis > 0) {
-                err().println("The space has no class " + className + " yet" + types.hint(className));
-                types = KnownEntryTypes.awaitNamed(client, className, left(deadline));
-            }
+            KnownEntryTypes types = KnownEntryTypes.awaitNamed(client, className, timeoutMillis, err());
             if (types.named(className).isEmpty()
-                    || !printMatch(client, template(client, types, wanted), left(deadline))) {
+                    || !printMatch(
+                            client,
+                            wanted.template(types, className, client.version()),
+                            timeoutMillis == 0 ? 0 : Math.max(1, left(deadline)))) {
                 throw new CommandFailedException(ExitCode.FAILED, noMatchMessage(types));
             }
             return ExitCode.DONE.number();
@@ -81,9 +63,5 @@ abstract class MatchCommand extends BaseCommand {
 
     private static long left(long deadline) {
         return Math.max(0, (deadline - System.nanoTime()) / 1_000_000);
-    }
-
-    private PackedEntry template(SpaceClient client, KnownEntryTypes types, List<FieldArgument> wanted) {
-        return FieldArgument.pack(types.withFields(className, wanted), wanted, client.version());
     }
 }

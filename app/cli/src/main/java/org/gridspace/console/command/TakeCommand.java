@@ -1,5 +1,6 @@
 package org.gridspace.console.command;
 
+import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.console.outcome.CommandFailedException;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Command;
         })
 public final class TakeCommand extends MatchCommand {
     @Override
-    boolean printMatch(SpaceClient client, PackedEntry template, long timeoutMillis) throws Exception {
+    boolean printMatch(SpaceClient client, PackedTemplate template, long timeoutMillis) throws Exception {
         PendingMatch<PackedEntry> match = client.onlooker().takeInto(template, timeoutMillis, entry -> {
             print(entry);
             if (out().checkError()) {

@@ -1,17 +1,14 @@
 package org.gridspace.console.command;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import net.jini.core.lease.Lease;
 import net.jini.lease.LeaseRenewalManager;
+import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.console.outcome.CommandFailedException;
 import org.gridspace.console.outcome.ExitCode;
-import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace watch}, which prints matching entries as they appear in a space. */
@@ -21,17 +18,8 @@ import picocli.CommandLine.Parameters;
         header = "Print entries as they appear in a space.",
         description = {"Print each matching entry when it becomes visible, without removing it. Press Ctrl-C to stop."})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
-public final class WatchCommand extends BaseCommand {
+public final class WatchCommand extends EntriesCommand {
     private static final long LEASE_MILLIS = 60_000;
-
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-    private String space;
 
     @Parameters(
             index = "1",
@@ -39,23 +27,13 @@ public final class WatchCommand extends BaseCommand {
             description = "Entry class or one of its superclasses; java.lang.Object matches every entry.")
     private String className;
 
-    @Parameters(
-            index = "2..*",
-            paramLabel = "field=type:value",
-            description = {FieldArgument.TEMPLATE, FieldArgument.TYPES})
-    private List<String> fields = new ArrayList<>();
-
     @Override
     public Integer call() throws Exception {
-        List<FieldArgument> wanted = FieldArgument.parseAll(fields);
+        ConditionArguments wanted = conditions().forTemplate();
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
-            var known = new KnownEntryTypes(FutureAwaiter.await(client.census()));
-            if (known.named(className).isEmpty()) {
-                err().println("The space has no class " + className + " yet" + known.hint(className));
-                known = KnownEntryTypes.awaitNamed(client, className, Long.MAX_VALUE);
-            }
-            PackedEntry template = FieldArgument.pack(known.withFields(className, wanted), wanted, client.version());
+            KnownEntryTypes known = KnownEntryTypes.awaitNamed(client, className, Long.MAX_VALUE, err());
+            PackedTemplate template = wanted.template(known, className, client.version());
             var outputFailure = new CompletableFuture<Boolean>();
             SpaceLease lease = FutureAwaiter.await(client.onlooker()
                     .watchPacked(template, LEASE_MILLIS, (id, number, visible, entry) -> {

@@ -13,7 +13,6 @@ import org.gridspace.viewer.model.BlockedRequestSummary;
 import org.gridspace.viewer.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,28 +27,13 @@ import picocli.CommandLine.Parameters;
                     + " that are waiting in SPACE, each with the reason."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
-public final class WhyCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-    private String space;
-
+public final class WhyCommand extends EntriesCommand {
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "CLASS",
             description = "Entry class or one of its superclasses. Default: explain all waiting requests.")
     private @Nullable String className;
-
-    @Parameters(
-            index = "2..*",
-            paramLabel = "CONDITION",
-            description = {ConditionArguments.SYNTAX, FieldArgument.TYPES})
-    private List<String> fields = new ArrayList<>();
 
     @Option(
             names = "--read",
@@ -71,7 +55,7 @@ public final class WhyCommand extends BaseCommand {
                 }
                 printWaits(waits);
             } else {
-                Filter filter = ConditionArguments.parse(fields).filter(sight, className);
+                Filter filter = conditions().filter(sight, className);
                 printVerdict(FutureAwaiter.await(sight.diagnose(filter, !read)));
             }
         }

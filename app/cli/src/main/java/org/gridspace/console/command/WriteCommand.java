@@ -3,6 +3,7 @@ package org.gridspace.console.command;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
@@ -24,7 +25,8 @@ import picocli.CommandLine.Parameters;
         header = "Write an entry to a space.",
         description = {
             "Write one entry of CLASS with the given field values. If the space already knows the class,"
-                    + " the fields must match it. Otherwise, the given fields define the class."
+                    + " the fields must match it. Otherwise, the given fields and their types define the class.",
+            "With --stdin, write an entry for each line of JSON, in the form that `read --all` prints. With CLASS, a line may consist of the fields alone."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WriteCommand extends BaseCommand {
@@ -37,14 +39,18 @@ public final class WriteCommand extends BaseCommand {
     @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
     private String space;
 
-    @Parameters(index = "1", paramLabel = "CLASS", description = "Class name of the entry.")
-    private String className;
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "CLASS",
+            description = "Class name of the entry. Optional with --stdin.")
+    private @Nullable String named;
 
     @Parameters(
             index = "2..*",
-            paramLabel = "field=type:value",
+            paramLabel = "field=[type:]value",
             description = {
-                "Value of a field, or field=NAME for an enum constant. Omitted fields are null.",
+                "Value of a field. If the type is omitted, the field's type is used. Omitted fields are null.",
                 FieldArgument.TYPES
             })
     private List<String> fields = new ArrayList<>();
@@ -57,11 +63,36 @@ public final class WriteCommand extends BaseCommand {
                     + " milliseconds. Default: the entry stays until it is taken.")
     private @Nullable Long leaseMillis;
 
+    @Option(names = "--stdin", description = "Read the entries as JSON Lines from standard input. Default: off.")
+    private boolean readsJson;
+
     @Override
     public Integer call() throws Exception {
         if (leaseMillis != null && leaseMillis < 1) {
             throw UsageErrors.of("--lease " + leaseMillis + ": must be at least 1 ms");
         }
+        if (readsJson ? !fields.isEmpty() : named == null) {
+            throw UsageErrors.of("specify either CLASS and its fields, or --stdin");
+        }
+        long lease = leaseMillis == null ? Lease.FOREVER : leaseMillis;
+        return readsJson ? load(lease) : write(Objects.requireNonNull(named), lease);
+    }
+
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava")
+    private int load(long lease) throws Exception {
+        try (GridLookup grid = network.lookup(space, this);
+                SpaceClient client = grid.connect(space)) {
+            var assembler = new EntryAssembler(() -> grid.connect(space), this::warn, Integer.MAX_VALUE);
+            long count = new EntryLoader(client, assembler, lease).load(System.in, named);
+            out().println(
+                            output.json()
+                                    ? Json.text(Json.object("space", space, "written", count))
+                                    : EntryLoader.summary(count));
+            return ExitCode.DONE.number();
+        }
+    }
+
+    private int write(String className, long lease) throws Exception {
         List<FieldArgument> values = FieldArgument.parseAll(fields);
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
@@ -75,9 +106,8 @@ public final class WriteCommand extends BaseCommand {
             KnownEntryTypes.requireComplete(type, values);
             KnownEntryTypes.requireReadable(type, values);
             var encoder = new FieldEncoder(client, type);
-            PackedEntry entry = pack(encoder, type, values, client.version());
-            long lease = leaseMillis == null ? Lease.FOREVER : leaseMillis;
-            report(FutureAwaiter.await(client.writePacked(entry, lease)));
+            PackedEntry entry = pack(encoder, type, values);
+            report(className, FutureAwaiter.await(client.writePacked(entry, lease)));
             encoder.warnings().forEach(warning -> err().println("Note: " + warning));
             if (known.named(className).isEmpty()) {
                 known.suggestClass(className)
@@ -88,21 +118,18 @@ public final class WriteCommand extends BaseCommand {
         }
     }
 
-    /** Leaves the enum constants to the encoder, because an entry, unlike a template, needs their ordinals. */
-    private static PackedEntry pack(FieldEncoder encoder, EntryType type, List<FieldArgument> values, int spaceVersion)
-            throws Exception {
-        List<FieldArgument> typed =
-                values.stream().filter(field -> !field.isConstant()).toList();
-        var constants = new LinkedHashMap<String, @Nullable String>();
-        values.stream().filter(FieldArgument::isConstant).forEach(field -> constants.put(field.name(), field.text()));
+    /** Leaves the values without a type to the encoder, which knows the declared types and the ordinals of constants. */
+    private static PackedEntry pack(FieldEncoder encoder, EntryType type, List<FieldArgument> values) throws Exception {
+        var untyped = new LinkedHashMap<String, @Nullable String>();
+        values.stream().filter(field -> !field.isTyped()).forEach(field -> untyped.put(field.name(), field.text()));
         try {
-            return encoder.change(FieldArgument.pack(type, typed, spaceVersion).fields(), constants);
+            return encoder.change(FieldArgument.pack(type, values).fields(), untyped);
         } catch (IllegalArgumentException e) {
             throw UsageErrors.of(String.valueOf(e.getMessage()));
         }
     }
 
-    private void report(SpaceLease lease) {
+    private void report(String className, SpaceLease lease) {
         boolean forever = lease.getExpiration() == Lease.FOREVER;
         var out = out();
         if (output.json()) {

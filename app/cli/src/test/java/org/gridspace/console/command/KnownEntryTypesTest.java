@@ -30,21 +30,22 @@ class KnownEntryTypesTest {
     }
 
     @Test
-    void withFields_bareNameForAString_showsTheTypedForm() {
-        assertThatThrownBy(() -> known.withFields("shop.Order", FieldArgument.parseAll(List.of("who=Ada"))))
-                .isInstanceOf(CommandFailedException.class)
-                .hasMessageContaining("who=string:Ada");
+    void withFields_valueWithoutAType_takesTheDeclaredOne() {
+        assertThat(known.withFields("shop.Order", FieldArgument.parseAll(List.of("who=Ada"))))
+                .isEqualTo(RECORD);
     }
 
     @Test
-    void pack_nameOfAConstant_needsASpaceThatMatchesByName() {
+    void template_nameOfAConstant_needsASpaceThatMatchesByName() {
         record Shift(DayOfWeek day) {}
         var codec = new EntryCodec();
-        List<FieldArgument> monday = FieldArgument.parseAll(List.of("day=MONDAY"));
-        EntryType type = new KnownEntryTypes(List.of(new TypeCount(codec.typeOf(Shift.class), 1)))
-                .withFields(Shift.class.getName(), monday);
-        assertThat(FieldArgument.pack(type, monday, 6)).isEqualTo(codec.packObject(new Shift(DayOfWeek.MONDAY)));
-        assertThatThrownBy(() -> FieldArgument.pack(type, monday, 5)).hasMessageContaining("upgraded");
+        ConditionArguments monday = ConditionArguments.parse(List.of("day=MONDAY"));
+        var shifts = new KnownEntryTypes(List.of(new TypeCount(codec.typeOf(Shift.class), 1)));
+
+        assertThat(monday.template(shifts, Shift.class.getName(), 6).entry())
+                .isEqualTo(codec.packObject(new Shift(DayOfWeek.MONDAY)));
+        assertThatThrownBy(() -> monday.template(shifts, Shift.class.getName(), 5))
+                .hasMessageContaining("upgraded");
     }
 
     @Test

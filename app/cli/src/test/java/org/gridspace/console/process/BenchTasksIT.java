@@ -34,6 +34,7 @@ class BenchTasksIT {
                         "straggler",
                         "thumbnails",
                         "folder",
+                        "consume-command",
                         "captured"))
                 .containsPattern("^grid: .* gridspace +threads\n")
                 .containsPattern("(?m)^trivial, task/s .*\n  speed-up of gridspace +[0-9.]+ ×$")

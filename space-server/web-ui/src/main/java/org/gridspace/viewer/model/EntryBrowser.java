@@ -202,7 +202,12 @@ public final class EntryBrowser {
                 typed.stream().map(each -> test(each, known, space.version())).toList()));
     }
 
-    private static Filter.Test test(FieldCondition typed, List<EntryType> types, int spaceVersion) {
+    /**
+     * Encodes one condition for the first of the types that has its field.
+     *
+     * @throws IllegalArgumentException if the value is invalid for its type or does not support the comparison
+     */
+    public static Filter.Test test(FieldCondition typed, List<EntryType> types, int spaceVersion) {
         String wanted = typed.comparison().strip().replace(' ', '_');
         Filter.Comparison comparison = Arrays.stream(Filter.Comparison.values())
                 .filter(each -> each.name().equalsIgnoreCase(wanted))
@@ -216,7 +221,10 @@ public final class EntryBrowser {
                         + "; here it can only be tested for equality or inequality");
             }
             return new Filter.Test(
-                    typed.field(), comparison, FieldValueTextConverter.constant(type, typed.value(), spaceVersion));
+                    typed.field(),
+                    comparison,
+                    FieldValueTextConverter.constant(
+                            type, typed.value().replaceFirst("^" + FieldEncoder.ENUM_PREFIX, ""), spaceVersion));
         }
         byte[] value = FieldValueTextConverter.parse(type, typed.value());
         if (comparison == Filter.Comparison.STARTS_WITH) {

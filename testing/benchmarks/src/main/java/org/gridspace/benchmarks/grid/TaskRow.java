@@ -2,6 +2,7 @@ package org.gridspace.benchmarks.grid;
 
 import static org.gridspace.benchmarks.order.MeasuredQuantity.BUSY;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.GAP;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.OF_EACH;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.OF_PARALLEL_STREAM;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.OF_THREAD_POOL;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.P50;
@@ -90,6 +91,13 @@ public enum TaskRow {
             10_000,
             TIMES_PARALLEL,
             SECONDS),
+    /** Runs a trivial command for each entry of a space on this machine. */
+    CONSUME_COMMAND(
+            "consume-command",
+            "10,000 trivial commands with gridspace consume, compared with gridspace each",
+            10_000,
+            OF_EACH,
+            SECONDS),
     /** Runs one trivial task at a time on a new grid, before the JIT compilers have warmed up. */
     FIRST_TRIPS("first-trips", "the first 5,000 round trips of a new program, without warm-up", 5_000, P50, P99),
     /** Runs a long stream of trivial tasks on a new grid. */
@@ -165,7 +173,7 @@ public enum TaskRow {
             case EACH -> system == PeerName.GRIDSPACE && Files.isExecutable(Path.of("/usr/bin/parallel"));
             case MAP, MAP_LOOP, K_MEANS, STRAGGLER, THUMBNAILS, FOLDER ->
                 system == PeerName.GRIDSPACE || system == PeerName.LOCAL;
-            case STREAM, DELAY -> system == PeerName.GRIDSPACE;
+            case STREAM, DELAY, CONSUME_COMMAND -> system == PeerName.GRIDSPACE;
             case FIRST_TASKS, FIRST_TRIPS, TRIVIAL, ROUND_TRIP, ONE_MILLI, TEN_MILLIS -> true;
             case CHAIN, BROADCAST, RESULTS, CAPTURED -> true;
         };

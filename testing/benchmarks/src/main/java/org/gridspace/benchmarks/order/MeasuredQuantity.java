@@ -14,11 +14,13 @@ public enum MeasuredQuantity {
     OF_THREAD_POOL("% of a thread pool", true),
     /** The speed as a percentage of that of a parallel stream. */
     OF_PARALLEL_STREAM("% of a parallel stream", true),
+    /** The speed as a percentage of that of {@code gridspace each}. */
+    OF_EACH("% of gridspace each", true),
     /** The elapsed time as a multiple of that with a hand-picked batch size. */
     TIMES_FIXED_BATCHES("× the time of fixed batches", false),
-    /** The percentage of the elapsed time that the workers spent in tasks. */
     TIMES_PARALLEL("× the time of GNU parallel", false),
     TIMES_SMALL_FOLDER("× the time per file of a tenth", false),
+    /** The percentage of the elapsed time that the workers spent in tasks. */
     BUSY("% busy", true),
     /** The rate of the slowest part of a run, as a percentage of the median rate. */
     STEADINESS("slowest part in % of the median", true),

@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.gridspace.disk.Os;
 import org.gridspace.task.GridFile;
@@ -48,6 +49,7 @@ final class FileWorkloads {
             return switch (workload) {
                 case "thumbnails" -> files.thumbnails(count);
                 case "folder" -> files.folder(count);
+                case "consume-command" -> new CommandConsumerWorkload(gridspace()).run(count, files.folder, parts);
                 default -> files.commands(count);
             };
         } catch (IOException e) {
@@ -168,18 +170,20 @@ final class FileWorkloads {
                 IntStream.range(0, count).mapToObj(Integer::toString).toList());
         double baseline = time(List.of("parallel", "--will-cite"), list);
         parts.start();
-        double seconds = time(
-                List.of(
-                        Os.java(Path.of(System.getProperty("java.home"))).toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        libraries(),
-                        "org.gridspace.console.Gridspace",
-                        "each"),
-                list);
+        double seconds =
+                time(Stream.concat(gridspace().stream(), Stream.of("each")).toList(), list);
         parts.end(count);
         return new double[] {seconds / baseline, seconds};
+    }
+
+    private static List<String> gridspace() throws IOException {
+        return List.of(
+                Os.java(Path.of(System.getProperty("java.home"))).toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                libraries(),
+                "org.gridspace.console.Gridspace");
     }
 
     private static String libraries() throws IOException {

@@ -86,7 +86,8 @@ public final class TaskWorkloads {
             case "broadcast" -> largeInput(count, true);
             case "results" -> largeResults(count);
             case "chain" -> reply(measured(count, () -> timeChain(count)));
-            case "thumbnails", "folder", "each" -> replies.accept(FileWorkloads.run(workload, count, system, parts));
+            case "thumbnails", "folder", "each", "consume-command" ->
+                replies.accept(FileWorkloads.run(workload, count, system, parts));
             case "stream" -> stream(count);
             case "delay" -> busy(count);
             default -> throw new IllegalArgumentException("unknown workload " + workload);

@@ -1,0 +1,165 @@
+package org.gridspace.console.each;
+
+import java.util.Objects;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.gridspace.client.EntryHandler;
+import org.gridspace.common.SelfContained;
+import org.gridspace.disk.ProcessTree;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A consumer's handler that runs a program with the entry as its standard input. Its one result is the program's standard output
+ * as a {@code byte[]}, or the reason for a failure as a string. Immutable.
+ *
+ * @param timeoutMillis 0 for no limit
+ * @param variables changes to the environment, in which an empty value removes a variable
+ */
+@SelfContained
+public record PipedCommand(String line, long timeoutMillis, Map<String, String> variables)
+        implements EntryHandler<byte[]> {
+    private static final long serialVersionUID = 1L;
+    private static final int MAX_OUTPUT_BYTES = 32 << 20;
+    private static final int REASON_BYTES = 900;
+
+    /** An input of this size fits into a pipe, so writing it cannot block. */
+    private static final int PIPE_BYTES = 4096;
+
+    private static final long POLL_MILLIS = 100;
+    private static final long END_OF_OUTPUT_MILLIS = 5_000;
+
+    /** A task that runs a command without input. */
+    @SelfContained
+    public record Once(PipedCommand command) implements Callable<List<Object>>, Serializable {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public List<Object> call() throws Exception {
+            return command.handle(new byte[0]);
+        }
+    }
+
+    /** Returns a command that takes its words as they are, without any shell syntax. */
+    public static PipedCommand of(List<String> words, long timeoutMillis, Map<String, String> variables) {
+        return new PipedCommand(
+                words.stream().map(ShellText::quote).collect(Collectors.joining(" ", "exec -- ", "")),
+                timeoutMillis,
+                variables);
+    }
+
+    @Override
+    public List<Object> handle(byte[] input) throws Exception {
+        var builder = new ProcessBuilder();
+        variables.forEach(
+                (name, value) -> builder.environment().compute(name, (same, old) -> value.isEmpty() ? null : value));
+        var errorEnd = new AtomicReference<>(new byte[0]);
+        try (ProcessTree tree = ProcessTree.start(builder, "read -r _; " + line)) {
+            Process process = tree.shell();
+            FutureTask<byte[]> output = start(() -> exchange(input, process));
+            FutureTask<Boolean> errors = start(() -> forward(process.getErrorStream(), errorEnd));
+            String failure = await(process, output);
+            isDoneSoon(errors, failure == null || process.isAlive() ? POLL_MILLIS : END_OF_OUTPUT_MILLIS);
+            return List.of(failure == null ? output.get() : reason(failure, Objects.requireNonNull(errorEnd.get())));
+        }
+    }
+
+    /** Returns why the command has failed, or null if it has succeeded and its output is complete. */
+    private @Nullable String await(Process process, FutureTask<byte[]> output) throws Exception {
+        long startNanos = System.nanoTime();
+        boolean hasEnded;
+        do {
+            hasEnded = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            if (hasEnded && process.exitValue() == 0 && !isDoneSoon(output, END_OF_OUTPUT_MILLIS)) {
+                return "the command has left a process behind that keeps its standard output open; redirect that output";
+            } else if (output.isDone() && output.get().length > MAX_OUTPUT_BYTES) {
+                return "the command has printed more than " + (MAX_OUTPUT_BYTES >> 20) + " MiB";
+            } else if (!hasEnded
+                    && timeoutMillis > 0
+                    && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) >= timeoutMillis) {
+                return "the command was killed because it timed out";
+            }
+        } while (!hasEnded);
+        return process.exitValue() == 0 ? null : "exit code " + process.exitValue();
+    }
+
+    private static boolean isDoneSoon(FutureTask<?> task, long millis) throws InterruptedException, ExecutionException {
+        try {
+            task.get(millis, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+
+    private static <T> FutureTask<T> start(Callable<T> work) {
+        var task = new FutureTask<>(work);
+        var thread = new Thread(task, "gridspace-command-stream"); // It ends with the stream.
+        thread.setDaemon(true);
+        thread.start();
+        return task;
+    }
+
+    /**
+     * Returns the output up to its end. When a process exits, the JDK cuts off what its children have yet to write, unless a reader
+     * holds the stream's monitor. So the shell waits for an empty line, which it gets only under that monitor.
+     */
+    private static byte[] exchange(byte[] input, Process process) throws IOException {
+        InputStream output = process.getInputStream();
+        synchronized (output) {
+            if (input.length < PIPE_BYTES) {
+                feed(input, process);
+            } else {
+                start(() -> feed(input, process));
+            }
+            return output.readNBytes(MAX_OUTPUT_BYTES + 1);
+        }
+    }
+
+    /** Puts the last line first, because tables shorten a reason. */
+    private static String reason(String failure, byte[] errorEnd) {
+        String said = new String(errorEnd, StandardCharsets.UTF_8).strip();
+        int last = said.lastIndexOf('\n');
+        return failure
+                + (said.isEmpty() ? "" : ": " + said.substring(last + 1))
+                + (last < 0 ? "" : " (after: " + said.substring(0, last) + ")");
+    }
+
+    /** Returns false if the command has not read all of its input, which it need not. */
+    private static boolean feed(byte[] input, Process process) {
+        try (OutputStream in = process.getOutputStream()) {
+            in.write('\n');
+            in.write(input);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Copies a command's standard error to that of this process, and keeps its end. */
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava")
+    private static boolean forward(InputStream errors, AtomicReference<byte[]> end) throws IOException {
+        byte[] buffer = new byte[PIPE_BYTES];
+        for (int count = errors.read(buffer); count >= 0; count = errors.read(buffer)) {
+            byte[] before = Objects.requireNonNull(end.get());
+            byte[] all = Arrays.copyOf(before, before.length + count);
+            System.arraycopy(buffer, 0, all, before.length, count);
+            end.set(Arrays.copyOfRange(all, Math.max(0, all.length - REASON_BYTES), all.length));
+            System.err.write(buffer, 0, count);
+            System.err.flush();
+        }
+        return true;
+    }
+}
