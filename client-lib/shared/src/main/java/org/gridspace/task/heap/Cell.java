@@ -164,7 +164,10 @@ public final class Cell extends HeapObject implements Woven {
         return its != null && its.heap.port().isOfTask();
     }
 
-    /** Registers an action for the orderly end of the task or program that uses this copy of the cell. */
+    /**
+     * Registers an action for the orderly end of the task or program that uses this copy of the cell. The action must
+     * refer to this copy and so keep it in memory, because a later copy would not have its {@linkplain #own state}.
+     */
     public void atEnd(EndAction action) {
         ObjectNode its = node;
         if (its != null) {
@@ -183,11 +186,16 @@ public final class Cell extends HeapObject implements Woven {
         ObjectNode its = node;
         if (its != null && element != null && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
             own(ValueWatcher.class, () -> {
-                        var watcher = new ValueWatcher(its.heap);
-                        atEnd(watcher::checkAll);
-                        return watcher;
+                        atEnd(this::checkValues);
+                        return new ValueWatcher(its.heap);
                     })
                     .watch(key, element, isStored);
+        }
+    }
+
+    private void checkValues(Consumer<String> warnings) {
+        if (own instanceof ValueWatcher watcher) {
+            watcher.checkAll(warnings);
         }
     }
 

@@ -1,6 +1,5 @@
 package org.gridspace.task.sync;
 
-import java.lang.ref.Reference;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import org.gridspace.task.heap.Cell;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +28,7 @@ final class CellValues {
     /** {@linkplain Cell#watch Watches} the value of a cell that belongs to the queue or reference with that root. */
     @SuppressWarnings("ReferenceEquality") // an equal value is another copy
     static void watch(Cell root, Cell cell, @Nullable Object value) {
-        root.watch(cell, value, () -> {
-            Reference.reachabilityFence(root); // another copy of the root could not end this watch
-            return unwrap(cell.known()) == value;
-        });
+        root.watch(cell, value, () -> unwrap(cell.known()) == value);
     }
 
     private static @Nullable Object unwrap(@Nullable Object value) {

@@ -1,7 +1,9 @@
 package org.gridspace.task.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +175,44 @@ class TaskEndTest {
                     List<Integer> list = map(task).get("a");
                     map(task).clear();
                     list.clear();
+                }))
+                .isEmpty();
+    }
+
+    /** Collects every local copy of a cell that only the finished operations of the task have referred to. */
+    private static void collectGarbage() {
+        var garbage = new WeakReference<>(new Object());
+        await().until(() -> {
+            System.gc();
+            return garbage.refersTo(null);
+        });
+    }
+
+    @Test
+    void value_removedThroughANewHandleAfterAGarbageCollection_causesNoWarning() {
+        fill();
+
+        assertThat(run(task -> {
+                    assertThat(queue(task).peek()).hasSize(1);
+                    assertThat(reference(task).get()).hasSize(1);
+                    collectGarbage();
+                    queue(task).remove()[0]++;
+                    reference(task).getAndSet(null)[0].incrementAndGet();
+                }))
+                .isEmpty();
+    }
+
+    @Test
+    void value_ofAMapWithManyBuckets_storedThroughANewHandleAfterAGarbageCollection_causesNoWarning() {
+        for (int i = 0; i < 40; i++) {
+            map(program).put("key " + i, new ArrayList<>());
+        }
+
+        assertThat(run(task -> {
+                    List<Integer> list = map(task).get("key 7");
+                    collectGarbage();
+                    list.add(2);
+                    map(task).put("key 7", list);
                 }))
                 .isEmpty();
     }
