@@ -96,6 +96,21 @@ class WorkNamesTest {
     }
 
     @Test
+    void elementFailed_causedByTheGrid_usesTheElementsNumberInItsCause() {
+        try (GridExecutor pool = grid.executor(
+                "names", JobOptions.builder().deadline(Duration.ofMillis(300)).build())) {
+            assertThat(pool.submit(new Picture(1)).toCompletableFuture().handle((value, failure) -> 0))
+                    .succeedsWithin(PATIENCE);
+            Mapping<Integer> mapping = pool.map(List.of(new Picture(13)), WorkNamesTest::hangAt13);
+
+            assertThatExceptionOfType(ElementFailed.class)
+                    .isThrownBy(mapping::toList)
+                    .havingCause()
+                    .withMessageStartingWith("element 0 has missed its deadline");
+        }
+    }
+
+    @Test
     void task_fails_isPublishedWithItsName() {
         try (GridExecutor pool = grid.executor("names")) {
             assertThat(pool.submit(new Picture(77)).toCompletableFuture()).failsWithin(PATIENCE);

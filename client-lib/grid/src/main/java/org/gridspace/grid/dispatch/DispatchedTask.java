@@ -11,6 +11,11 @@ public interface DispatchedTask {
     /** Returns the task's number within its job. */
     int number();
 
+    /** Returns how messages refer to the task, such as "task 6" or "element 39". Runs none of the program's code. */
+    default String label() {
+        return "task " + number();
+    }
+
     /** Returns the oldest Java feature version on which the task runs. */
     int java();
 

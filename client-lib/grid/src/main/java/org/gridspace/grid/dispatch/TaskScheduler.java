@@ -205,9 +205,10 @@ final class TaskScheduler {
     }
 
     private void fail(TaskState task, String why) {
-        task.dispatchedTask().addHistory(why);
+        DispatchedTask failed = task.dispatchedTask();
+        failed.addHistory(why);
         end(task, true);
-        task.dispatchedTask().fail(new TaskFailed("task " + task.number() + " " + why));
+        failed.fail(new TaskFailed(failed.label() + " " + why));
     }
 
     private void reconsider(TaskState task, TaskAssignment assignment, long now) {
@@ -343,8 +344,8 @@ final class TaskScheduler {
             agreeing = task.count(new TaskState.Ballot(assignment.worker(), vote), random.nextDouble());
         } catch (RuntimeException | Error e) {
             end(task, true);
-            task.dispatchedTask()
-                    .fail(new TaskFailed("the results of task " + task.number() + " cannot be compared: " + e, e));
+            DispatchedTask failed = task.dispatchedTask();
+            failed.fail(new TaskFailed("the results of " + failed.label() + " cannot be compared: " + e, e));
             return;
         }
         if (agreeing.isEmpty()) {

@@ -145,7 +145,7 @@ final class TaskSupervisor {
                 BigDecimal.valueOf(deadline.toMillis(), 3).stripTrailingZeros().toPlainString();
         String why = "has missed its deadline of " + seconds + " s" + dispatch.whereIs(task);
         task.addHistory(why);
-        task.fail(new TaskFailed("task " + task.number() + " " + why));
+        task.fail(new TaskFailed(task.label() + " " + why));
     }
 
     private final class Outcomes implements TaskDispatch.Listener {
@@ -168,7 +168,7 @@ final class TaskSupervisor {
         public void onLost(TaskRunRequest order) {
             if (!retry(order, "")) {
                 order.task()
-                        .fail(new TaskFailed("task " + order.number() + " of job " + job
+                        .fail(new TaskFailed(order.task().label() + " of job " + job
                                 + " is no longer in the space and left no result:"
                                 + " another client took the task or its result"
                                 + "; check for a program that takes entries with a null template"));

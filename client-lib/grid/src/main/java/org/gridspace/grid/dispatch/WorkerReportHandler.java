@@ -101,7 +101,7 @@ final class WorkerReportHandler {
             its.counted.add(describe(report));
         }
         if (its.counted.size() >= MAX_CRASHES) {
-            task.fail(new WorkerLost("task " + task.number() + " of job " + job + " is not run again, because "
+            task.fail(new WorkerLost(task.label() + " of job " + job + " is not run again, because "
                     + MAX_CRASHES + " workers crashed while they were running only this task: "
                     + String.join("; ", its.counted)));
             return false;

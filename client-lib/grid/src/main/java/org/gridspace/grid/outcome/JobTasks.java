@@ -240,6 +240,11 @@ public final class JobTasks {
         }
 
         @Override
+        public String label() {
+            return lifecycle.statistics().names().numberOf(submitted.future());
+        }
+
+        @Override
         public int java() {
             return Objects.requireNonNull(entry.java);
         }

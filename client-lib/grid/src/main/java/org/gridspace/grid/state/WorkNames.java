@@ -92,6 +92,11 @@ public final class WorkNames {
         return publishesNames ? nameOf(task, WHOLE) : "";
     }
 
+    /** Returns the label of a task or batch without its name. Never blocks. */
+    public String numberOf(TaskFuture<?> task) {
+        return labelOf("", task, WHOLE, false).text();
+    }
+
     /** The supplier also works after the task has finished and dropped its body. */
     private Supplier<String> lazyNameOf(TaskFuture<?> task, int position) {
         Object body = task.body();
@@ -158,7 +163,7 @@ public final class WorkNames {
 
     private synchronized void addIfAmongFirst(TaskFuture<?> batch) {
         if (firstBatches.size() < MAX_FIRST_BATCHES) {
-            firstBatches.put(batch.task(), labelOf("", batch, WHOLE, false).text());
+            firstBatches.put(batch.task(), numberOf(batch));
             changes.increment();
         }
     }
