@@ -3,6 +3,7 @@ package org.gridspace.server.engine.work;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.gridspace.entry.PackedFields;
@@ -72,14 +73,16 @@ public final class HistoryRing {
         if (page.remaining() < HEADER_BYTES + bodyBytes) {
             turnPage(millis);
         }
-        recordStart = page.position();
-        page.putLong(millis).putLong(entry).putLong(client).putLong(txn).putInt(type);
-        page.putChar((char) HEADER_BYTES).put((byte) (kind == null ? -1 : kind.ordinal()));
+        int at = page.position();
+        recordStart = at;
+        page.putLong(at + MILLIS, millis).putLong(at + ENTRY, entry).putLong(at + CLIENT, client);
+        page.putLong(at + TRANSACTION, txn).putInt(at + TYPE, type).putChar(at + LENGTH, (char) HEADER_BYTES);
+        page.put(at + KIND, (byte) (kind == null ? -1 : kind.ordinal())).position(at + HEADER_BYTES);
     }
 
     /** Returns an upper bound of the bytes that {@link #values} adds. */
     static int valueBytes(byte[] fields, int count) {
-        return Math.min(fields.length, count * keptBytes(count)) + count * Integer.BYTES;
+        return Math.min(fields.length, count * (keptBytes(count) + Integer.BYTES));
     }
 
     /** An entry with hundreds of fields keeps less of each, so that it fits into a page. */
@@ -87,17 +90,19 @@ public final class HistoryRing {
         return count * FIELD_BYTES <= MAX_VALUE_BYTES ? FIELD_BYTES : MAX_VALUE_BYTES / count;
     }
 
-    /** Adds the length and the beginning of each field to the current record. */
+    /** Adds packed fields to the current record. Each keeps its header, but only the beginning of a long value. */
     void values(byte[] fields, int count) {
         int kept = keptBytes(count);
-        for (int at = 0; at < fields.length; ) {
+        int from = 0;
+        for (int at = 0; fields.length - at > kept; ) {
             int start = PackedFields.valueStart(fields, at);
             at = PackedFields.next(fields, at);
-            page.putInt(start < 0 ? -1 : at - start);
-            if (start >= 0) {
-                page.put(fields, start, Math.min(at - start, kept));
+            if (start >= 0 && at - start > kept) {
+                page.put(fields, from, start + kept - from);
+                from = at;
             }
         }
+        page.put(fields, from, fields.length - from);
         endRecord();
     }
 
@@ -219,12 +224,12 @@ public final class HistoryRing {
         /** Returns the fields of a removal. */
         public List<Cell> cells(int count) {
             var cells = new ArrayList<Cell>(count);
+            byte[] bytes = current.array();
             for (int i = at + HEADER_BYTES; i < nextAt; ) {
-                int length = current.getInt(i);
-                byte[] shown = new byte[Math.max(0, Math.min(length, keptBytes(count)))];
-                current.get(i + Integer.BYTES, shown);
-                cells.add(length < 0 ? Cell.NULL : new Cell(length, shown));
-                i += Integer.BYTES + shown.length;
+                int start = PackedFields.valueStart(bytes, i);
+                int end = PackedFields.next(bytes, i);
+                i = start < 0 ? end : Math.min(end, start + keptBytes(count));
+                cells.add(start < 0 ? Cell.NULL : new Cell(end - start, Arrays.copyOfRange(bytes, start, i)));
             }
             return cells;
         }
