@@ -71,16 +71,19 @@ class HistoryFailoverIT {
     }
 
     @Test
-    void story_afterAChangeOfLeader_isCompleteAndNamesTheClient() throws Exception {
+    void story_afterAChangeOfLeader_isCompleteAndNamesEvenTheClientsThatHaveLeft() throws Exception {
         tracker = TrackerServer.start(TrackerConfig.loopback());
         host("second", 1);
         host("third", 1);
         SpaceHost leader = host("shop", 3);
         await().atMost(LONG).until(() -> run("replicas").matches("(?s)(.*follows){2}.*"));
+        var checkout = new RemoteSpace(leader.address(), null, Identity.ANONYMOUS);
+        checkout.client().onlooker().introduceAs("checkout");
+        checkout.typed().write(new Order("A-1"), TypedSpace.FOREVER);
+        checkout.client().close();
         remote = new RemoteSpace(leader.address(), null, Identity.ANONYMOUS);
         remote.client().onlooker().introduceAs("shipping");
         TypedSpace space = remote.typed();
-        space.write(new Order("A-1"), TypedSpace.FOREVER);
         try (TypedTransaction transaction = space.begin(LONG)) {
             assertThat(transaction.space().read(ORDERS, LONG)).isPresent();
             assertThat(transaction.space().take(ORDERS, LONG)).isPresent();
@@ -95,7 +98,7 @@ class HistoryFailoverIT {
 
         assertThat(run("history", Order.class.getName(), "id=A-1").replaceAll(" on [^ ;,\\s]+", ""))
                 .containsSubsequence(
-                        "written by shipping",
+                        "written by checkout",
                         "read by shipping under a transaction",
                         "taken by shipping under a transaction; returned, because the transaction was aborted",
                         "claimed by shipping; failed with \"no stock\"; delayed for 20 ms",

@@ -127,7 +127,16 @@ final class ServiceCommandFormats {
                     16,
                     ServiceCommand.SetAccess.class,
                     (command, sink) -> sink.string(command.text(), WireLimits.ACCESS_CHARS),
-                    source -> new ServiceCommand.SetAccess(source.string(WireLimits.ACCESS_CHARS, "rights"))));
+                    source -> new ServiceCommand.SetAccess(source.string(WireLimits.ACCESS_CHARS, "rights"))),
+            LoggedCommandFormat.of(
+                    17,
+                    ServiceCommand.NameClient.class,
+                    (command, sink) -> {
+                        sink.number(command.client());
+                        sink.string(command.name(), WireLimits.CLIENT_NAME);
+                    },
+                    source -> new ServiceCommand.NameClient(
+                            source.number(), source.string(WireLimits.CLIENT_NAME, "client name"))));
 
     /**
      * Reads a feature level. An unsupported level stops the replica, because later commands may have a different

@@ -2,12 +2,14 @@ package org.gridspace.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Story;
 import org.gridspace.insight.Story.Kind;
@@ -122,6 +124,19 @@ class EngineHistoryTest extends EngineScenario {
     }
 
     @Test
+    void name_inTheLog_isUsedWhileItsSessionIsOpenAndAfterwards() {
+        apply(new ServiceCommand.NameClient(session, "checkout"));
+        write(base, "x", "b");
+        assertThat(story("x").events().get(0).name()).isEqualTo("checkout");
+
+        apply(new IdempotentCommand.CloseSession(session));
+        apply(new ServiceCommand.NameClient(session, "too late"));
+
+        assertThat(story("x").events().get(0).name()).isEqualTo("checkout");
+        assertThat(engine.state().history().nameOf(session)).isEqualTo("program" + session);
+    }
+
+    @Test
     void story_thatDoesNotFold_keepsItsBeginningAndItsEnd() {
         write(base, "x", "b");
         for (int i = 0; i < 100; i++) {
@@ -173,6 +188,29 @@ class EngineHistoryTest extends EngineScenario {
 
         assertThat(Histories.all(engine, Filter.ALL, true).get(0).cells()).hasSize(names.length);
         assertThat(story("v".repeat(1_000)).isGone()).isTrue();
+    }
+
+    @Test
+    void removedValues_shortLongAndNullInAnyOrder_keepTheirLengthsAndBeginnings() {
+        int[] lengths = {-1, 1, HistoryRing.FIELD_BYTES, HistoryRing.FIELD_BYTES + 1, 20_000};
+        int count = lengths.length;
+        for (int n = 0; n < count * count * count; n++) {
+            int[] chosen = {lengths[n % count], lengths[n / count % count], lengths[n / count / count]};
+            String[] values = new String[chosen.length];
+            Arrays.setAll(values, i -> chosen[i] < 0 ? null : String.valueOf(i).repeat(chosen[i]));
+            pass(sub, values);
+
+            List<Cell> cells = Histories.finish(Histories.start(engine, Filter.ALL, Long.MAX_VALUE, true))
+                    .stories()
+                    .get(0)
+                    .cells();
+            assertThat(cells).hasSameSizeAs(values);
+            for (int i = 0; i < values.length; i++) {
+                int kept = Math.min(chosen[i], HistoryRing.FIELD_BYTES);
+                assertThat(cells.get(i).length()).isEqualTo(Math.max(0, chosen[i]));
+                assertThat(cells.get(i).shown()).isEqualTo(kept < 0 ? null : bytes(values[i].substring(0, kept)));
+            }
+        }
     }
 
     @Test

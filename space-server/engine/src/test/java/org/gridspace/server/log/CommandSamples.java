@@ -100,7 +100,8 @@ final class CommandSamples {
                 new ServiceCommand.RaiseLevel(2),
                 new IdempotentCommand.AbandonSession(5),
                 new IdempotentCommand.CutShort(5, true, 300),
-                new ServiceCommand.SetAccess("ada read *"));
+                new ServiceCommand.SetAccess("ada read *"),
+                new ServiceCommand.NameClient(5, "shop"));
     }
 
     private static List<Command> ofEntries() {

@@ -231,12 +231,16 @@ public final class SessionConnection {
                 && type.className().equals("org.gridspace.job.JobEntry");
     }
 
-    /** Handles a request that matters only for inspection and therefore needs no command in the log. */
+    /** Handles a request that matters only for inspection. A name enters the log if a later leader may need it. */
     private void inspect(Request request) {
         long sequence = request.sequence();
         if (request instanceof Request.Introduce introduce) {
             service.introduced(session, introduce.name());
-            port.send(new Reply.Done(sequence));
+            if (service.isDurable() && service.version() >= FeatureLevel.CONSUMERS && !service.isScoped(session)) {
+                perform(sequence, new ServiceCommand.NameClient(session, introduce.name()));
+            } else {
+                port.send(new Reply.Done(sequence));
+            }
         } else if (request instanceof Request.Ask ask
                 && !service.inspect(session, ask.question(), answer -> sendAnswer(sequence, answer))) {
             String detail =

@@ -11,6 +11,7 @@ public sealed interface ServiceCommand extends Command
                 ServiceCommand.BeginTerm,
                 ServiceCommand.RaiseLevel,
                 ServiceCommand.SetAccess,
+                ServiceCommand.NameClient,
                 ServiceCommand.Tick,
                 TwoPhaseCommitCommand {
     @Override
@@ -41,6 +42,9 @@ public sealed interface ServiceCommand extends Command
         /** See {@link SetAccess}. */
         R setAccess(SetAccess command);
 
+        /** See {@link NameClient}. */
+        R nameClient(NameClient command);
+
         /** See {@link Tick}. */
         R tick(Tick command);
 
@@ -67,6 +71,17 @@ public sealed interface ServiceCommand extends Command
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.setAccess(this);
+        }
+    }
+
+    /**
+     * Tells the history of every replica the name of a session's client. Requires feature level 6. The outcome is
+     * {@link Outcome.Done}.
+     */
+    record NameClient(long client, String name) implements ServiceCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.nameClient(this);
         }
     }
 

@@ -181,7 +181,7 @@ final class HistoryScan implements InspectionTask {
         if (story != null) {
             story.add(
                     kind, cursor, !commits ? new StoryBuilder.Links() : kind == Story.Kind.COMMITTED ? written : taken);
-            names.put(cursor.client(), metadata.nameOf(cursor.client()));
+            names.put(cursor.client(), state.history().nameOf(cursor.client()));
         }
     }
 

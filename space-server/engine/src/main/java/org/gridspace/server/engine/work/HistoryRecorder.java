@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.work;
 
+import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -22,6 +23,7 @@ public final class HistoryRecorder {
     private final EntryStore store;
     private final ApplyContext context;
     private final LongOpenHashSet mentioned = new LongOpenHashSet(); // the open sessions that events refer to
+    private final Long2ObjectOpenHashMap<String> loggedNames = new Long2ObjectOpenHashMap<>(); // of open sessions
     private LongFunction<String> names = session -> "";
     private @Nullable HistoryRing ring;
     private long actor;
@@ -36,7 +38,7 @@ public final class HistoryRecorder {
      * Starts to record.
      *
      * @param limitBytes supplies the size limit, which may change; it is not called until the first page is full
-     * @param clientNames returns the name of a session's client, or an empty string
+     * @param clientNames returns the name of a client that is not named in the log, or an empty string
      */
     public void start(LongSupplier limitBytes, LongFunction<String> clientNames) {
         ring = new HistoryRing(limitBytes, store.lastId() == 0 ? 0 : context.nowMillis());
@@ -46,6 +48,15 @@ public final class HistoryRecorder {
     /** Returns the recorded events, or null if recording has not been started. */
     public @Nullable HistoryRing ring() {
         return ring;
+    }
+
+    void name(long client, String name) {
+        loggedNames.put(client, name);
+    }
+
+    /** Returns the name of an open session's client, or an empty string. */
+    public String nameOf(long client) {
+        return loggedNames.getOrDefault(client, names.apply(client));
     }
 
     /** Sets the session whose command is being applied, or null while the space acts by itself. */
@@ -88,7 +99,8 @@ public final class HistoryRecorder {
     void ended(Session session) {
         long client = session.number();
         actor = actor == client ? 0 : actor;
-        String name = mentioned.remove(client) ? names.apply(client) : "";
+        String name = mentioned.remove(client) ? nameOf(client) : "";
+        loggedNames.remove(client);
         if (ring != null && !name.isEmpty()) {
             ring.begin(null, context.nowMillis(), 0, 0, client, 0, HistoryRing.textBytes(name));
             ring.text(0, name);

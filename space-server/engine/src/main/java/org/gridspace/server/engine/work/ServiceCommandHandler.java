@@ -96,6 +96,14 @@ public final class ServiceCommandHandler implements ServiceCommand.Visitor<Outco
         return new Outcome.Done();
     }
 
+    @Override
+    public Outcome nameClient(ServiceCommand.NameClient command) {
+        if (sessions.get(command.client()) != null) {
+            state.history().name(command.client(), command.name());
+        }
+        return new Outcome.Done();
+    }
+
     /** Does nothing, because deadlines have already been processed before this command is dispatched. */
     @Override
     public Outcome tick(ServiceCommand.Tick command) {
