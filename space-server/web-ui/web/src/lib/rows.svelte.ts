@@ -45,13 +45,17 @@ export class Rows {
     await (from > 0 ? this.from(from) : this.#begin());
   }
 
-  /** Shows the entries starting at the given ID. */
+  /** Shows the entries starting at the given ID, or the ones before it if there are none. */
   async from(number: number): Promise<void> {
     this.#begin = (): Promise<void> => this.from(number);
     this.#restart(Math.max(0, number - 1));
     this.atStart = number <= 1;
     this.atEnd = false;
+    const stop: AbortController = this.#stop;
     await this.down();
+    if (!stop.signal.aborted && this.atEnd && !this.atStart && this.lines.length === 0) {
+      await this.up();
+    }
   }
 
   /** Shows the newest entries. */

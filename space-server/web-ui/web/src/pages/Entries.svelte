@@ -162,6 +162,9 @@
     min-width: 0;
     min-height: 0;
   }
+  .query > a {
+    margin-left: 8px;
+  }
   .query {
     display: flex;
     flex: none;

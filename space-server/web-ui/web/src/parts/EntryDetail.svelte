@@ -88,6 +88,7 @@
         <span class="dim">{field.name}<br /><small>{field.declared}</small></span>
         <span class="text">
           {#if !value || value.kind === 'null'}<span class="faint">null</span>
+          {:else if value.kind === 'string' && value.text === ''}<span class="faint">empty text</span>
           {:else}
             {#if value.parts.length > 0}<PartLines parts={value.parts} />
             {:else}<bdi>{value.line || value.text}</bdi>{/if}
@@ -120,7 +121,7 @@
       </li>
       {#if line.keeping}
         <li>
-          <i class="dot warn"></i>
+          <i class="dot {line.keeping === 'dead' ? 'bad' : 'warn'}"></i>
           <Hold {space} {line} {now} {unlocked} done={() => looked++} />
         </li>
       {:else}
@@ -179,6 +180,9 @@
   }
   header {
     padding: 11px 14px;
+  }
+  .hint {
+    padding: 6px 14px 12px;
   }
   .close {
     display: grid;

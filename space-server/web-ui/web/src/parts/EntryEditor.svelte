@@ -28,8 +28,8 @@
   }
 
   const EFFECTS: Record<string, string> = {
-    dead: 'This entry is dead. Its replacement is available at once, with all its attempts.',
-    delayed: 'This entry is delayed. Its replacement is due at the same time, with all its attempts.',
+    dead: 'This entry is dead. Its replacement is available at once, with no failed attempts.',
+    delayed: 'This entry is delayed. Its replacement is due at the same time, with no failed attempts.',
   };
   let form = $state.raw<Form | null>(null);
   let problem: string = $state('');
@@ -153,6 +153,9 @@
   small {
     color: var(--faint);
     font-size: 11px;
+  }
+  .tag {
+    justify-self: start;
   }
   .unknown {
     grid-column: 2 / -1;

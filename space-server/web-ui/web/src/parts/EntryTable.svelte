@@ -144,19 +144,20 @@
 
 <svelte:window onkeydown={key} />
 
-{#if columns.length < names.length || choices.has(filter.class)}
+{#if columns.length < names.length || (names.length > 0 && choices.has(filter.class))}
   <ColumnChooser all={names} shown={columns} choose={(shown) => choices.set(filter.class, shown)} />
 {/if}
 <div class="around">
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex (the list is interactive unless it is empty) -->
   <div
     class="view"
     bind:this={view}
     bind:clientHeight={height}
     bind:clientWidth={width}
     onscroll={() => void scrolled()}
-    role="listbox"
+    role={visible.length > 0 ? 'listbox' : 'group'}
     aria-label="Entries, oldest first"
-    aria-activedescendant={chosen ? `entry-${chosen}` : undefined}
+    aria-activedescendant={visible.some((line) => line.entry === chosen) ? `entry-${chosen}` : undefined}
     tabindex="0"
   >
     <div class="head" style:min-width={leastWidth} style:grid-template-columns={template} aria-hidden="true">

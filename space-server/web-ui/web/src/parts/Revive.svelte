@@ -69,7 +69,7 @@
     <p class="dim">
       {asking === 'Remove'
         ? 'A removed entry is gone for all clients. This cannot be undone.'
-        : 'A retried entry is ready again, with all its attempts.'}
+        : 'A retried entry is ready again, with no failed attempts.'}
       {#if total > 1}Only the counted entries are affected.{/if}
       An entry is skipped if it is no longer dead, or is found dead for another reason.
       {#if groups.some((group) => group.reason === '')}The reasons of ungrouped entries are not checked.{/if}

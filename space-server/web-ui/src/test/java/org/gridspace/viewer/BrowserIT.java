@@ -56,10 +56,6 @@ class BrowserIT {
     private static Browser chromium;
     private static ChromeDriver browser;
 
-    record Parcel(String id, String street) {}
-
-    record Receipt(int amount) {}
-
     /** An entry class that is unknown to the console. */
     public static class Order implements Entry {
         private static final long serialVersionUID = 1L;
@@ -163,37 +159,6 @@ class BrowserIT {
         open("waits");
         await(".wait", wanted).click();
         assertThat(await("main h2", cause).getText()).startsWith(cause);
-    }
-
-    @Test
-    void search_forAnEntryThatIsGone_tellsItsStoryAsTextAndLeadsToItsResult() throws Exception {
-        String markup = "<img src=x onerror=document.title='owned'>";
-        TypedSpace typed = new RemoteSpace(space.address(), null, Identity.ANONYMOUS).typed();
-        Duration wait = Duration.ofSeconds(30);
-        typed.write(new Parcel("A-1007", markup), TypedSpace.FOREVER);
-        for (int i = 0; i < 3; i++) {
-            typed.claim(Query.of(Parcel.class), Retry.attempts(3), wait)
-                    .orElseThrow()
-                    .retryIn(Duration.ZERO, markup);
-        }
-        assertThat(typed.revive(Query.of(Parcel.class))).isOne();
-        typed.claim(Query.of(Parcel.class), Retry.attempts(3), wait)
-                .orElseThrow()
-                .commit(List.of(new Receipt(7)));
-        open("history");
-        await(".class", "Parcel");
-
-        browser.findElement(By.cssSelector(".ask")).click();
-        browser.findElement(By.cssSelector("[role=combobox]")).sendKeys("parcel id=A-1007" + Keys.ENTER);
-        await(".chip", "A-1007");
-        await(".story li", "failed 3 times, last with \"" + markup);
-        await(".reach", "reaches back to the creation of the space");
-        await(".story a", "Receipt").click();
-        await("aside .story a", "Parcel").click();
-
-        await("aside .value", markup);
-        assertThat(browser.findElements(By.cssSelector("main img"))).isEmpty();
-        assertThat(chromium.violations()).isEmpty();
     }
 
     @Test

@@ -51,7 +51,7 @@ class StragglerStackIT {
                 browser.await(CARD, "gridspace stack");
 
                 browser.open(console.unlockedUri() + "&jobs/" + pool.jobId());
-                browser.await(CARD, "<b>broken.jpg");
+                browser.await(CARD, "element 39 (<b>broken.jpg)");
                 browser.await(CARD + " .listing b", "com.acme.Thumbnails.decode(");
 
                 assertThat(browser.await(CARD, "CountDownLatch.await").getText())
