@@ -6,6 +6,8 @@ public enum PeerName {
     GRIDSPACE("gridspace"),
     /** Gridspace with credentials and TLS. */
     TLS("with tls"),
+    /** Gridspace without the history of entries. */
+    NO_HISTORY("no history"),
     /** Another release of Gridspace. */
     OTHER_RELEASE("other release"),
     /** Gridspace with a loop of transactions instead of a consumer. */

@@ -35,6 +35,7 @@ public final class BenchRun {
     private static final List<PeerName> OWN_SYSTEMS = List.of(
             PeerName.GRIDSPACE,
             PeerName.TLS,
+            PeerName.NO_HISTORY,
             PeerName.TRANSACTIONS,
             PeerName.EMPTY_SPACE,
             PeerName.LOCAL,
@@ -102,7 +103,10 @@ public final class BenchRun {
     }
 
     private List<BenchmarkPeer> peers() {
-        List<BenchmarkPeer> peers = new ArrayList<>(List.of(new GridspacePeer(), new TlsPeer()));
+        List<BenchmarkPeer> peers = new ArrayList<>(List.of(
+                new GridspacePeer(PeerName.GRIDSPACE),
+                new GridspacePeer(PeerName.NO_HISTORY, "-Dgridspace.history=0"),
+                new TlsPeer()));
         Optional<OutriggerFiles> files = OutriggerFiles.find();
         if (files.isPresent()) {
             peers.add(new OutriggerPeer(PeerName.OUTRIGGER, files.get()));

@@ -7,27 +7,23 @@ import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
 
 /**
- * Measures the cost of TLS and permission checks by making the same calls to a secured space and to an unsecured one.
+ * Measures the cost of a feature by making the same calls to a space that has it and to one that does not.
+ *
+ * @param other the peer that differs from {@link PeerName#GRIDSPACE} only in this feature
  */
-final class TlsOverheadRow implements BenchmarkRow {
-    private static final String WAITING = "with and without TLS, write + take, 1 thread";
-    private static final String ASYNCHRONOUS = "with and without TLS, asynchronous";
-
-    @Override
-    public String name() {
-        return "encrypted";
-    }
-
+record OverheadRow(String name, String feature, PeerName other) implements BenchmarkRow {
     @Override
     public String title() {
-        return "blocking and asynchronous calls, with and without TLS";
+        return "blocking and asynchronous calls, with and without " + feature;
     }
 
     @Override
     public void run(RowRunner runner) throws InterruptedException {
+        String blockingCase = "with and without " + feature + ", write + take, 1 thread";
+        String asynchronousCase = "with and without " + feature + ", asynchronous";
         Map<PeerName, ClientProcess> clients = runner.prepare(
-                WAITING,
-                List.of(PeerName.GRIDSPACE, PeerName.TLS),
+                blockingCase,
+                List.of(PeerName.GRIDSPACE, other),
                 peer -> runner.server(peer).client());
         long millis = runner.scale().turnMillis();
         WorkloadRequest waiting =
@@ -36,7 +32,7 @@ final class TlsOverheadRow implements BenchmarkRow {
                 .with("run", 100)
                 .with("window", 1_000)
                 .with("millis", millis);
-        runner.measureWarm(WAITING, RowRunner.measurements(clients, client -> client.run(waiting)));
-        runner.measureWarm(ASYNCHRONOUS, RowRunner.measurements(clients, client -> client.run(asynchronous)));
+        runner.measureWarm(blockingCase, RowRunner.measurements(clients, client -> client.run(waiting)));
+        runner.measureWarm(asynchronousCase, RowRunner.measurements(clients, client -> client.run(asynchronous)));
     }
 }
