@@ -23,6 +23,8 @@
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-river</artifactId></dependency>
     <dependency><groupId>com.esotericsoftware</groupId><artifactId>kryo</artifactId></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId></dependency>
+    <!-- Only for the Javadoc of GridTest. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version><scope>test</scope></dependency>
@@ -222,7 +224,7 @@
                   <fileset dir="${project.basedir}" includes="*/src/main/java/**/*.java">
                     <or>
                       <containsregexp expression="^@PublicApi"/>
-                      <filename regex="gridspace.(annotation|client|failure|grid|job|task|task.sync).package-info"/>
+                      <filename regex="gridspace.(annotation|client|failure|grid|job|junit|task|task.sync).package-info"/>
                     </or>
                   </fileset>
                   <arg line="-quiet -notimestamp --release 17 -Xdoclint:${api.doclint} -J-XX:TieredStopAtLevel=1"/>

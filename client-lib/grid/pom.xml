@@ -13,6 +13,8 @@
 
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-discovery</artifactId></dependency>
+    <!-- Only for the JUnit extensions that let application tests use a grid. Applications provide JUnit themselves. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -6,6 +6,8 @@ import org.gridspace.grid.LocalGridProvider;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.grid.Workers;
 import org.gridspace.local.inprocess.InProcessGrid;
+import org.gridspace.local.inprocess.TestGrid;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@code Grid.local}, {@code Grid.launch} and {@code Grid.inProcess}, which find this class as a service provider. */
 public final class LocalGrid implements LocalGridProvider {
@@ -31,5 +33,11 @@ public final class LocalGrid implements LocalGridProvider {
     public Grid inProcess() {
         DefaultLogLevel.applyUnlessConfigured();
         return InProcessGrid.start();
+    }
+
+    @Override
+    public Grid startForTest(@Nullable Long faultSeed) {
+        DefaultLogLevel.applyUnlessConfigured();
+        return TestGrid.start(faultSeed);
     }
 }

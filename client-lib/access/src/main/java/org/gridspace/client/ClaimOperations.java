@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.RequestDenied;
@@ -82,10 +83,13 @@ final class ClaimOperations {
                 return Optional.empty();
             }
             String unusable = found.get().unpack(QuerySet.of(query));
-            if (unusable == null) {
+            if (unusable != null) {
+                RemoteTypedSpace.await(found.get().fail(unusable));
+            } else if (found.get().hasFaultAt(TestHooks.Point.BEFORE_HANDLER)) {
+                found.get().release();
+            } else {
                 return Optional.of(found.get());
             }
-            RemoteTypedSpace.await(found.get().fail(unusable));
         }
     }
 

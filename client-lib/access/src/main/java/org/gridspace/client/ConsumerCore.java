@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
 import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
@@ -95,7 +96,12 @@ abstract class ConsumerCore<T> implements EntryConsumer {
             threads.add(DaemonThreads.create(
                     "gridspace-consumer-" + EntryType.simpleName(className()) + "-" + i, this::runToEnd));
         }
-        List.copyOf(threads).forEach(Thread::start);
+        List<Thread> all = List.copyOf(threads);
+        all.forEach(Thread::start);
+        TestHooks hooks = TestHooks.of(space.address().spaceId());
+        if (hooks != null) {
+            hooks.onConsumer(all, () -> stop(null));
+        }
         return this;
     }
 
@@ -240,7 +246,10 @@ abstract class ConsumerCore<T> implements EntryConsumer {
             return claim.abort();
         }
         String unusable = claim.unpack(unpacker);
-        return unusable == null ? null : fail(claim, unusable, null);
+        if (unusable != null) {
+            return fail(claim, unusable, null);
+        }
+        return claim.hasFaultAt(TestHooks.Point.BEFORE_HANDLER) ? claim.abort() : null;
     }
 
     /** Commits a handler's results, or fails the attempt if they cannot be written. */
@@ -258,6 +267,9 @@ abstract class ConsumerCore<T> implements EntryConsumer {
             return postpone(claim, String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) {
             return fail(claim, "cannot write the handler's results: " + e, null);
+        }
+        if (claim.hasFaultAt(TestHooks.Point.BEFORE_COMMIT)) {
+            return claim.abort();
         }
         CompletableFuture<Void> sent = claim.send(commit, awaited);
         sent.whenComplete((done, problem) -> {

@@ -9,11 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.GridException;
+import org.gridspace.failure.TransactionEnded;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
@@ -68,6 +70,12 @@ final class SessionClaim<T> implements Claim<T> {
         return session.isClosed();
     }
 
+    /** Returns whether a test with faults loses this claim now. If so, the caller must {@link #abort} it. */
+    boolean hasFaultAt(TestHooks.Point point) {
+        TestHooks hooks = TestHooks.of(session.space().spaceId());
+        return hooks != null && hooks.losesClaim(point, claimed.entry().entryId(), packed, entry());
+    }
+
     /** Returns whether the entry is dead if this attempt fails. */
     boolean isLast() {
         return attempt() >= retry.attempts();
@@ -76,6 +84,12 @@ final class SessionClaim<T> implements Claim<T> {
     @Override
     public void commit(Collection<?> results, Duration lease) {
         CommitCall commit = new CommitCall(pack(results), JiniDurations.lease(lease));
+        if (!isDecided.get() && hasFaultAt(TestHooks.Point.BEFORE_COMMIT)) {
+            release();
+            throw new TransactionEnded(
+                    "the claim of " + this + " was lost through a fault of @GridTest; the entry is back in the space",
+                    null);
+        }
         decide(() -> send(commit, true));
     }
 

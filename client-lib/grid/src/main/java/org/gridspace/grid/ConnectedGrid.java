@@ -62,6 +62,7 @@ final class ConnectedGrid implements HostedGrid {
     private final @Nullable OwnerSecret secret;
     private @Nullable NamedObjects named; // guarded by this
     private final UsedNames usedNames = new UsedNames();
+    private final ForkJoinPool callbacks = callbacks();
     private final GridContext session;
     private final Set<SpaceExecutor> open = ConcurrentHashMap.newKeySet();
     private volatile @Nullable GridException broken;
@@ -94,7 +95,7 @@ final class ConnectedGrid implements HostedGrid {
                 new TaskPacker(placement == WorkerPlacement.LOCAL || placement == WorkerPlacement.IN_PROCESS),
                 secret,
                 timer,
-                callbacks(),
+                callbacks,
                 onCode,
                 workers == null ? null : new WorkerAvailabilityMonitor(workers, placement.hasOwnWorkers()),
                 placement,
@@ -329,6 +330,11 @@ final class ConnectedGrid implements HostedGrid {
         if (named != null) {
             named.heaps().forget();
         }
+    }
+
+    @Override
+    public void endCallbacks() {
+        callbacks.shutdown();
     }
 
     @Override

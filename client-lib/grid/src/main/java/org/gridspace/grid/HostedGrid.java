@@ -74,6 +74,12 @@ public interface HostedGrid extends Grid {
     void forgetSpace();
 
     /**
+     * Ends the threads that run the callbacks of futures, which otherwise stay until they have been idle for a minute. Called
+     * after the grid has been closed, if the program attaches no further callbacks.
+     */
+    default void endCallbacks() {}
+
+    /**
      * Fails all unfinished tasks and rejects new ones, because no task can run on this grid any more.
      *
      * @param why the exception with which tasks fail, and the cause of later rejections

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.ServiceLoader;
 import org.gridspace.annotation.Internal;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.state.TestControl;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A service provider that starts embedded grids. It is loaded with {@link java.util.ServiceLoader} and implemented by
@@ -30,6 +32,16 @@ public interface LocalGridProvider {
     /** Implements {@link Grid#inProcess}. */
     default Grid inProcess() {
         throw new GridUnavailable("this version of gridspace-local does not support Grid.inProcess;"
+                + " upgrade it to the version of gridspace-client");
+    }
+
+    /**
+     * Starts the grid for one run of a {@code GridTest}. The grid also implements {@link TestControl}.
+     *
+     * @param faultSeed decides which claims and tasks are lost; null for a run without faults
+     */
+    default Grid startForTest(@Nullable Long faultSeed) {
+        throw new GridUnavailable("this version of gridspace-local does not support @GridTest;"
                 + " upgrade it to the version of gridspace-client");
     }
 

@@ -51,8 +51,12 @@ public final class OrdersExample implements Example {
     @Override
     public int run(Grid grid, ExampleArguments arguments, PrintWriter out, ProgressListener progress)
             throws InterruptedException {
-        TypedSpace space = grid.typedSpace();
         String shop = UUID.randomUUID().toString().substring(0, 8); // separates the runs that share a space
+        return runShop(grid, shop, out, progress);
+    }
+
+    int runShop(Grid grid, String shop, PrintWriter out, ProgressListener progress) throws InterruptedException {
+        TypedSpace space = grid.typedSpace();
         Query<Order> placed = Query.of(Order.class).where("shop").is(shop);
         Query<PaidOrder> paid = Query.of(PaidOrder.class).where("shop").is(shop);
         var bank = new Bank(RETRIED);

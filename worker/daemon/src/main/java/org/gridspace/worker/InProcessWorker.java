@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.common.MachineName;
@@ -56,10 +56,10 @@ public final class InProcessWorker implements AutoCloseable {
      * Starts the worker.
      *
      * @param name the worker name that is recorded in results
-     * @param runners creates a runner for each task
+     * @param runners creates a runner for each task, and gets the action that returns the task to its queue
      */
     public static InProcessWorker start(
-            String name, RemoteSpace space, int slots, Function<QueuedTaskEntry, TaskRunner> runners) {
+            String name, RemoteSpace space, int slots, BiFunction<QueuedTaskEntry, Runnable, TaskRunner> runners) {
         // No prefetching: a task that is cancelled before its turn must not touch the program's static fields.
         TaskQueue taskQueue = WorkerCore.taskQueue(slots, slots + WorkerLimits.MAX_EXTRA_TASKS, false);
         Map<String, String> has = Map.of(
@@ -95,11 +95,12 @@ public final class InProcessWorker implements AutoCloseable {
         return info;
     }
 
-    record InProcessRunners(Function<QueuedTaskEntry, TaskRunner> runners) implements TaskRunnerProvider {
+    record InProcessRunners(BiFunction<QueuedTaskEntry, Runnable, TaskRunner> runners) implements TaskRunnerProvider {
         @Override
         public Loan borrow(LeasedTask task, SpaceClient client, ActiveJob job) {
             task.watchForCancellation(client); // from the start, as in a thread pool
-            return new Loan(runners.apply(task.entry()), () -> {}, () -> true, false);
+            TaskRunner runner = runners.apply(task.entry(), () -> task.stop(LeasedTask.StopReason.WORKER_ENDS));
+            return new Loan(runner, () -> {}, () -> true, false);
         }
 
         @Override

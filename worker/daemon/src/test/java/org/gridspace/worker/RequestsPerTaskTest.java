@@ -127,7 +127,7 @@ class RequestsPerTaskTest {
             space = new RemoteSpace(server.address());
             master = HostedGrid.around(space, (code, loader) -> {});
             for (int i = 0; i < size; i++) {
-                workers.add(InProcessWorker.start("worker-" + i, space, 1, task -> new ReturnsOne()));
+                workers.add(InProcessWorker.start("worker-" + i, space, 1, (task, giveBack) -> new ReturnsOne()));
             }
             await().atMost(PATIENCE).until(() -> sessions(RequestsPerTaskTest::isWaitingTake) == size);
         }

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.child.image.SandboxImage;
 import org.gridspace.disk.Os;
@@ -38,7 +40,8 @@ class NewProjectIT {
         addLaunchingProgram(project);
         Path image = SandboxImage.find(folder, false).home();
         assertThat(run(project, "mvn", "-B", "-ntp", repository, "-Dgridspace.sandbox.image=" + image, "package"))
-                .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
+                .contains("Tests run: 13, Failures: 0, Errors: 0, Skipped: 0");
+        checkFaultRuns(project, repository);
 
         String jar = "target/my-first-program.jar";
         assertThat(run(project, java(), "-cp", jar, "myfirstprogram.MasterWorker"))
@@ -54,8 +57,26 @@ class NewProjectIT {
             assertThat(libraries.map(each -> each.getFileName().toString()))
                     .anyMatch(name -> name.startsWith("gridspace-river-"))
                     .noneMatch(
-                            name -> name.matches("(asm|kryo|jsk|reggie|mahalo|outrigger)-.*")); // bundled in our jars
+                            name -> name.matches("(asm|kryo|jsk|reggie|mahalo|outrigger)-.*")) // bundled in our jars
+                    .noneMatch(name -> name.startsWith("junit"));
         }
+    }
+
+    /** A handler that charges twice fails, the printed command repeats the failure, and an idempotent handler passes. */
+    private void checkFaultRuns(Path project, String repository) throws IOException, InterruptedException {
+        try (var source = NewProjectIT.class.getResourceAsStream("ChargeTest.java")) {
+            Files.copy(source, project.resolve("src/test/java/myfirstprogram/ChargeTest.java"));
+        }
+        String all = run(1, project, "mvn", "-B", "-ntp", repository, "test", "-Dtest=ChargeTest");
+        assertThat(all).contains("Tests run: 100, Failures: 1, Errors: 0, Skipped: 49", "was lost after its handler");
+        Matcher command = Pattern.compile("mvn test -Dtest='(.*#chargesEachTime)' (-D\\S+)")
+                .matcher(all);
+        assertThat(command.find()).as(all).isTrue();
+        Matcher failure = Pattern.compile("With the fault seed .* but was: <\\d+>").matcher(all);
+        assertThat(failure.find()).as(all).isTrue();
+
+        assertThat(run(1, project, "mvn", "-B", "-ntp", repository, "test", "-Dtest=" + command.group(1), command.group(2)))
+                .contains("Tests run: 1, Failures: 1", failure.group());
     }
 
     private static void addLaunchingProgram(Path project) throws IOException {
@@ -113,6 +134,10 @@ class NewProjectIT {
     }
 
     private String run(Path project, String... command) throws IOException, InterruptedException {
+        return run(0, project, command);
+    }
+
+    private String run(int exitCode, Path project, String... command) throws IOException, InterruptedException {
         Path output = folder.resolve("output");
         var builder = new ProcessBuilder(command)
                 .directory(project.toFile())
@@ -124,7 +149,7 @@ class NewProjectIT {
             assertThat(process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS))
                     .isTrue();
             String said = Files.readString(output);
-            assertThat(process.exitValue()).as(said).isZero();
+            assertThat(process.exitValue()).as(said).isEqualTo(exitCode);
             return said;
         } finally {
             process.destroyForcibly();

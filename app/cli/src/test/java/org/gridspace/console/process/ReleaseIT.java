@@ -111,7 +111,7 @@ class ReleaseIT {
 
         assertThat(run("mvn -B -ntp --strict-checksums -Dmaven.repo.local=$PWD/empty -f program package"))
                 .anyMatch(line -> line.contains(VERSION + ":weave "))
-                .anyMatch(line -> line.contains("Tests run: 2, Failures: 0, Errors: 0, Skipped: 0"));
+                .anyMatch(line -> line.contains("Tests run: 12, Failures: 0, Errors: 0, Skipped: 0"));
         assertThat(run("\"$JAVA_HOME/bin/java\" -jar program/target/program.jar"))
                 .anyMatch(line -> line.startsWith("Primes below "));
     }

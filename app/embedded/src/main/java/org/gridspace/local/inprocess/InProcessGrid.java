@@ -13,6 +13,7 @@ import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.local.console.LocalConsole;
 import org.gridspace.server.embedded.EmbeddedSpace;
 import org.gridspace.worker.InProcessWorker;
+import org.jspecify.annotations.Nullable;
 
 /** The grid that {@link Grid#inProcess} returns, which runs its tasks on threads of this process. Thread-safe. */
 public final class InProcessGrid extends ForwardingGrid {
@@ -40,14 +41,23 @@ public final class InProcessGrid extends ForwardingGrid {
 
     /** Starts an in-process grid. */
     public static InProcessGrid start() {
-        return start(Math.max(MIN_SLOTS, Runtime.getRuntime().availableProcessors()));
+        return start(null);
+    }
+
+    /** @param faults decides which tasks are lost; null if none are */
+    static InProcessGrid start(@Nullable FaultPlan faults) {
+        return start(Math.max(MIN_SLOTS, Runtime.getRuntime().availableProcessors()), faults);
     }
 
     /** Starts a grid that runs the given number of tasks at once. */
     public static InProcessGrid start(int slots) {
+        return start(slots, null);
+    }
+
+    private static InProcessGrid start(int slots, @Nullable FaultPlan faults) {
         LocalConsole console = LocalConsole.ifRequested(ConsoleProvider.NO_PORT);
         EmbeddedSpace space = EmbeddedSpace.start(NAME);
-        var threads = new InProcessTaskPool();
+        var threads = new InProcessTaskPool(faults);
         InProcessGrid started;
         try {
             started = new InProcessGrid(
@@ -63,6 +73,16 @@ public final class InProcessGrid extends ForwardingGrid {
             started.close();
             throw e;
         }
+    }
+
+    EmbeddedSpace embeddedSpace() {
+        return space;
+    }
+
+    /** Ends the threads that {@link #close} has left, and returns whether those of tasks have ended in time. */
+    boolean endThreads(long millis) throws InterruptedException {
+        grid.endCallbacks();
+        return threads.awaitEnd(millis);
     }
 
     private List<MemberInfo> workers() {

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.child.grid.PipeSpaceFactory;
 import org.gridspace.common.DaemonThreads;
@@ -18,6 +19,7 @@ import org.gridspace.travel.WarningReceiver;
 import org.gridspace.travel.value.LargeValueCopyCache;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.worker.sandbox.TaskRunner;
+import org.jspecify.annotations.Nullable;
 
 /** Provides the threads that run the tasks of an in-process grid, and the state that these tasks share. Thread-safe. */
 final class InProcessTaskPool implements Executor, AutoCloseable {
@@ -30,15 +32,23 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
     private final AtomicInteger number = new AtomicInteger();
     private final ExecutorService threads = Executors.newCachedThreadPool(
             task -> DaemonThreads.create("gridspace-task-" + number.getAndIncrement(), task));
+    private final @Nullable FaultPlan faults;
+
+    /** @param faults decides which tasks are lost; null if none are */
+    InProcessTaskPool(@Nullable FaultPlan faults) {
+        this.faults = faults;
+    }
 
     /** Registers the class loader for tasks whose jar has the given hash. */
     void registerProgram(String code, ClassLoader program) {
         programs.put(code, program);
     }
 
-    TaskRunner runnerFor(QueuedTaskEntry task) {
+    TaskRunner runnerFor(QueuedTaskEntry task, Runnable giveBack) {
         ClassLoader program = programs.getOrDefault(String.valueOf(task.code), ClassLoader.getSystemClassLoader());
-        return new ThreadTaskRunner(this, task, program);
+        // It depends on timing whether a subtask comes to a worker at all.
+        boolean hasFaults = faults != null && task.subtask == null;
+        return new ThreadTaskRunner(this, task, program, hasFaults ? faults : null, giveBack);
     }
 
     /** Returns the broadcast and per-process values of a program, without those of jobs that have ended. */
@@ -81,6 +91,11 @@ final class InProcessTaskPool implements Executor, AutoCloseable {
     @Override
     public void execute(Runnable task) {
         threads.execute(task);
+    }
+
+    /** Waits after {@link #close} for the tasks that have not reacted to their interrupt yet. */
+    boolean awaitEnd(long millis) throws InterruptedException {
+        return threads.awaitTermination(millis, TimeUnit.MILLISECONDS);
     }
 
     @Override

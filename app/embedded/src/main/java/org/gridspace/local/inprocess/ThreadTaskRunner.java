@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.gridspace.child.ThreadStacks;
 import org.gridspace.child.protocol.BadFrameException;
+import org.gridspace.client.consumer.TestHooks.Point;
 import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.job.QueuedTaskEntry;
@@ -33,6 +34,8 @@ final class ThreadTaskRunner implements TaskRunner {
     private final InProcessTaskPool threads;
     private final QueuedTaskEntry entry;
     private final ClassLoader program;
+    private final @Nullable FaultPlan faults;
+    private final Runnable giveBack;
     private final BlockingQueue<InProcessTaskChannel.Message> messages = new LinkedBlockingQueue<>();
     private final AtomicInteger position = new AtomicInteger();
     private @Nullable Thread thread; // this field and the next are guarded by this
@@ -48,8 +51,17 @@ final class ThreadTaskRunner implements TaskRunner {
      * Creates a runner for one task.
      *
      * @param program the loader of the program's own classes, the same classes that its debugger and tests see
+     * @param faults decides whether the task is lost; null if it never is
+     * @param giveBack closes this runner and returns the task to its queue
      */
-    ThreadTaskRunner(InProcessTaskPool threads, QueuedTaskEntry entry, ClassLoader program) {
+    ThreadTaskRunner(
+            InProcessTaskPool threads,
+            QueuedTaskEntry entry,
+            ClassLoader program,
+            @Nullable FaultPlan faults,
+            Runnable giveBack) {
+        this.faults = faults;
+        this.giveBack = giveBack;
         this.threads = threads;
         this.entry = entry;
         this.program = program;
@@ -139,27 +151,25 @@ final class ThreadTaskRunner implements TaskRunner {
         Object body;
         var generators = new GeneratorCopies();
         try {
-            body = TaskEnvelope.isEnvelope(task)
-                    ? TaskObjectCodec.read(
-                            task,
-                            program,
-                            entry.number == null ? 0 : entry.number,
-                            threads.storedCopies(program),
-                            port.processValues(),
-                            generators)
-                    : port.read(task);
+            body = read(task, port, generators);
         } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
             return new TaskReply.NotLoadable(String.valueOf(e.getMessage()), e.toString());
         }
         try {
+            loseIfPlanned(Point.BEFORE_HANDLER, body);
             Object value = null;
             if (body instanceof MapBatch batch) {
-                value = batch.call(hostOf(batch, port));
+                IntConsumer beforeElement = faults == null
+                        ? index -> {}
+                        : faults.lostRunsOf(batch, () -> read(task, port, new GeneratorCopies()));
+                beforeElement.accept(0);
+                value = batch.call(hostOf(batch, port, beforeElement));
             } else if (body instanceof Callable<?> callable) {
                 value = callable.call();
             } else if (body instanceof Runnable runnable) {
                 runnable.run();
             }
+            loseIfPlanned(Point.BEFORE_COMMIT, body);
             generators.reportDraws(threads.warnings());
             port.processValues().reportDraws(threads.warnings());
             return new TaskReply.Returned(bytes(value, body));
@@ -172,12 +182,33 @@ final class ThreadTaskRunner implements TaskRunner {
         }
     }
 
-    private BatchHost hostOf(MapBatch batch, InProcessTaskChannel port) {
+    private @Nullable Object read(byte[] task, InProcessTaskChannel port, GeneratorCopies generators)
+            throws IOException, ClassNotFoundException {
+        return TaskEnvelope.isEnvelope(task)
+                ? TaskObjectCodec.read(
+                        task,
+                        program,
+                        entry.number == null ? 0 : entry.number,
+                        threads.storedCopies(program),
+                        port.processValues(),
+                        generators)
+                : port.read(task);
+    }
+
+    private void loseIfPlanned(Point point, @Nullable Object body) throws InterruptedException {
+        if (faults != null && faults.losesTask(point, entry, body)) {
+            giveBack.run();
+            throw new InterruptedException("the task was lost"); // the worker ignores the outcome of a stopped task
+        }
+    }
+
+    private BatchHost hostOf(MapBatch batch, InProcessTaskChannel port, IntConsumer beforeElement) {
         return new BatchHost() {
             @Override
             public void endElement() {
                 port.cleanUp();
                 position.lazySet(position.get() + 1);
+                beforeElement.accept(position.get());
             }
 
             @Override

@@ -1,6 +1,6 @@
 /**
  * The interface between a consumer and the executor that runs its handler on workers. The consumer's thread calls it. This package
- * may import {@code org.gridspace.failure}.
+ * also has the hooks for tests, and may import {@code org.gridspace.entry} and {@code org.gridspace.failure}.
  */
 @Internal
 @NullMarked

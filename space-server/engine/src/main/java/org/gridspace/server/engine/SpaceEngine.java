@@ -155,6 +155,14 @@ public final class SpaceEngine {
         state.history().start(limitBytes, clientNames);
     }
 
+    /**
+     * Lets time pass for the user's entries alone. The next command expires and releases those that are then due. This is no
+     * command, so it suits only a space that is neither stored nor replicated.
+     */
+    public void ageEntries(long millis) {
+        state.store().age(millis, context.nowMillis());
+    }
+
     /** Releases the oldest part of the history if its limit has been lowered. */
     public void trimHistory() {
         HistoryRing ring = state.history().ring();

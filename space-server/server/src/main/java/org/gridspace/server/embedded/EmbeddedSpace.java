@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -107,6 +108,15 @@ public final class EmbeddedSpace implements InProcessSpace, AutoCloseable {
     /** Returns the transaction manager of this space. */
     public SpaceTransactions transactions() {
         return new SpaceTransactions(address);
+    }
+
+    /**
+     * Lets time pass for the leases and delays of the user's entries, and waits until that has taken effect.
+     *
+     * @throws RejectedExecutionException if the space is closed
+     */
+    public void ageEntries(long millis) {
+        CompletableFuture.runAsync(() -> service.ageEntries(millis), thread).join();
     }
 
     @Override

@@ -60,10 +60,7 @@ public final class SpaceService {
     private SpaceEngine engine;
     private SpaceUsage usage;
     private SpaceClock clock;
-    /**
-     * Incremented whenever this replica gains or loses leadership, so that callbacks from before the change can be
-     * ignored.
-     */
+    /** Incremented whenever this replica gains or loses leadership, so that earlier callbacks can be ignored. */
     private long leadershipEpoch;
 
     private boolean leads;
@@ -237,6 +234,12 @@ public final class SpaceService {
         submit((Command) command, (outcome, now) -> receiver.accept(outcome));
     }
 
+    /** Calls {@link SpaceEngine#ageEntries}, and expires and releases the entries that are then due. */
+    public void ageEntries(long millis) {
+        engine.ageEntries(millis);
+        submit(new ServiceCommand.Tick(), (outcome, now) -> {});
+    }
+
     /** Captures a snapshot with every acknowledged operation. Does nothing if this replica is not the leader. */
     public void image(Consumer<CapturedSnapshot> receiver) {
         if (leads) {
@@ -256,10 +259,7 @@ public final class SpaceService {
         return log.isDurable();
     }
 
-    /**
-     * Returns the newest protocol version that the space supports. It follows from the feature level, so it is the same
-     * on every replica.
-     */
+    /** Returns the newest protocol version that the space supports, which is the same on every replica. */
     public int version() {
         return Math.min(engine.level(), WireLimits.VERSION);
     }

@@ -172,6 +172,24 @@ public final class EntryStore {
         }
     }
 
+    /** Shortens the leases and delays of the user's entries, so that none of them ends before {@code nowMillis}. */
+    public void age(long millis, long nowMillis) {
+        table.forEachId(id -> {
+            if (typeOf(id).isJobEntry()) {
+                return;
+            }
+            long expiry = table.expiresAtMillis(id);
+            if (expiry != SpaceTime.NEVER) {
+                renew(id, Math.max(nowMillis, expiry - millis));
+            }
+            AttemptTable.Row row = attempts.get(id);
+            if (row.isDelayed()) {
+                long due = Math.max(nowMillis, row.dueMillis() - millis);
+                attempts.put(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), due));
+            }
+        });
+    }
+
     /** Removes an entry permanently, whichever set it is in. */
     public void remove(long id) {
         removeFromSet(id);

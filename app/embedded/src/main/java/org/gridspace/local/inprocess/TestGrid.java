@@ -1,0 +1,109 @@
+package org.gridspace.local.inprocess;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.grid.ForwardingGrid;
+import org.gridspace.grid.state.TestControl;
+import org.jspecify.annotations.Nullable;
+
+/** The grid of one run of a {@code GridTest}: an in-process grid that has faults, and that ends its consumers. Thread-safe. */
+public final class TestGrid extends ForwardingGrid implements TestControl {
+    private static final System.Logger LOG = System.getLogger(TestGrid.class.getName());
+
+    /** The time for which running handlers may finish before they are interrupted. */
+    private static final long FINISH_MILLIS = 200;
+
+    private static final long INTERRUPTED_MILLIS = 2_000;
+
+    private final InProcessGrid grid;
+    private final @Nullable FaultPlan plan;
+    private final TestHooks hooks;
+    private final Queue<Runnable> consumerStops = new ConcurrentLinkedQueue<>();
+    private final Queue<Thread> consumerThreads = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    private TestGrid(InProcessGrid grid, @Nullable FaultPlan plan) {
+        super(grid);
+        this.grid = grid;
+        this.plan = plan;
+        this.hooks = new TestHooks(grid.embeddedSpace().address().spaceId()) {
+            @Override
+            public boolean losesClaim(Point point, long entryId, PackedEntry content, Object entry) {
+                return plan != null && plan.losesClaim(point, entryId, content, entry);
+            }
+
+            @Override
+            public void onConsumer(List<Thread> threads, Runnable stop) {
+                consumerThreads.addAll(threads);
+                consumerStops.add(stop);
+            }
+        };
+    }
+
+    /** Starts a grid, which has no faults if the seed is null. */
+    public static TestGrid start(@Nullable Long faultSeed) {
+        FaultPlan plan = faultSeed == null ? null : new FaultPlan(faultSeed);
+        var started = new TestGrid(InProcessGrid.start(plan), plan);
+        started.hooks.install();
+        return started;
+    }
+
+    @Override
+    public void ageEntries(long millis) {
+        if (isClosed.get()) {
+            throw new IllegalStateException("cannot advance the clock, because the test has closed its grid");
+        }
+        grid.embeddedSpace().ageEntries(millis);
+    }
+
+    @Override
+    public List<String> faults() {
+        return plan == null ? List.of() : plan.describe();
+    }
+
+    /** Waits for handlers and tasks too, because they could otherwise change the static fields of the next test. */
+    @Override
+    public void close() {
+        if (isClosed.getAndSet(true)) {
+            return;
+        }
+        hooks.uninstall();
+        consumerStops.forEach(Runnable::run);
+        boolean wasInterrupted = Thread.interrupted(); // as after a timeout of the test
+        try {
+            if (!awaitConsumers(FINISH_MILLIS)) {
+                consumerThreads.forEach(Thread::interrupt);
+            }
+            boolean haveEnded = awaitConsumers(INTERRUPTED_MILLIS);
+            closeGrid();
+            if (!grid.endThreads(INTERRUPTED_MILLIS) || !haveEnded) {
+                LOG.log(System.Logger.Level.WARNING, "A handler or task ignores its interrupt, and outlives its test");
+            }
+        } catch (InterruptedException e) {
+            wasInterrupted = true;
+            closeGrid();
+        }
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void closeGrid() {
+        grid.close();
+        SpaceClients.forget(grid.embeddedSpace().address().spaceId());
+    }
+
+    private boolean awaitConsumers(long millis) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        for (Thread thread : consumerThreads) {
+            TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+        }
+        return consumerThreads.stream().noneMatch(Thread::isAlive);
+    }
+}

@@ -1,0 +1,49 @@
+package org.gridspace.client.consumer;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.entry.PackedEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the grid of a {@code GridTest} lose claims and end consumers. Nothing else installs hooks, and those of one space affect
+ * no other. The registry is process-wide, because a proxy of a space can appear anywhere in the process. Thread-safe.
+ */
+public abstract class TestHooks {
+    private static final Map<UUID, TestHooks> BY_SPACE = new ConcurrentHashMap<>();
+
+    /** The points at which a claim or task can be lost. */
+    public enum Point {
+        BEFORE_HANDLER,
+        BEFORE_COMMIT
+    }
+
+    private final UUID spaceId;
+
+    protected TestHooks(UUID spaceId) {
+        this.spaceId = spaceId;
+    }
+
+    /** Returns the hooks of a space, or null if it belongs to no test. */
+    public static @Nullable TestHooks of(UUID spaceId) {
+        return BY_SPACE.get(spaceId);
+    }
+
+    /** Starts to receive calls. */
+    public final void install() {
+        BY_SPACE.put(spaceId, this);
+    }
+
+    /** Stops receiving calls. */
+    public final void uninstall() {
+        BY_SPACE.remove(spaceId);
+    }
+
+    /** Returns whether the caller must return a claimed entry to the space, instead of going on. */
+    public abstract boolean losesClaim(Point point, long entryId, PackedEntry content, Object entry);
+
+    /** Receives the threads of a new consumer, and the action that makes it end without waiting. */
+    public abstract void onConsumer(List<Thread> threads, Runnable stop);
+}

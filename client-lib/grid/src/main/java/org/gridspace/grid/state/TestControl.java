@@ -1,0 +1,12 @@
+package org.gridspace.grid.state;
+
+import java.util.List;
+
+/** The operations with which a {@code GridTest} controls its grid. Thread-safe. */
+public interface TestControl {
+    /** Lets time pass for the leases and delays of entries, and waits until that has taken effect. */
+    void ageEntries(long millis);
+
+    /** Returns lines that describe the faults so far, in an order that does not depend on timing. */
+    List<String> faults();
+}

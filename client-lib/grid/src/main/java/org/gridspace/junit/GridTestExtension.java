@@ -1,0 +1,45 @@
+package org.gridspace.junit;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** Plans the runs of a {@link GridTest}. Their seeds are 1, 2, 3 and so on, so a test never fails by chance. Stateless. */
+final class GridTestExtension implements TestTemplateInvocationContextProvider {
+    @Override
+    public boolean supportsTestTemplate(ExtensionContext context) {
+        return AnnotationSupport.isAnnotated(context.getTestMethod(), GridTest.class);
+    }
+
+    @Override
+    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+        int runs = AnnotationSupport.findAnnotation(context.getTestMethod(), GridTest.class)
+                .orElseThrow()
+                .faultRuns();
+        var hasFailed = new AtomicBoolean();
+        if (runs < 0) {
+            throw new ExtensionConfigurationException("faultRuns of @GridTest must be 0 or more, but was " + runs);
+        } else if (runs == 0) {
+            return Stream.of(new GridTestRun(context.getDisplayName(), null, hasFailed));
+        }
+        return context.getConfigurationParameter(GridTestRun.SEED_PROPERTY)
+                .filter(text -> !text.isBlank())
+                .map(text -> LongStream.of(parseSeed(text)))
+                .orElseGet(() -> LongStream.rangeClosed(1, runs))
+                .mapToObj(seed -> new GridTestRun("fault seed " + seed, seed, hasFailed));
+    }
+
+    private static long parseSeed(String text) {
+        try {
+            return Long.parseLong(text.strip());
+        } catch (NumberFormatException e) {
+            throw new ExtensionConfigurationException(
+                    GridTestRun.SEED_PROPERTY + " must be the number that a failed run has printed, but was " + text, e);
+        }
+    }
+}

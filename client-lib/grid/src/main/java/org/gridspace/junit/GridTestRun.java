@@ -1,0 +1,142 @@
+package org.gridspace.junit;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.LocalGridProvider;
+import org.gridspace.grid.state.TestControl;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.opentest4j.TestAbortedException;
+
+/** One run of a {@link GridTest}, which owns a grid and its clock. Confined to the thread of that run. */
+final class GridTestRun
+        implements TestTemplateInvocationContext,
+                ExecutionCondition,
+                BeforeEachCallback,
+                ParameterResolver,
+                TestExecutionExceptionHandler,
+                LifecycleMethodExecutionExceptionHandler,
+                AfterEachCallback {
+    static final String SEED_PROPERTY = "gridspace.fault-seed";
+
+    private final String name;
+    private final @Nullable Long seed;
+    private final AtomicBoolean hasFailed;
+    private @Nullable Started started;
+
+    private record Started(Grid grid, TestControl control, GridClock clock) {}
+
+    /**
+     * @param seed null for a run without faults
+     * @param hasFailed shared by all runs of the test
+     */
+    GridTestRun(String name, @Nullable Long seed, AtomicBoolean hasFailed) {
+        this.name = name;
+        this.seed = seed;
+        this.hasFailed = hasFailed;
+    }
+
+    @Override
+    public String getDisplayName(int invocationIndex) {
+        return name;
+    }
+
+    @Override
+    public List<Extension> getAdditionalExtensions() {
+        return List.of(this);
+    }
+
+    @Override
+    public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+        return hasFailed.get()
+                ? ConditionEvaluationResult.disabled("another run of this test has failed")
+                : ConditionEvaluationResult.enabled("no run of this test has failed");
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        Grid grid = LocalGridProvider.find("@GridTest").startForTest(seed);
+        var control = (TestControl) grid;
+        started = new Started(grid, control, GridClock.start(control));
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        Class<?> type = parameter.getParameter().getType();
+        return parameter.getDeclaringExecutable() instanceof Method
+                && (type == Grid.class || type == TypedSpace.class || type == GridClock.class);
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        Started run = Objects.requireNonNull(started, "the grid of this test has not started");
+        Class<?> type = parameter.getParameter().getType();
+        if (type == GridClock.class) {
+            return run.clock;
+        }
+        return type == Grid.class ? run.grid : run.grid.typedSpace();
+    }
+
+    @Override
+    public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw explained(context, failure);
+    }
+
+    @Override
+    public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw explained(context, failure);
+    }
+
+    @Override
+    public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
+        throw explained(context, failure);
+    }
+
+    /** Puts the seed into the message, because the summaries of build tools show nothing else. */
+    private Throwable explained(ExtensionContext context, Throwable failure) {
+        if (seed == null || started == null || failure instanceof TestAbortedException) {
+            return failure;
+        }
+        String test = context.getRequiredTestClass().getName() + "#"
+                + context.getRequiredTestMethod().getName();
+        var text = new StringBuilder("With the fault seed " + seed + ": ")
+                .append(failure instanceof AssertionError && failure.getMessage() != null ? failure.getMessage() : failure)
+                .append("\nTo repeat this run: mvn test -Dtest='" + test + "' -D" + SEED_PROPERTY + "=" + seed);
+        List<String> faults = started.control.faults();
+        text.append(faults.isEmpty() ? "\nThe run had no faults" : "\nThe faults of this run:");
+        faults.forEach(line -> text.append("\n  ").append(line));
+        return new AssertionError(text.toString(), failure);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        if (context.getExecutionException()
+                .filter(failure -> !(failure instanceof TestAbortedException))
+                .isPresent()) {
+            hasFailed.set(true);
+        }
+        Started run = started;
+        started = null;
+        if (run != null) {
+            try {
+                run.grid.close();
+            } finally {
+                run.clock.stop();
+            }
+        }
+    }
+}
