@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
-/** Diagnoses and repairs an order on which a service keeps failing, and follows it to its shipment, in a real browser. */
+/** Diagnoses and repairs an order on which a service fails, and follows it to its shipment, in a real browser. */
 class PoisonEntryIT {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final String MARKUP = "<img src=x onerror=document.title='owned'>";

@@ -9,7 +9,6 @@ import java.util.Map;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
-import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.log.CommandLog;
 
 /** One replica's view of the simulated command log, for the lifetime of its host process. */
@@ -51,9 +50,6 @@ final class SimulatedLog implements CommandLog {
     @Override
     public void submit(Command command, long nowMillis, Receiver receiver) {
         if (closed || !leads) {
-            return;
-        } else if (command instanceof ServiceCommand.NameClient) {
-            receiver.applied(new Outcome.Done(), nowMillis); // changes no outcome, but would change each seed's history
             return;
         }
         var slot = new SimulatedLogEntry(command, replica.level(), nowMillis);
