@@ -1,6 +1,7 @@
 package org.gridspace.junit;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -21,25 +22,31 @@ final class GridTestExtension implements TestTemplateInvocationContextProvider {
         int runs = AnnotationSupport.findAnnotation(context.getTestMethod(), GridTest.class)
                 .orElseThrow()
                 .faultRuns();
-        var hasFailed = new AtomicBoolean();
+        var series = new GridTestRun.Series(new AtomicBoolean(), new AtomicInteger(runs));
         if (runs < 0) {
             throw new ExtensionConfigurationException("faultRuns of @GridTest must be 0 or more, but was " + runs);
         } else if (runs == 0) {
-            return Stream.of(new GridTestRun(context.getDisplayName(), null, hasFailed));
+            return Stream.of(new GridTestRun(context.getDisplayName(), null, series));
         }
         return context.getConfigurationParameter(GridTestRun.SEED_PROPERTY)
                 .filter(text -> !text.isBlank())
                 .map(text -> LongStream.of(parseSeed(text)))
                 .orElseGet(() -> LongStream.rangeClosed(1, runs))
-                .mapToObj(seed -> new GridTestRun("fault seed " + seed, seed, hasFailed));
+                .mapToObj(seed -> new GridTestRun("fault seed " + seed, seed, series));
     }
 
     private static long parseSeed(String text) {
         try {
-            return Long.parseLong(text.strip());
+            long seed = Long.parseLong(text.strip());
+            GridTestRun.LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The test runs only once, because {0} is set",
+                    GridTestRun.SEED_PROPERTY);
+            return seed;
         } catch (NumberFormatException e) {
             throw new ExtensionConfigurationException(
-                    GridTestRun.SEED_PROPERTY + " must be the number that a failed run has printed, but was " + text, e);
+                    GridTestRun.SEED_PROPERTY + " must be the number that a failed run has printed, but was " + text,
+                    e);
         }
     }
 }

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.LocalGridProvider;
@@ -32,22 +33,27 @@ final class GridTestRun
                 LifecycleMethodExecutionExceptionHandler,
                 AfterEachCallback {
     static final String SEED_PROPERTY = "gridspace.fault-seed";
+    static final System.Logger LOG = System.getLogger(GridTest.class.getName());
 
     private final String name;
     private final @Nullable Long seed;
-    private final AtomicBoolean hasFailed;
+    private final Series series;
     private @Nullable Started started;
 
     private record Started(Grid grid, TestControl control, GridClock clock) {}
 
     /**
-     * @param seed null for a run without faults
-     * @param hasFailed shared by all runs of the test
+     * The state that all runs of a test share.
+     *
+     * @param unrepeated counts down the runs that have repeated no work
      */
-    GridTestRun(String name, @Nullable Long seed, AtomicBoolean hasFailed) {
+    record Series(AtomicBoolean hasFailed, AtomicInteger unrepeated) {}
+
+    /** @param seed null for a run without faults */
+    GridTestRun(String name, @Nullable Long seed, Series series) {
         this.name = name;
         this.seed = seed;
-        this.hasFailed = hasFailed;
+        this.series = series;
     }
 
     @Override
@@ -62,7 +68,7 @@ final class GridTestRun
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-        return hasFailed.get()
+        return series.hasFailed.get()
                 ? ConditionEvaluationResult.disabled("another run of this test has failed")
                 : ConditionEvaluationResult.enabled("no run of this test has failed");
     }
@@ -114,7 +120,10 @@ final class GridTestRun
         String test = context.getRequiredTestClass().getName() + "#"
                 + context.getRequiredTestMethod().getName();
         var text = new StringBuilder("With the fault seed " + seed + ": ")
-                .append(failure instanceof AssertionError && failure.getMessage() != null ? failure.getMessage() : failure)
+                .append(
+                        failure instanceof AssertionError && failure.getMessage() != null
+                                ? failure.getMessage()
+                                : failure)
                 .append("\nTo repeat this run: mvn test -Dtest='" + test + "' -D" + SEED_PROPERTY + "=" + seed);
         List<String> faults = started.control.faults();
         text.append(faults.isEmpty() ? "\nThe run had no faults" : "\nThe faults of this run:");
@@ -127,7 +136,7 @@ final class GridTestRun
         if (context.getExecutionException()
                 .filter(failure -> !(failure instanceof TestAbortedException))
                 .isPresent()) {
-            hasFailed.set(true);
+            series.hasFailed.set(true);
         }
         Started run = started;
         started = null;
@@ -136,6 +145,13 @@ final class GridTestRun
                 run.grid.close();
             } finally {
                 run.clock.stop();
+            }
+            if (seed != null && !run.control.hasRepeatedWork() && series.unrepeated.decrementAndGet() == 0) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "No run of {0} has repeated a handler or task, so its faults prove nothing."
+                                + " Only the consumers, claims and tasks of the grid that the test receives get faults",
+                        context.getRequiredTestMethod().getName());
             }
         }
     }

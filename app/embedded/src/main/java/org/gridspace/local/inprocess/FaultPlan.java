@@ -49,7 +49,8 @@ final class FaultPlan {
     boolean losesClaim(Point point, long entryId, PackedEntry content, Object entry) {
         Work work = byId.computeIfAbsent(
                 entryId,
-                id -> newWork(Digest.of(content.type().className()).then(Digest.of(content.fields())), () -> nameOf(entry)));
+                id -> newWork(
+                        Digest.of(content.type().className()).then(Digest.of(content.fields())), () -> nameOf(entry)));
         return loses(point, work);
     }
 
@@ -102,7 +103,8 @@ final class FaultPlan {
 
     private synchronized boolean loses(Point point, Work work) {
         int earlier = work.faults.size();
-        int percentile = Math.floorMod(work.key.then(Digest.ofNumber(earlier, 0)).low(), 100);
+        int percentile =
+                Math.floorMod(work.key.then(Digest.ofNumber(earlier, 0)).low(), 100);
         boolean isLost = earlier < MAX_FAULTS_OF_ONE
                 && (point == Point.BEFORE_HANDLER
                         ? percentile < PERCENT_BEFORE_HANDLER
@@ -128,6 +130,10 @@ final class FaultPlan {
             lines.add("and " + (lost.size() - MAX_LINES) + " more");
         }
         return lines;
+    }
+
+    synchronized boolean hasRepeatedWork() {
+        return lost.stream().anyMatch(work -> work.faults.contains(Point.BEFORE_COMMIT));
     }
 
     private static String describe(Work work) {

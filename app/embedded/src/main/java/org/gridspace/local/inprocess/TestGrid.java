@@ -59,12 +59,20 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
         if (isClosed.get()) {
             throw new IllegalStateException("cannot advance the clock, because the test has closed its grid");
         }
+        if (Thread.currentThread().isInterrupted()) { // or a loop that advances would outlast its timeout
+            throw new IllegalStateException("cannot advance the clock, because the test has been interrupted");
+        }
         grid.embeddedSpace().ageEntries(millis);
     }
 
     @Override
     public List<String> faults() {
         return plan == null ? List.of() : plan.describe();
+    }
+
+    @Override
+    public boolean hasRepeatedWork() {
+        return plan != null && plan.hasRepeatedWork();
     }
 
     /** Waits for handlers and tasks too, because they could otherwise change the static fields of the next test. */

@@ -1,6 +1,7 @@
 package org.gridspace.local.inprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.client.TypedSpace.FOREVER;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,11 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -297,9 +300,41 @@ class GridTestRunsTest {
 
         assertPasses(run(Forgetful.class, Map.of()), 1);
 
-        await().atMost(Duration.ofSeconds(10)).untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-                .filteredOn(thread -> !before.contains(thread) && !thread.getName().startsWith("awaitility"))
-                .isEmpty());
+        await().atMost(Duration.ofSeconds(10))
+                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                        .filteredOn(thread ->
+                                !before.contains(thread) && !thread.getName().startsWith("awaitility"))
+                        .isEmpty());
+    }
+
+    static class Idle {
+        @GridTest(faultRuns = 3)
+        void onlyWrites(TypedSpace space) {
+            assertThat(space.write(new Order(1), FOREVER)).isNotNull();
+        }
+    }
+
+    @Test
+    void faultRuns_thatRepeatNothing_giveAWarning() {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(GridTest.class.getName());
+        log.setFilter(record -> !warnings.add(record.getMessage()));
+        try {
+            assertPasses(run(Idempotent.class, Map.of()), 5);
+            assertPasses(run(Idle.class, Map.of()), 3);
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(warnings).singleElement().asString().contains("prove nothing");
+    }
+
+    @GridTest
+    void advance_afterAnInterrupt_endsTheTest(GridClock clock) {
+        Thread.currentThread().interrupt();
+
+        assertThatThrownBy(() -> clock.advance(Duration.ofDays(1))).hasMessageContaining("interrupted");
+        assertThat(Thread.interrupted()).isTrue();
     }
 
     static class Negative {

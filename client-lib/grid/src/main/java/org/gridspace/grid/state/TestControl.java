@@ -9,4 +9,7 @@ public interface TestControl {
 
     /** Returns lines that describe the faults so far, in an order that does not depend on timing. */
     List<String> faults();
+
+    /** Returns whether a fault has made a handler or task run again. */
+    boolean hasRepeatedWork();
 }
