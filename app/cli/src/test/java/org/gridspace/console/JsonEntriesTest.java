@@ -1,6 +1,7 @@
 package org.gridspace.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -42,6 +43,7 @@ import net.jini.core.entry.Entry;
 import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.Retry;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.entry.PackedEntry;
@@ -356,6 +358,28 @@ class JsonEntriesTest {
                  "hierarchy":[{"class":"Base","fields":["id"]},{"class":"Before","fields":[]}]}""".formatted(ORDER), "shop");
 
         assertThat(space.contents(ORDERS)).containsExactly(new Order(1, null, State.PAID, null));
+    }
+
+    @Test
+    void deadExport_editedAndWritten_repairsANestedValue() throws Exception {
+        space.write(
+                new Order(Long.MAX_VALUE, "", State.OPEN, List.of(new Item("a", -1, State.OPEN))), TypedSpace.FOREVER);
+        space.claim(ORDERS, Retry.DEFAULT, LONG).orElseThrow().reject("negative");
+
+        load(run("dead", "shop", "--export").out().replace(":-1", ":1"), "shop");
+
+        assertThat(run("dead", "shop", "--remove").out()).contains("1 dead entry");
+        assertThat(space.contents(ORDERS))
+                .containsExactly(new Order(Long.MAX_VALUE, "", State.OPEN, List.of(new Item("a", 1, State.OPEN))));
+    }
+
+    @Test
+    void write_wrongTypeOfAComponent_isNamedByTheProgramThatReads() {
+        load("""
+                {"class":"%s","fields":{"id":1,"items":[{"sku":"a","count":1,"state":null}]},
+                 "types":{"items[]":"%s","items[].count":"long"}}""".formatted(ORDER, Item.class.getName()), "shop");
+
+        assertThatThrownBy(() -> space.read(ORDERS, LONG)).hasMessageContainingAll("count", "int", "Long");
     }
 
     @Test

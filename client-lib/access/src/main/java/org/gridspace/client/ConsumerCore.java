@@ -199,6 +199,9 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     }
 
     private synchronized void onReachable() {
+        if (!obstacle.isEmpty()) {
+            LOG.log(Level.WARNING, "{0} continues", this);
+        }
         obstacle = "";
         pauseMillis = 0;
     }

@@ -2,6 +2,7 @@ package org.gridspace.codec;
 
 import java.io.IOException;
 import java.io.Serializable;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -149,7 +150,7 @@ final class FieldByFieldCodec implements ValueEncoder {
         if (!form.isSerializable && !in.classes().isDeclared(named.type)) {
             throw new UnreadableValue(form.undeclared());
         }
-        in.expectShape(named, form.shape);
+        in.expectShape(named, form.shape, form.fields);
         in.enter();
         Object value = record ? form.readRecord(in) : form.readObject(in);
         in.leave();
@@ -198,7 +199,26 @@ final class FieldByFieldCodec implements ValueEncoder {
         for (int place : places) {
             arguments[place] = in.value();
         }
-        return create(arguments);
+        try {
+            return create(arguments);
+        } catch (IllegalArgumentException e) {
+            for (int i = 0; i < places.length; i++) {
+                Class<?> declared = fields[i].getType();
+                Object found = arguments[places[i]];
+                if (found == null
+                        ? declared.isPrimitive()
+                        : !MethodType.methodType(declared).wrap().returnType().isInstance(found)) {
+                    throw new UnreadableValue(
+                            "the component " + fields[i].getName() + " of " + type.getName() + " is of type "
+                                    + declared.getTypeName() + ", but the stored value is "
+                                    + (found == null
+                                            ? "null"
+                                            : "a " + found.getClass().getName()),
+                            e);
+                }
+            }
+            throw e;
+        }
     }
 
     private Object create(@Nullable Object... arguments) throws UnreadableValue {

@@ -154,8 +154,9 @@ final class JsonValueWriter {
     }
 
     private static IllegalArgumentException needsType(ValuePath path, String example) {
-        return path.refusal("the space does not know the type of this value; state it, as in \"types\":{\""
-                + path.general() + "\":\"" + example + "\"}");
+        return path.refusal(
+                "the space does not know the type of this value; state it beside \"class\" and \"fields\", as in \"types\":{\""
+                        + path.general() + "\":\"" + example + "\"}");
     }
 
     private void array(List<?> elements, String type, ValuePath path) {
@@ -237,7 +238,10 @@ final class JsonValueWriter {
         } else if (known != null && plain instanceof Numeral && known.isAssignableFrom(Long.class)) {
             throw needsType(path, "int");
         } else if (plain instanceof Map && isGeneral(type)) {
-            throw needsType(path, "map");
+            throw path.refusal(
+                    "the space does not know whether this is a record or a map; for a record, add the member \"class\""
+                            + " with its binary class name, and for a map state \"types\":{\"" + path.general()
+                            + "\":\"map\"}");
         } else {
             CollectionForm form = Optional.ofNullable(stated)
                     .flatMap(CollectionForm::named)

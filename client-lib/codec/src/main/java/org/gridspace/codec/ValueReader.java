@@ -4,6 +4,7 @@ import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.io.Input;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -147,14 +148,15 @@ final class ValueReader extends Input {
     }
 
     /** Consumes the encoded field names of a class, which must equal {@code shape}. */
-    void expectShape(NamedClass named, byte[] shape) throws UnreadableValue {
+    void expectShape(NamedClass named, byte[] shape, Field[] fields) throws UnreadableValue {
         if (named.shaped) {
             return;
         }
         int end = position + shape.length;
         if (end > limit || !Arrays.equals(buffer, position, end, shape, 0, shape.length)) {
             throw new UnreadableValue("the local version of class " + named.type.getName()
-                    + " has different fields than the version that wrote the value");
+                    + " has different fields than the version that wrote the value; the local ones are "
+                    + Arrays.stream(fields).map(Field::getName).toList());
         }
         position = end;
         named.shaped = true;

@@ -3,7 +3,6 @@ package org.gridspace.console.command;
 /** Sets the client name under which spaces and inspection tools show this process. */
 final class ClientNameProperty {
     private static final String PROPERTY = "gridspace.name";
-    private static final String RUN_COMMAND_DEFAULT = "gridspace-run";
 
     private ClientNameProperty() {}
 
@@ -11,8 +10,8 @@ final class ClientNameProperty {
      * Names this process after the program that it runs, unless the user has set a name. Must be called before the
      * process connects to a space.
      */
-    static void setFromProgram(String program) {
-        if (RUN_COMMAND_DEFAULT.equals(System.getProperty(PROPERTY))) {
+    static void setFromProgram(String command, String program) {
+        if (("gridspace-" + command).equals(System.getProperty(PROPERTY))) {
             String file = program.substring(program.lastIndexOf('/') + 1);
             System.setProperty(PROPERTY, file.replaceAll("\\.(java|jar)$", ""));
         }

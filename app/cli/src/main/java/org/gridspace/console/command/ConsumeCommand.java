@@ -35,6 +35,7 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.policy.PolicyFile;
+import org.gridspace.policy.SandboxProfile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -141,6 +142,12 @@ public final class ConsumeCommand extends BaseCommand {
         }
         ConditionArguments wanted = ConditionArguments.parse(words.subList(0, words.size() - command.size()))
                 .forTemplate();
+        ClientNameProperty.setFromProgram(
+                NAME,
+                command.stream()
+                        .filter(word -> new File(word).isFile())
+                        .reduce((first, last) -> last)
+                        .orElse(command.get(0)));
         var handler = PipedCommand.of(
                 command,
                 ChildProcesses.millis("--timeout", timeout),
@@ -153,7 +160,7 @@ public final class ConsumeCommand extends BaseCommand {
                     (typed, query, retry, results) ->
                             typed.consume(query, retry, results, jobs, entry -> runHere(handler, entry)));
         } else {
-            PolicyFile.read(policy); // names the place of a mistake
+            SandboxProfile.compile(PolicyFile.read(policy)); // names the place of a mistake
             try (Grid grid = Grid.local(
                             LocalOptions.builder().workers(jobs).policy(policy).build());
                     GridExecutor pool = grid.executor(NAME)) {
@@ -272,7 +279,7 @@ public final class ConsumeCommand extends BaseCommand {
                 throw new CommandFailedException(
                         ExitCode.POLICY,
                         "the sandbox has no file " + word + ". To offer this folder, add to " + policy
-                                + ": permission java.io.FilePermission \"" + folder + "/-\", \"read,execute\";"
+                                + ": permission java.io.FilePermission \"" + folder + "/-\", \"read\";"
                                 + " permission org.gridspace.policy.SandboxPermission \"workingDirectory\", \"" + folder
                                 + "\";");
             }

@@ -49,6 +49,11 @@ public final class DeadCommand extends EntriesCommand {
     private boolean remove;
 
     @Option(
+            names = "--export",
+            description = "Print the entries as JSON Lines that `write --stdin` accepts. Default: off.")
+    private boolean export;
+
+    @Option(
             names = "--timeout",
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
@@ -64,6 +69,8 @@ public final class DeadCommand extends EntriesCommand {
     public Integer call() throws Exception {
         if (retry && remove) {
             throw UsageErrors.of("--retry and --remove exclude each other; specify one of them");
+        } else if (export && (retry || remove)) {
+            throw UsageErrors.of("--export changes nothing; run the command again with --retry or --remove");
         } else if (timeoutMillis < 0) {
             throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
         }
@@ -78,6 +85,8 @@ public final class DeadCommand extends EntriesCommand {
             }
             if (retry || remove) {
                 change(scans.get(), sight.space().onlooker());
+            } else if (export) {
+                export(scans.get());
             } else if (output.json()) {
                 printJson(scans.get());
             } else {
@@ -136,6 +145,14 @@ public final class DeadCommand extends EntriesCommand {
                                 ? Json.text(Json.object(done, count))
                                 : QuantityFormat.count(count, "dead entry was ", "dead entries were ") + done);
         out().flush();
+    }
+
+    private void export(DeadEntryScan scan) throws Exception {
+        var export = new EntryExport(this);
+        for (var page = scan.next(); !page.isEmpty() && !out().checkError(); page = scan.next()) {
+            page.forEach(each -> export.print(each.entry()));
+        }
+        export.finish();
     }
 
     private void printJson(DeadEntryScan scan) throws Exception {

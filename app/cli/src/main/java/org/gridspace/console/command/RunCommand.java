@@ -183,7 +183,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     }
 
     private int run(@Nullable Workers workers) throws Exception {
-        ClientNameProperty.setFromProgram(program);
+        ClientNameProperty.setFromProgram("run", program);
         ConsoleStay.PROCESS.takeOver();
         if (workers != null) { // the launched grid has none, and the program's own connections must match it
             System.setProperty(ProcessCredentials.PROPERTY, "none");

@@ -134,7 +134,7 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
         int last = said.lastIndexOf('\n');
         return failure
                 + (said.isEmpty() ? "" : ": " + said.substring(last + 1))
-                + (last < 0 ? "" : " (after: " + said.substring(0, last) + ")");
+                + (last < 0 ? "" : " (earlier lines: " + said.substring(0, last) + ")");
     }
 
     /** Returns false if the command has not read all of its input, which it need not. */

@@ -150,7 +150,7 @@ class ConsumeIT {
         String good = "echo '{\"class\":\"" + Done.class.getName() + "\",\"fields\":{\"number\":1,\"sum\":1}}'; ";
         Map<String, String> reasons = Map.of(
                 good + "seq 9999 >&2; echo no such street >&2; exit 3",
-                        "exit code 3: no such street \\(after: .* 9999\\)",
+                        "exit code 3: no such street \\(earlier lines: .* 9999\\)",
                 good + "echo done", "line 2 of the command's output: malformed JSON.*",
                 good + good.replace("\"sum", "\"total"), "line 2 .* no field 'total'.*",
                 good + "yes", ".*more than 32 MiB",
