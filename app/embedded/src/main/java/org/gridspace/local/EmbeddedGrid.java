@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.common.DaemonThreads;
@@ -146,11 +147,26 @@ public final class EmbeddedGrid extends ForwardingGrid {
                             .toList(),
                     id,
                     secret.forLaunch(id).orElseThrow()));
+            AutoCloseable exitAction = started.register(closeAtExit(workers));
             return new EmbeddedGrid(
-                    identity, workers, open(space, identity, secret, workers, console, started), console, List.of());
+                    identity,
+                    workers,
+                    open(space, identity, secret, workers, console, started),
+                    console,
+                    List.of(exitAction));
         } catch (IOException | CompletionException e) {
             throw cannotStart(e);
         }
+    }
+
+    /** Ctrl-C also ends the commands that launch the workers, which must then be neither reported nor replaced. */
+    private static AutoCloseable closeAtExit(GridWorkers workers) {
+        Supplier<CompletableFuture<?>> action = () -> {
+            workers.close();
+            return CompletableFuture.completedFuture(null);
+        };
+        SpaceClients.addExitAction(action);
+        return () -> SpaceClients.removeExitAction(action);
     }
 
     /** A space, and this program's connection to it. */

@@ -454,7 +454,7 @@ final class JobMaster {
         long count = lifecycle.unfinished().stream()
                 .filter(task -> !task.future().isDone())
                 .count();
-        if (count > 0) {
+        if (count > 0 && names().describer() == null) {
             context.print("Cancelling " + count + (count == 1 ? " unfinished task" : " unfinished tasks") + ", because "
                     + cause);
         }

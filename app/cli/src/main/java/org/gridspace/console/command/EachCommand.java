@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gridspace.cache.CacheSettings;
@@ -25,6 +26,7 @@ import org.gridspace.grid.ProgressBar;
 import org.gridspace.grid.Workers;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.local.EmbeddedGrid;
+import org.gridspace.local.console.ConsoleStay;
 import org.gridspace.local.console.LocalConsole;
 import org.gridspace.local.inprocess.InProcessGrid;
 import org.jspecify.annotations.Nullable;
@@ -218,9 +220,8 @@ public final class EachCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        boolean namesGrid = isOnGrid || space != null || network.isNamed();
-        Workers workers = launch.workers(namesGrid);
-        boolean isRemote = namesGrid || workers != null;
+        Workers workers = launch.workers(namesGrid());
+        boolean isRemote = namesGrid() || workers != null;
         if (console) {
             System.getProperties().putIfAbsent(LocalConsole.PROPERTY, "true");
         }
@@ -252,11 +253,35 @@ public final class EachCommand extends BaseCommand {
                 var run = new EachRun(plan, inputs, report);
                 return isDryRun
                         ? run.print()
-                        : isRemote ? runOnGrid(run, command, workers) : runHere(run, command, plan.jobs());
+                        : untilStopped(
+                                run,
+                                () -> isRemote ? runOnGrid(run, command, workers) : runHere(run, command, plan.jobs()));
             }
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw UsageErrors.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** After a signal, prints one line instead of the errors that the shutdown causes. */
+    private int untilStopped(EachRun run, Callable<Integer> commands) throws Exception {
+        ConsoleStay.PROCESS.takeOver();
+        int exitCode;
+        try (CloseOnShutdown<AutoCloseable> stop = CloseOnShutdown.of(() -> run.stop(caches))) {
+            try {
+                exitCode = commands.call();
+            } finally {
+                stop.blockIfShuttingDown();
+                run.end();
+            }
+        }
+        if (!namesGrid()) {
+            ConsoleStay.PROCESS.awaitEnter(); // launched workers have ended by now
+        }
+        return exitCode;
+    }
+
+    private boolean namesGrid() {
+        return isOnGrid || space != null || network.isNamed();
     }
 
     private Transfers transfers(boolean isRemote) {
@@ -370,10 +395,15 @@ public final class EachCommand extends BaseCommand {
                 return runOnLaunched(run, pool, own);
             }
         }
-        try (ProgramGridSelector selected = ProgramGridSelector.join("each", network, space, err());
-                Grid grid = Grid.connect(network.network(), selected.space());
-                GridExecutor pool = grid.executor(name, options.build())) {
-            return run.run(pool, false, showsProgress || ProgressBar.isTerminal());
+        try (ProgramGridSelector selected = ProgramGridSelector.join("each", network, space, err())) {
+            int exitCode;
+            try (Grid grid = Grid.connect(network.network(), selected.space());
+                    GridExecutor pool = grid.executor(name, options.build())) {
+                exitCode = run.run(pool, false, showsProgress || ProgressBar.isTerminal());
+            }
+            run.end();
+            ConsoleStay.PROCESS.awaitEnter(); // this console ends with the selector
+            return exitCode;
         }
     }
 
@@ -391,9 +421,7 @@ public final class EachCommand extends BaseCommand {
 
     private int runOnLaunched(EachRun run, GridExecutor pool, CloseOnShutdown<EmbeddedGrid> own) throws Exception {
         try {
-            int exitCode = run.run(pool, false, showsProgress || ProgressBar.isTerminal());
-            own.blockIfShuttingDown();
-            return exitCode;
+            return run.run(pool, false, showsProgress || ProgressBar.isTerminal());
         } catch (RuntimeException e) { // each machine's reason has been printed
             throw own.get().ready().isCompletedExceptionally()
                     ? new IllegalStateException(ProgramGridSelector.NO_WORKER, e)

@@ -11,6 +11,7 @@ import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,7 +38,11 @@ public final class EachRun {
     /** The exit code of a command that could not be started, or of {@code each} after an error of its own. */
     public static final int ERROR = 255;
 
+    private static final int INTERRUPTED = 128 + 2;
     private static final int BROKEN_PIPE = 128 + 13;
+
+    /** Ctrl-C may end the last commands a moment before this process notices it. */
+    private static final long SIGNAL_NANOS = 300_000_000;
 
     /** The memory that outputs may take while they wait for that of an earlier command. */
     private static final long MAX_UNPRINTED_BYTES = Runtime.getRuntime().maxMemory() / 8;
@@ -50,14 +55,18 @@ public final class EachRun {
     private final OutputSaver saver;
     private final Map<Long, Started> running = new ConcurrentHashMap<>();
     private final TreeMap<Long, Finished> unprinted = new TreeMap<>();
-    private long started; // guarded by this, as are the next two fields
+    private long started; // guarded by this, as are the next five fields
     private long unprintedBytes;
     private @Nullable Integer haltedWith;
-    private long printed;
+    private long succeeded;
     private long failed;
+    private boolean hasEnded;
+    private long printed;
     private long counted;
     private boolean hasNamedUndeclared;
+    private boolean wasInterrupted;
     private volatile boolean hasOwnSlots;
+    private volatile Runnable closeMapping = () -> {};
 
     /**
      * The options of a command line.
@@ -124,6 +133,28 @@ public final class EachRun {
         ProcessTree.stopAll();
     }
 
+    /** Records that the run has ended by itself, with or without an error. */
+    public synchronized void end() {
+        hasEnded = true;
+    }
+
+    /** Unless the run has {@linkplain #end ended}, stops it and says how far it has got. Thread-safe. */
+    public void stop(boolean isCached) {
+        String progress;
+        synchronized (this) {
+            if (hasEnded) {
+                return;
+            }
+            haltedWith = INTERRUPTED;
+            progress = succeeded + (inputs.count() < 0 ? "" : " of " + inputs.count());
+        }
+        closeMapping.run();
+        Report.say("stopped after " + progress + " commands had succeeded; "
+                + (isCached
+                        ? "repeat the command to continue"
+                        : "with --cache, a repeated command continues where it has stopped"));
+    }
+
     /** Prints the commands instead of running them, and returns the exit code. */
     public int print() throws IOException {
         try {
@@ -154,6 +185,7 @@ public final class EachRun {
         mapping = plan.jobs() > 0 || !plan.halt().counted().isEmpty() ? mapping.batch(1) : mapping;
         try (Stream<Outcome<ShellCommand.Result>> all =
                 (showsProgress ? mapping.progress("each") : mapping).outcomes()) {
+            closeMapping = all::close;
             for (Iterator<Outcome<ShellCommand.Result>> each = all.iterator(); !isOver() && each.hasNext(); ) {
                 onFinished(each.next());
             }
@@ -162,6 +194,9 @@ public final class EachRun {
             }
         } catch (Report.ClosedOutputException e) {
             return BROKEN_PIPE;
+        }
+        if (wasInterrupted) {
+            LockSupport.parkNanos(SIGNAL_NANOS);
         }
         return exitCode();
     }
@@ -257,6 +292,7 @@ public final class EachRun {
             problem = save(command, result);
         }
         int code = problem != null && result.exitCode() == 0 ? 1 : result.exitCode();
+        wasInterrupted |= code == INTERRUPTED;
         boolean halts = count(command, code);
         report.log(command, result, code);
         var finished = new Finished(command, result);
@@ -318,6 +354,7 @@ public final class EachRun {
 
     /** Lets the next command start. Returns whether this one has reached the rule for halting. */
     private synchronized boolean count(Started command, int exitCode) {
+        succeeded += exitCode == 0 ? 1 : 0;
         failed += exitCode == 0 ? 0 : 1;
         boolean halts = haltedWith == null
                 && plan.halt().counts(exitCode != 0)

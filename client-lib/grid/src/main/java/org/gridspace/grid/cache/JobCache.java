@@ -293,15 +293,32 @@ public final class JobCache {
     }
 
     private CompletableFuture<?> endAtExit() {
-        report.summarize(!store.isEmpty());
+        summarize();
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** At exit, a job that describes its own elements also says itself how far it has got. */
+    private void summarize() {
+        if (job.lifecycle().statistics().names().describer() == null || !isExiting()) {
+            report.summarize(!store.isEmpty());
+        }
+    }
+
+    /** Asks the JVM, because shutdown hooks run in no particular order. */
+    private static boolean isExiting() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException e) {
+            return true;
+        }
     }
 
     /** Ends the job's use of the cache, after its last task. */
     public void close() {
         SpaceClients.removeExitAction(onExit);
         keys.settle();
-        report.summarize(!store.isEmpty());
+        summarize();
         try {
             store.release();
         } catch (IOException e) {

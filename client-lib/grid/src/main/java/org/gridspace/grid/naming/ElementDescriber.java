@@ -3,7 +3,10 @@ package org.gridspace.grid.naming;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the elements of a job that has its own terms for them, as {@code gridspace each} has. Thread-safe. */
+/**
+ * Describes the elements of a job that has its own terms for them, as {@code gridspace each} has. If the JVM exits during
+ * such a job, the program itself says how far the work has got. Thread-safe.
+ */
 public interface ElementDescriber {
     /** A job that accepts a describer. */
     interface Target {
