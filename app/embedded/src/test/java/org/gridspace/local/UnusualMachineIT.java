@@ -88,6 +88,16 @@ class UnusualMachineIT {
     }
 
     @Test
+    void local_withOnlyALoopbackInterface_saysNothingAboutHardwareAddresses() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root can create a network namespace");
+        ProcessBuilder program =
+                JavaProgram.of(JavaProgram.OWN_JDK, System.getProperty("java.class.path"), Isolation.class.getName());
+        program.command().addAll(0, List.of("unshare", "--net", "sh", "-c", "ip link set lo up; exec \"$@\"", "sh"));
+
+        assertThat(JavaProgram.run(program, root).lines()).containsExactly("isolated true", "isolated false");
+    }
+
+    @Test
     void local_homeThatCannotBeWritten_runsTasksWithoutAWarning() throws Exception {
         Path home = Files.createFile(root.resolve("file")).resolve("home"); // not even root can create it
         ProcessBuilder program = JavaProgram.of(

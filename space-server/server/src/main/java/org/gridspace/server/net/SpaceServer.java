@@ -56,6 +56,10 @@ public final class SpaceServer implements AutoCloseable {
     private static final long FAREWELL_MILLIS = 1000;
     private static final long SHUTDOWN_MILLIS = 1000;
 
+    static {
+        ChannelIds.initialize();
+    }
+
     private final SpaceAddress address;
     private final EventLoopGroup group;
     private final @Nullable Channel listening;
