@@ -287,6 +287,11 @@ public final class EmbeddedGrid extends ForwardingGrid {
         return worker.members().stream().findFirst();
     }
 
+    /** Returns the descriptions of all running workers. */
+    public List<MemberInfo> members() {
+        return worker.members();
+    }
+
     /**
      * Returns a future that completes when a worker is ready, or fails with {@link GridUnavailable} if
      * no worker can run on this machine. Jobs can be submitted before it completes.

@@ -35,6 +35,7 @@ import org.gridspace.grid.consume.HandlerTasks;
 import org.gridspace.grid.dispatch.JobDispatcher;
 import org.gridspace.grid.dispatch.SpaceLink;
 import org.gridspace.grid.map.MapBatchSizer;
+import org.gridspace.grid.naming.ElementDescriber;
 import org.gridspace.grid.outcome.FailureSaver;
 import org.gridspace.grid.outcome.JobOutcomes;
 import org.gridspace.grid.outcome.JobTasks;
@@ -254,6 +255,7 @@ final class JobMaster {
 
     /** Describes this job to a mapping. */
     MapJobContext mapTarget(MapJobContext.Submitter submitter, Function<MapBatch, TaskFuture<?>> futures) {
+        ElementDescriber describer = names().describer();
         return new MapJobContext(
                 submitter,
                 options.scheduling(),
@@ -261,6 +263,7 @@ final class JobMaster {
                 true,
                 this::widenWindow,
                 lifecycle::slots,
+                describer == null ? 0 : describer.minWindow(),
                 batchSizers,
                 lifecycle.elements(),
                 sender.inputs().blobs().monitor(),

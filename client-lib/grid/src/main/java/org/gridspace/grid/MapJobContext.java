@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param serializes whether the elements are known to be sent to another process, so that their size matters
  * @param window see {@code JobLifecycle.widenWindow}
  * @param slots see {@code JobLifecycle.slots}
+ * @param minWindow see {@code ElementDescriber.minWindow}
  * @param sizers the sizers of the job's functions, by {@link MapPlan#classes}; a thread-safe map
  * @param futures creates the future of a batch without sending it
  */
@@ -36,6 +37,7 @@ record MapJobContext(
         boolean serializes,
         IntSupplier window,
         LongSupplier slots,
+        int minWindow,
         Map<List<Class<?>>, MapBatchSizer> sizers,
         ElementCounters elements,
         UploadMonitor uploads,
@@ -50,6 +52,7 @@ record MapJobContext(
                 serializes,
                 () -> TaskWindow.MIN_TASKS,
                 Runtime.getRuntime()::availableProcessors,
+                0,
                 new ConcurrentHashMap<>(),
                 new ElementCounters(),
                 new UploadMonitor(),

@@ -112,9 +112,9 @@ final class MapRun implements AutoCloseable {
                 .computeIfAbsent(
                         plan.classes(),
                         unused -> new MapBatchSizer(target.scheduling().deadline(), waitedAtNanos));
-        this.window = plan.delivery().isStream() && target.serializes()
+        this.window = plan.delivery().isStream() && target.serializes() && target.minWindow() == 0
                 ? MapWindow.ofStream(MAX_MAPPING_BYTES)
-                : new MapWindow();
+                : MapWindow.atLeast(target.minWindow());
         this.parts = new MapResultBuffer(plan.isOrdered());
         this.progress = new ProgressReporter(plan.progress(), target.line(), target.uploads());
         this.isTotalKnown = source.total() >= 0;

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import org.gridspace.common.SelfContained;
 import org.gridspace.graph.DeclaredFields;
 import org.gridspace.graph.UnsafeFieldAccessor;
 import org.gridspace.travel.ClassPathListCodec;
@@ -145,7 +146,11 @@ final class TaskAnalysis {
 
     /** Returns whether the tasks use shared objects, locks or entries. */
     boolean usesSpaceState() {
-        return usesSharedObjects || reachability != null && reachability.usesSpaceState();
+        return usesSharedObjects
+                || reachability != null
+                        && reachability.usesSpaceState()
+                        && classes.capturingClasses().stream()
+                                .noneMatch(type -> type.isAnnotationPresent(SelfContained.class));
     }
 
     /** Returns whether the tasks' code refers to an {@linkplain ClassShippingRules#isUnlisted unlisted} class. */

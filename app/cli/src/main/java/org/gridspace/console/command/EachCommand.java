@@ -8,15 +8,18 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gridspace.cache.CacheSettings;
 import org.gridspace.cache.SavedFailure;
+import org.gridspace.console.each.ArgumentSources;
 import org.gridspace.console.each.EachRun;
 import org.gridspace.console.each.ExportedFunctions;
 import org.gridspace.console.each.Halt;
 import org.gridspace.console.each.Inputs;
+import org.gridspace.console.each.JobLimit;
 import org.gridspace.console.each.Report;
-import org.gridspace.console.each.Template;
 import org.gridspace.console.each.Transfers;
+import org.gridspace.discovery.MemberInfo;
 import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.Os;
 import org.gridspace.grid.Grid;
@@ -33,16 +36,18 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace each}, which runs a command for each argument in the notation of GNU parallel. */
 @Command(
         name = EachCommand.NAME,
         mixinStandardHelpOptions = true,
+        preprocessor = EachPreprocessor.class,
         header = "Run a command for each argument, as GNU parallel does.",
         description = {
-            "Run COMMAND with bash for each argument after :::, each line of the files after ::::, or each line of standard input. With several lists, run it for all combinations.",
-            "In COMMAND, {} is the argument, {.} is without its extension, {/} its file name, {//} its folder, {/.} its file name without extension, {1} the argument from the first list, and {#} the number of the command.",
+            "Run COMMAND with bash for each argument after :::, each line of the files after ::::, or each line of standard input. With several lists, run it for all combinations; :::+ and ::::+ pair a list with the one before it. Options may also be given in $PARALLEL.",
+            "In COMMAND, {} is the argument, {.} is without its extension, {/} its file name, {//} its folder, {/.} its file name without extension, {1} the argument from the first list or column, {#} the number of the command, and {%%} its job slot.",
             "Commands run on this machine unless --ssh, --slurm, --kubernetes, --launch-with, --grid, --tracker or --space is given. The exit code is the number of failed commands, up to 101, or 255 after another error."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
@@ -55,8 +60,6 @@ public final class EachCommand extends BaseCommand {
 
     private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
     private static final int LAST_JAVA_WITH_VFORK = 24;
-    private static final int MAX_JOBS = 1_000;
-    private static final Pattern JOBS = Pattern.compile("([-+]?)(\\d{1,6})(%?)");
     private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?|\\.\\d+)([smhd]?)");
     private static final Map<String, Integer> SECONDS = Map.of("", 1, "s", 1, "m", 60, "h", 3_600, "d", 86_400);
 
@@ -65,6 +68,12 @@ public final class EachCommand extends BaseCommand {
 
     @Mixin
     private LaunchOptions launch;
+
+    @Mixin
+    private EachInputOptions input;
+
+    @Mixin
+    private EachOutputOptions output;
 
     @Parameters(
             arity = "0..*",
@@ -87,35 +96,11 @@ public final class EachCommand extends BaseCommand {
     private @Nullable String space;
 
     @Option(
-            names = {"-j", "-P", "--jobs"},
+            names = {"-j", "-P", "--jobs", "--max-procs", "--maxprocs"},
             paramLabel = "N",
             description =
-                    "Number of commands that run at once; also +N, -N or N%% of the cores, or 0 for up to 1,000. Default: one per core, or per slot of a grid.")
+                    "Number of commands that run at once; also +N, -N or N%% of the cores or of a grid's slots, or 0 for up to 1,000. Default: one per core, or per slot of a grid.")
     private @Nullable String jobs;
-
-    @Option(
-            names = {"-k", "--keep-order"},
-            description = "Print the output in the order of the arguments. Default: as commands finish.")
-    private boolean keepsOrder;
-
-    @Option(
-            names = {"-q", "--quote"},
-            description = "Take each word of COMMAND as text, not as shell syntax. Default: off.")
-    private boolean quotes;
-
-    @Option(
-            names = {"-0", "--null"},
-            description = "End the arguments in files and standard input at null bytes. Default: at line ends.")
-    private boolean endsWithNul;
-
-    @Option(
-            names = {"-a", "--arg-file"},
-            paramLabel = "FILE",
-            description = "Read a list of arguments from this file. May be repeated. Default: none.")
-    private List<String> files = new ArrayList<>();
-
-    @Option(names = "--tag", description = "Start each line of output with the arguments and a tab. Default: off.")
-    private boolean isTagged;
 
     @Option(
             names = "--retries",
@@ -130,6 +115,12 @@ public final class EachCommand extends BaseCommand {
     private String timeout = "0";
 
     @Option(
+            names = "--delay",
+            paramLabel = "TIME",
+            description = "Wait this many seconds, or a time such as 5m, after the start of each command. Default: 0.")
+    private String delay = "0";
+
+    @Option(
             names = {"--halt", "--halt-on-error"},
             paramLabel = "RULE",
             description =
@@ -137,36 +128,24 @@ public final class EachCommand extends BaseCommand {
     private String halt = "never";
 
     @Option(
-            names = "--joblog",
+            names = {"--joblog", "--jl"},
             paramLabel = "FILE",
             description =
                     "Write the times and exit code of each command to this file, or with +FILE append them. Default: none.")
     private @Nullable String jobLog;
 
     @Option(
-            names = {"--dry-run", "--dryrun"},
+            names = {"--dry-run", "--dryrun", "--dr"},
             description = "Print the commands instead of running them. Default: off.")
     private boolean isDryRun;
 
     @Option(
-            names = {"--bar", "--progress"},
+            names = {"--bar", "--progress", "--eta"},
             description = "Show progress on standard error. Default: only on a terminal.")
     private boolean showsProgress;
 
     @Option(
-            names = {"--pipepart", "--pipe-part"},
-            description =
-                    "Cut the file of -a into parts of whole lines, and give each to a command as its standard input. Default: off.")
-    private boolean pipesParts;
-
-    @Option(
-            names = {"--block", "--block-size"},
-            paramLabel = "SIZE",
-            description = "Size of those parts; m is 1,000,000 and M is 1,048,576. Default: 1M.")
-    private String block = "1M";
-
-    @Option(
-            names = {"--transferfile", "--tf"},
+            names = {"--transferfile", "--transfer-file", "--tf"},
             paramLabel = "FILE",
             description =
                     "On a grid, send this file or folder, such as {}, with each command; for --cache, an input. May be repeated. Default: none.")
@@ -185,6 +164,15 @@ public final class EachCommand extends BaseCommand {
             description =
                     "On a grid, fetch this file or folder, such as {.}.out, when a command has succeeded; for --cache, an output. May be repeated. Default: none.")
     private List<String> returned = new ArrayList<>();
+
+    @Option(
+            names = "--trc",
+            paramLabel = "FILE",
+            description = "Like --return, and send {} unless --transferfile is given. May be repeated. Default: none.")
+    private List<String> roundTrips = new ArrayList<>();
+
+    @Option(names = "--transfer", description = "Like --transferfile {}. Default: off.")
+    private boolean sendsArguments;
 
     @Option(
             names = "--cache",
@@ -211,8 +199,14 @@ public final class EachCommand extends BaseCommand {
                     "On a grid, give commands this environment variable or exported function. May be repeated. Default: none.")
     private List<String> variables = new ArrayList<>();
 
+    @Option(names = "--plain", description = "Ignore $PARALLEL. Default: off.")
+    @SuppressWarnings("unused") // EachPreprocessor looks for it
+    private boolean isPlain;
+
     @Option(
-            names = {"--will-cite", "--gnu", "--plain", "--group", "--cleanup"},
+            names = {
+                "--will-cite", "--willcite", "--no-notice", "--nonotice", "--nn", "--gnu", "--group", "--cleanup"
+            },
             hidden = true,
             description = "Accepted without effect. Default: off.")
     @SuppressWarnings("unused") // they ask for what happens anyway
@@ -228,38 +222,58 @@ public final class EachCommand extends BaseCommand {
         if (!isRemote) { // On a grid, warnings explain why commands wait.
             logErrorsOnly();
         }
-        List<String> command =
-                words.stream().takeWhile(word -> !Inputs.isSeparator(word)).toList();
-        if (!command.isEmpty() && command.get(0).matches("(?s)-.+")) {
-            throw UsageErrors.of("the option " + command.get(0).split("=", 2)[0] + " is not supported; "
-                    + (command.get(0).matches("-S.*|--sshlogin.*") ? "name the hosts with --ssh. " : "")
-                    + "`gridspace help each` lists those of GNU parallel that are");
-        } else if (cores < 1 || attempts < 1) {
-            throw UsageErrors.of("--cores and --retries require a number from 1");
-        }
-        try {
-            Halt rule = Halt.parse(halt);
-            var plan = new EachRun.Plan(
-                    Template.ofCommand(command, quotes, !pipesParts),
-                    transfers(isRemote),
-                    rule,
-                    jobs == null && isRemote && rule.isSoon() ? slotsOfGrid() : jobs(isRemote),
-                    keepsOrder,
-                    attempts,
-                    timeoutMillis(),
-                    environment(isRemote));
-            Inputs inputs = inputs(words.subList(command.size(), words.size()), plan.jobs());
-            try (var report = new Report(isTagged, isDryRun ? null : jobLog, isRemote ? "grid" : ":")) {
-                var run = new EachRun(plan, inputs, report);
-                return isDryRun
-                        ? run.print()
-                        : untilStopped(
-                                run,
-                                () -> isRemote ? runOnGrid(run, command, workers) : runHere(run, command, plan.jobs()));
-            }
+        List<String> command = words.stream()
+                .takeWhile(word -> !ArgumentSources.isSeparator(word))
+                .toList();
+        refuseUnknownOption(command);
+        try (var report = new Report(jobLog, isRemote ? "grid" : ":")) {
+            JobLimit limit = JobLimit.parse(jobs == null ? "100%" : jobs);
+            int slots = limit.of(Math.max(1, ControlGroup.availableProcessors() / cores));
+            EachRun run = prepare(command, isRemote, slots, report);
+            return isDryRun
+                    ? run.print(slots)
+                    : untilStopped(
+                            run,
+                            () -> isRemote ? runOnGrid(run, command, limit, workers) : runHere(run, command, slots));
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw UsageErrors.of(String.valueOf(e.getMessage()));
         }
+    }
+
+    private void refuseUnknownOption(List<String> command) {
+        if (!command.isEmpty() && command.get(0).matches("(?s)-.+")) {
+            String option = command.get(0).split("=", 2)[0];
+            throw new ParameterException(
+                    spec().commandLine(),
+                    "the option " + option
+                            + (String.valueOf(System.getenv("PARALLEL")).contains(option) ? " in $PARALLEL" : "")
+                            + " is not supported; "
+                            + (option.matches("-S.*|--sshlogin.*|--slf") ? "name the hosts with --ssh. " : "")
+                            + (option.matches("--(resume|retry-?failed).*") ? "--cache skips what has succeeded. " : "")
+                            + "`gridspace help each` lists those of GNU parallel that are");
+        } else if (cores < 1 || attempts < 1) {
+            throw UsageErrors.of("--cores and --retries require a number from 1");
+        }
+    }
+
+    private EachRun prepare(List<String> command, boolean isRemote, int slots, Report report) throws IOException {
+        boolean isVerbose = isVerbose(spec().commandLine().getParseResult());
+        long delayMillis = millis("--delay", delay);
+        Inputs inputs = input.read(words.subList(command.size(), words.size()), slots);
+        var plan = new EachRun.Plan(
+                input.command(command, inputs),
+                transfers(isRemote, inputs),
+                Halt.parse(halt),
+                output.mode(isVerbose || delayMillis > 0),
+                attempts,
+                millis("--timeout", timeout),
+                delayMillis,
+                environment(isRemote));
+        return new EachRun(
+                plan,
+                input.grouped(inputs, plan.command()),
+                report,
+                output.printer(tag -> input.tag(tag, inputs), isVerbose, isDryRun));
     }
 
     /** After a signal, prints one line instead of the errors that the shutdown causes. */
@@ -284,11 +298,17 @@ public final class EachCommand extends BaseCommand {
         return isOnGrid || space != null || network.isNamed();
     }
 
-    private Transfers transfers(boolean isRemote) {
-        if (isRemote) {
-            return Transfers.onGrid(sent, shared, returned);
+    private Transfers transfers(boolean isRemote, Inputs inputs) {
+        List<String> in = new ArrayList<>(input.resolve(sent, inputs));
+        if (sendsArguments || sent.isEmpty() && !roundTrips.isEmpty()) {
+            in.add("{}");
         }
-        return caches ? Transfers.here(sent, shared, returned) : Transfers.NONE;
+        List<String> out =
+                input.resolve(Stream.concat(returned.stream(), roundTrips.stream()).toList(), inputs);
+        if (isRemote) {
+            return Transfers.onGrid(in, shared, out);
+        }
+        return caches ? Transfers.here(in, shared, out) : Transfers.NONE;
     }
 
     /** Returns the name of the job and of its cache. */
@@ -304,53 +324,32 @@ public final class EachCommand extends BaseCommand {
         return caches ? JobOptions.builder().cache(run.cacheSettings(nameOf(command))) : JobOptions.builder();
     }
 
-    @SuppressWarnings("checkstyle:RegexpSinglelineJava")
-    private Inputs inputs(List<String> lists, int slots) throws IOException {
-        if (!pipesParts) {
-            return Inputs.of(files, lists, endsWithNul, System.in);
-        }
-        List<String> all = new ArrayList<>(files);
-        lists.stream().filter(word -> !word.equals("::::")).forEach(all::add);
-        if (all.isEmpty() || all.stream().anyMatch(Inputs::isSeparator)) {
-            throw UsageErrors.of("--pipepart requires a file after -a, and no other arguments");
-        }
-        return Inputs.ofParts(all, block, slots == 0 ? ControlGroup.availableProcessors() : slots);
+    /** Commands that waited in the grid's queue would start after a halt, so {@code --halt soon} needs a limit. */
+    private boolean needsSlots(JobLimit limit) {
+        return limit.isRelative() && (!limit.fillsAllSlots() || Halt.parse(halt).isSoon());
     }
 
-    private int jobs(boolean isRemote) {
-        int processors = Math.max(1, ControlGroup.availableProcessors() / cores);
-        if (jobs == null) {
-            return isRemote ? 0 : processors;
-        }
-        Matcher given = JOBS.matcher(jobs);
-        if (!given.matches()) {
-            throw UsageErrors.of("-j requires a number such as 4, +1, -1 or 50%, not '" + jobs + "'");
-        }
-        int number = Integer.parseInt(given.group(1) + given.group(2));
-        int count = !given.group(3).isEmpty()
-                ? processors * number / 100
-                : !given.group(1).isEmpty() ? processors + number : number == 0 ? MAX_JOBS : number;
-        return Math.max(1, count);
+    /** Returns the number of commands that may run at once on the workers, or 0 for one in each slot. */
+    private int jobsOn(List<MemberInfo> workers, JobLimit limit) {
+        int slots = workers.stream()
+                .mapToInt(worker -> (int) Math.min(JobLimit.MAX, JobNeeds.number(worker.attributes(), "slots")) / cores)
+                .sum();
+        return limit.isRelative() && !needsSlots(limit) ? 0 : limit.of(slots);
     }
 
-    /** Returns how many commands the grid can run now. Commands that waited in its queue would start after a halt. */
-    private int slotsOfGrid() throws Exception {
-        if (launch.isGiven()) {
-            throw UsageErrors.of("--halt soon requires -j here, because the number of workers can change");
+    private int jobsOnStandingGrid(JobLimit limit) throws Exception {
+        if (!needsSlots(limit)) {
+            return jobsOn(List.of(), limit);
         }
         try (TrackerLookup lookup = network.findTracker(err())) {
-            long slots = lookup.workers().stream()
-                    .mapToLong(worker ->
-                            Math.min(MAX_JOBS, JobNeeds.number(worker.info().attributes(), "slots")) / cores)
-                    .sum();
-            return (int) Math.max(1, slots);
+            return jobsOn(lookup.workers().stream().map(worker -> worker.info()).toList(), limit);
         }
     }
 
-    private long timeoutMillis() {
-        Matcher given = TIME.matcher(timeout);
+    private static long millis(String option, String time) {
+        Matcher given = TIME.matcher(time);
         if (!given.matches()) {
-            throw UsageErrors.of("--timeout requires seconds, or a time such as 5m, not '" + timeout + "'");
+            throw UsageErrors.of(option + " requires seconds, or a time such as 5m, not '" + time + "'");
         }
         return (long) Math.ceil(Double.parseDouble(given.group(1)) * SECONDS.getOrDefault(given.group(2), 1) * 1_000);
     }
@@ -373,15 +372,16 @@ public final class EachCommand extends BaseCommand {
             System.setProperty(LAUNCH_MECHANISM, "VFORK"); // saves the start of a helper for each command
         }
 
-        try (Grid grid = InProcessGrid.start(Math.min(slots, MAX_JOBS));
+        try (Grid grid = InProcessGrid.start(Math.min(slots, JobLimit.MAX));
                 GridExecutor pool =
                         grid.executor(nameOf(command), options(run, command).build())) {
             Runtime.getRuntime().addShutdownHook(new Thread(EachRun::stopChildren));
-            return run.run(pool, true, showsProgress || ProgressBar.isTerminal());
+            return run.run(new EachRun.Place(grid, pool, () -> slots, true), showsProgress());
         }
     }
 
-    private int runOnGrid(EachRun run, List<String> command, @Nullable Workers workers) throws Exception {
+    private int runOnGrid(EachRun run, List<String> command, JobLimit limit, @Nullable Workers workers)
+            throws Exception {
         JobOptions.Builder options =
                 options(run, command).slots(cores).env(variablesToSend(command)).trustedWorkersOnly();
         if (programMemory != null) {
@@ -389,22 +389,30 @@ public final class EachCommand extends BaseCommand {
         }
         String name = nameOf(command);
         if (workers != null) {
+            if (jobs == null && needsSlots(limit)) {
+                throw UsageErrors.of("--halt soon requires -j here, because the number of workers can change");
+            }
             try (CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(
                             EmbeddedGrid.launch(List.of(launch.hasPolicy() ? workers : workers.unconfined())));
                     GridExecutor pool = own.get().executor(name, options.build())) {
-                return runOnLaunched(run, pool, own);
+                return runOnLaunched(run, pool, own.get(), limit);
             }
         }
         try (ProgramGridSelector selected = ProgramGridSelector.join("each", network, space, err())) {
+            int atOnce = jobsOnStandingGrid(limit);
             int exitCode;
             try (Grid grid = Grid.connect(network.network(), selected.space());
                     GridExecutor pool = grid.executor(name, options.build())) {
-                exitCode = run.run(pool, false, showsProgress || ProgressBar.isTerminal());
+                exitCode = run.run(new EachRun.Place(grid, pool, () -> atOnce, false), showsProgress());
             }
             run.end();
             ConsoleStay.PROCESS.awaitEnter(); // this console ends with the selector
             return exitCode;
         }
+    }
+
+    private boolean showsProgress() {
+        return showsProgress || ProgressBar.isTerminal();
     }
 
     /** Warns about a function that is not sent, because a program with its name would run instead. */
@@ -419,11 +427,11 @@ public final class EachCommand extends BaseCommand {
                 .toArray(String[]::new);
     }
 
-    private int runOnLaunched(EachRun run, GridExecutor pool, CloseOnShutdown<EmbeddedGrid> own) throws Exception {
+    private int runOnLaunched(EachRun run, GridExecutor pool, EmbeddedGrid grid, JobLimit limit) throws IOException {
         try {
-            return run.run(pool, false, showsProgress || ProgressBar.isTerminal());
+            return run.run(new EachRun.Place(grid, pool, () -> jobsOn(grid.members(), limit), false), showsProgress());
         } catch (RuntimeException e) { // each machine's reason has been printed
-            throw own.get().ready().isCompletedExceptionally()
+            throw grid.ready().isCompletedExceptionally()
                     ? new IllegalStateException(ProgramGridSelector.NO_WORKER, e)
                     : e;
         }

@@ -10,14 +10,21 @@ import org.gridspace.grid.naming.ElementDescriber;
 import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the elements of {@code each} to inspection clients as commands, which fail by their exit codes. Stateless. */
+/** Shows the elements of {@code each} to inspection clients as commands, which fail by their exit codes. Immutable. */
 final class CommandDescriber implements ElementDescriber {
     private static final int TAIL_BYTES = 1_500;
 
+    private final int jobs;
+
+    /** @param jobs the number of commands that may run at once, or 0 if it is unknown */
+    CommandDescriber(int jobs) {
+        this.jobs = jobs;
+    }
+
     /** Makes a job describe its elements as commands. */
-    static void install(GridExecutor pool) {
+    static void install(GridExecutor pool, int jobs) {
         if (pool instanceof ElementDescriber.Target job) {
-            job.describeWith(new CommandDescriber());
+            job.describeWith(new CommandDescriber(jobs));
         }
     }
 
@@ -32,10 +39,16 @@ final class CommandDescriber implements ElementDescriber {
     }
 
     @Override
+    public int minWindow() {
+        return Math.max(1, jobs);
+    }
+
+    @Override
     public @Nullable Failure failureIn(@Nullable Object value) {
-        if (!(value instanceof ShellCommand.Result result)) {
+        if (!(value instanceof CommandTask.Done done)) {
             return null;
         }
+        ShellCommand.Result result = done.result();
         int code = result.exitCode();
         if (code == 0 && result.outputs().stream().allMatch(Objects::nonNull)) {
             return null;

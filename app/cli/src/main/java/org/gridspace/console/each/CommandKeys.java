@@ -35,7 +35,8 @@ final class CommandKeys implements CacheSettings.Rules {
     /** Leaves out the command's number, so that other arguments can be added before it. */
     @Override
     public Object keyOf(@Nullable Object element) {
-        var command = (ShellCommand) Objects.requireNonNull(element);
+        var task = (CommandTask) Objects.requireNonNull(element);
+        ShellCommand command = task.command();
         Map<String, String> variables = new TreeMap<>(command.settings().variables());
         String text = ExportedFunctions.withDefinitions(command.line());
         ShellWords.namesIn(text)
@@ -50,6 +51,7 @@ final class CommandKeys implements CacheSettings.Rules {
             command.folder(),
             variables,
             directory,
+            task.mode().isLive() && command.settings().attempts() > 1, // the output then includes failed attempts
             filesOf(command).toArray()
         };
     }
@@ -104,16 +106,16 @@ final class CommandKeys implements CacheSettings.Rules {
 
     @Override
     public boolean keeps(@Nullable Object result) {
-        return result instanceof ShellCommand.Result done
-                && done.exitCode() == 0
-                && done.outputs().stream().allMatch(output -> output != null && output.isReusable());
+        return result instanceof CommandTask.Done done
+                && done.result().exitCode() == 0
+                && done.result().outputs().stream().allMatch(output -> output != null && output.isReusable());
     }
 
     /** A command runs again rather than have a stored file replace another one. */
     @Override
     public boolean canReuse(@Nullable Object element, @Nullable Object result) {
-        long number = ((ShellCommand) Objects.requireNonNull(element)).number();
-        var done = (ShellCommand.Result) Objects.requireNonNull(result);
+        long number = ((CommandTask) Objects.requireNonNull(element)).command().number();
+        ShellCommand.Result done = ((CommandTask.Done) Objects.requireNonNull(result)).result();
         List<String> given = arguments.apply(number);
         List<String> names = transfers.returned(given, number);
         try {
@@ -123,7 +125,7 @@ final class CommandKeys implements CacheSettings.Rules {
                         Objects.requireNonNull(done.outputs().get(i));
                 boolean isSharedFile = transfers.isHere()
                         && number > 1
-                        && transfers.isReturnedByAll(i)
+                        && transfers.isReturnedByAll(names.get(i))
                         && !Objects.requireNonNull(output.files().get(""))
                                 .digest()
                                 .equals(OutputWatch.FOLDER);
@@ -139,8 +141,9 @@ final class CommandKeys implements CacheSettings.Rules {
 
     @Override
     public Object reused(@Nullable Object result) {
-        var done = (ShellCommand.Result) Objects.requireNonNull(result);
-        return new ShellCommand.Result(
+        var stored = (CommandTask.Done) Objects.requireNonNull(result);
+        ShellCommand.Result done = stored.result();
+        var reused = new ShellCommand.Result(
                 done.exitCode(),
                 done.startMillis(),
                 done.ranMillis(),
@@ -149,5 +152,6 @@ final class CommandKeys implements CacheSettings.Rules {
                 done.outputs(),
                 List.of(),
                 true);
+        return new CommandTask.Done(stored.run(), reused);
     }
 }

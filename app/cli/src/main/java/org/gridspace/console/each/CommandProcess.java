@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.gridspace.disk.ProcessTree;
 import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +27,11 @@ final class CommandProcess {
     static int run(ShellCommand command, @Nullable Path directory, Path streams) throws Exception {
         ShellCommand.Settings settings = command.settings();
         GridFile part = command.part();
+        Function<File, ProcessBuilder.Redirect> into =
+                settings.streams() == null ? ProcessBuilder.Redirect::to : ProcessBuilder.Redirect::appendTo;
         var builder = new ProcessBuilder()
-                .redirectOutput(streams.resolve("out").toFile())
-                .redirectError(streams.resolve("err").toFile());
+                .redirectOutput(into.apply(streams.resolve("out").toFile()))
+                .redirectError(into.apply(streams.resolve("err").toFile()));
         Map<String, String> environment = builder.environment();
         settings.variables()
                 .forEach((name, value) -> environment.compute(name, (same, old) -> value.isEmpty() ? null : value));

@@ -7,27 +7,33 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Spliterators;
-import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.gridspace.cache.CacheSettings;
+import org.gridspace.client.Query;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.SelfContained;
 import org.gridspace.disk.ProcessTree;
+import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
+import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.Mapping;
 import org.gridspace.grid.Outcome;
 import org.gridspace.grid.naming.ValueNamer;
 import org.gridspace.task.GridFile;
-import org.gridspace.task.GridFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the commands of one command line. The mapping's own thread reads the inputs; all else is confined to one thread. */
@@ -44,66 +50,69 @@ public final class EachRun {
     /** Ctrl-C may end the last commands a moment before this process notices it. */
     private static final long SIGNAL_NANOS = 300_000_000;
 
-    /** The memory that outputs may take while they wait for that of an earlier command. */
-    private static final long MAX_UNPRINTED_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    /** The longest time until a change in the number of slots is noticed. */
+    private static final long RECOUNT_NANOS = 100_000_000;
 
-    private static final long BYTES_PER_COMMAND = 1_024;
+    private static final int MAX_CHUNKS = 16;
 
     private final Plan plan;
     private final Inputs inputs;
     private final Report report;
+    private final OutputPrinter printer;
     private final OutputSaver saver;
     private final Map<Long, Started> running = new ConcurrentHashMap<>();
-    private final TreeMap<Long, Finished> unprinted = new TreeMap<>();
-    private long started; // guarded by this, as are the next five fields
-    private long unprintedBytes;
+    private long started; // guarded by this, as are the next six fields
+    private long starting; // the command for whose start --delay waits, or 0
+    private long nextStartNanos = System.nanoTime();
     private @Nullable Integer haltedWith;
     private long succeeded;
     private long failed;
     private boolean hasEnded;
-    private long printed;
     private long counted;
     private boolean hasNamedUndeclared;
     private boolean wasInterrupted;
-    private volatile boolean hasOwnSlots;
+    private volatile boolean isOutputClosed;
     private volatile Runnable closeMapping = () -> {};
 
     /**
      * The options of a command line.
      *
-     * @param jobs the number of commands that may run at once, or 0 for as many as the grid can run
      * @param timeoutMillis 0 for no limit
+     * @param delayMillis the time from the start of one command to that of the next
      * @param variables changes to the environment, in which an empty value removes a variable
      */
     public record Plan(
             Template command,
             Transfers transfers,
             Halt halt,
-            int jobs,
-            boolean keepsOrder,
+            OutputMode mode,
             int attempts,
             long timeoutMillis,
+            long delayMillis,
             Map<String, String> variables) {}
+
+    /**
+     * The place where commands run.
+     *
+     * @param jobs returns the number of commands that may run at once, or 0 for as many as the grid can run
+     * @param isOwn whether the grid is in this process, and has as many slots as commands may run at once
+     */
+    public record Place(Grid grid, GridExecutor pool, IntSupplier jobs, boolean isOwn) {}
 
     /** @param problem why the command could not be sent, if so */
     record Started(
             long number,
             List<String> arguments,
             String line,
-            @Nullable String problem) {}
-
-    private record Finished(Started command, ShellCommand.Result result) {
-        long bytes() {
-            return BYTES_PER_COMMAND + command.line().length() + bytesOf(result.out()) + bytesOf(result.err());
-        }
-
-        private static long bytesOf(@Nullable GridFile output) {
-            return output != null && output.content().hasBytes() ? output.size() : 0;
+            @Nullable GridFile part,
+            @Nullable String problem) {
+        String lineIn(int slot) {
+            return Template.inSlot(line, slot);
         }
     }
 
     /** Prepares a run. */
-    public EachRun(Plan plan, Inputs inputs, Report report) {
+    public EachRun(Plan plan, Inputs inputs, Report report, OutputPrinter printer) {
         if (plan.halt().isPercent() && inputs.count() < 0) {
             throw new IllegalArgumentException(
                     "--halt with a percentage needs all arguments at once; read them with :::: -");
@@ -111,6 +120,7 @@ public final class EachRun {
         this.plan = plan;
         this.inputs = inputs;
         this.report = report;
+        this.printer = printer;
         this.saver = new OutputSaver(plan.transfers());
     }
 
@@ -156,57 +166,86 @@ public final class EachRun {
     }
 
     /** Prints the commands instead of running them, and returns the exit code. */
-    public int print() throws IOException {
+    public int print(int slots) throws IOException {
         try {
             for (long number = 1; inputs.all().hasNext(); number++) {
-                report.printLine(describe(inputs.all().next(), number, null));
+                Started command = describe(inputs.all().next(), number, null);
+                printer.printLine(command, (int) ((number - 1) % slots + 1));
+                Optional.ofNullable(command.part()).ifPresent(GridFile::release);
             }
             return 0;
-        } catch (Report.ClosedOutputException e) {
+        } catch (OutputPrinter.ClosedOutputException e) {
             return BROKEN_PIPE;
         }
     }
 
     private Started describe(Inputs.Input input, long number, @Nullable String problem) {
         String line = plan.command().expand(plan.transfers().rename(input.arguments()), number);
-        return new Started(number, input.arguments(), line, problem);
+        return new Started(number, input.arguments(), line, input.part(), problem);
     }
 
-    /**
-     * Runs the commands, and returns the exit code.
-     *
-     * @param isOwn whether the grid has as many slots as commands may run at once
-     */
-    public int run(GridExecutor pool, boolean isOwn, boolean showsProgress) throws IOException {
-        hasOwnSlots = isOwn;
-        CommandDescriber.install(pool);
-        Mapping<ShellCommand.Result> mapping = pool.map(StreamSupport.stream(new Commands(), false), runner(pool))
+    /** Runs the commands, and returns the exit code. */
+    public int run(Place place, boolean showsProgress) throws IOException {
+        report.open();
+        GridExecutor pool = place.pool();
+        int jobs = place.jobs().getAsInt();
+        CommandDescriber.install(pool, jobs);
+        Supplier<CommandTask.Neighbors> neighbors = pool.perProcess(CommandTask.Neighbors::new);
+        Mapping<CommandTask.Done> mapping = pool.map(
+                        StreamSupport.stream(new Commands(place), false), task -> task.run(neighbors.get()))
                 .unordered();
-        mapping = plan.jobs() > 0 || !plan.halt().counted().isEmpty() ? mapping.batch(1) : mapping;
-        try (Stream<Outcome<ShellCommand.Result>> all =
-                (showsProgress ? mapping.progress("each") : mapping).outcomes()) {
+        boolean isWatched = plan.mode() != OutputMode.GROUPED;
+        mapping = jobs > 0 || isWatched || !plan.halt().counted().isEmpty() ? mapping.batch(1) : mapping;
+        Thread watcher = DaemonThreads.create("gridspace-each-chunks", () -> takeChunks(place));
+        if (isWatched) {
+            watcher.start();
+        }
+        try (Stream<Outcome<CommandTask.Done>> all = (showsProgress ? mapping.progress("each") : mapping).outcomes()) {
             closeMapping = all::close;
-            for (Iterator<Outcome<ShellCommand.Result>> each = all.iterator(); !isOver() && each.hasNext(); ) {
+            for (Iterator<Outcome<CommandTask.Done>> each = all.iterator(); !isOver() && each.hasNext(); ) {
                 onFinished(each.next());
             }
-            for (Finished rest : unprinted.values()) {
-                report.print(rest.command(), rest.result());
-            }
-        } catch (Report.ClosedOutputException e) {
+            printer.finish();
+        } catch (OutputPrinter.ClosedOutputException e) {
             return BROKEN_PIPE;
+        } catch (CancellationException e) {
+            if (!isOutputClosed) {
+                throw e;
+            }
+        } finally {
+            watcher.interrupt();
         }
         if (wasInterrupted) {
             LockSupport.parkNanos(SIGNAL_NANOS);
         }
-        return exitCode();
+        return isOutputClosed ? BROKEN_PIPE : exitCode();
     }
 
-    private GridFunction<ShellCommand, ShellCommand.Result> runner(GridExecutor pool) {
-        if (!plan.transfers().returnsHere()) {
-            return ShellCommand::run;
+    private void takeChunks(Place place) {
+        var template = new OutputChunk();
+        template.job = place.pool().jobId();
+        Query<OutputChunk> chunks = Query.like(template);
+        try {
+            while (true) {
+                for (OutputChunk chunk : place.grid().typedSpace().takeAll(chunks, MAX_CHUNKS, TypedSpace.FOREVER)) {
+                    onStarted(Objects.requireNonNull(chunk.number), plan.delayMillis());
+                    printer.onChunk(chunk);
+                }
+            }
+        } catch (IOException e) {
+            isOutputClosed = true;
+            closeMapping.run();
+        } catch (InterruptedException | GridException e) {
+            return; // the results contain all output
         }
-        Supplier<OutputWatch.Running> watches = pool.perProcess(OutputWatch.Running::new);
-        return command -> command.run(watches.get());
+    }
+
+    private synchronized void onStarted(long number, long delayMillis) {
+        if (number == starting) {
+            starting = 0;
+            nextStartNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMillis);
+            notifyAll();
+        }
     }
 
     private synchronized int exitCode() {
@@ -218,19 +257,21 @@ public final class EachRun {
     }
 
     /** Hands out a command only when it may start, so that {@code -j} and {@code --halt} are exact. */
-    private final class Commands extends Spliterators.AbstractSpliterator<ShellCommand> {
-        private final ShellCommand.Settings settings =
-                new ShellCommand.Settings(plan.attempts(), plan.timeoutMillis(), plan.variables());
+    private final class Commands extends Spliterators.AbstractSpliterator<CommandTask> {
+        private final ShellCommand.Settings settings = new ShellCommand.Settings(
+                plan.attempts(), plan.timeoutMillis(), plan.variables(), plan.delayMillis(), null);
+        private final Place place;
 
-        Commands() {
+        Commands(Place place) {
             super(inputs.count() < 0 ? Long.MAX_VALUE : inputs.count(), inputs.count() < 0 ? ORDERED : ORDERED | SIZED);
+            this.place = place;
         }
 
         @Override
-        public boolean tryAdvance(Consumer<? super ShellCommand> action) {
+        public boolean tryAdvance(Consumer<? super CommandTask> action) {
             boolean hasNext = inputs.all().hasNext();
             if (hasNext) {
-                action.accept(next());
+                action.accept(new CommandTask(next(), plan.mode(), place.isOwn()));
             }
             return hasNext;
         }
@@ -241,81 +282,89 @@ public final class EachRun {
             try {
                 Started command = describe(input, number, null);
                 ShellCommand.Folder folder = plan.transfers().folderOf(input.arguments(), number, command.line());
-                return new ShellCommand(number, admit(command), input.part(), folder, settings);
+                return new ShellCommand(number, admit(command, place), input.part(), folder, settings);
             } catch (UncheckedIOException
                     | IllegalArgumentException e) { // like a command that misses its file, it fails alone
                 String problem = e instanceof UncheckedIOException
                         ? "cannot read " + Objects.requireNonNull(e.getCause()).getMessage()
                         : e.getMessage();
-                String name = ValueNamer.shortened(admit(describe(input, number, problem)));
-                return new ShellCommand(number, "exit 1 # cannot be sent: " + name, null, null, settings);
+                String line = Template.inSlot(admit(describe(input, number, problem), place), JobSlots.NONE);
+                return new ShellCommand(
+                        number, "exit 1 # cannot be sent: " + ValueNamer.shortened(line), null, null, settings);
             }
         }
     }
 
-    /** If the grid has just enough slots, commands can wait in its queue, unless their order matters. */
-    private boolean isPaced() {
-        return plan.jobs() > 0
-                && (!hasOwnSlots || plan.jobs() == 1 || !plan.halt().counted().isEmpty());
+    /** If the grid has just enough slots, commands can wait in its queue, unless their order matters or they hold input. */
+    private boolean hasRoom(Started command, Place place) {
+        int jobs = place.jobs().getAsInt();
+        boolean mayQueue = place.isOwn() && jobs > 1 && plan.halt().counted().isEmpty() && command.part() == null;
+        return jobs == 0 || mayQueue || running.size() < jobs;
+    }
+
+    private synchronized boolean isDelayed() {
+        return starting != 0 || nextStartNanos - System.nanoTime() > 0;
     }
 
     private synchronized long nextNumber() {
         return ++started;
     }
 
-    private synchronized String admit(Started command) {
-        try {
-            while (haltedWith != null
-                    || unprintedBytes > MAX_UNPRINTED_BYTES
-                    || isPaced() && running.size() >= plan.jobs()) {
-                wait();
+    private String admit(Started command, Place place) {
+        printer.expect(command);
+        synchronized (this) {
+            try {
+                while (haltedWith != null || isDelayed() || printer.isFull() || !hasRoom(command, place)) {
+                    long nanos = nextStartNanos - System.nanoTime();
+                    TimeUnit.NANOSECONDS.timedWait(this, nanos > 0 ? nanos : RECOUNT_NANOS);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CancellationException();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException();
+            starting = plan.delayMillis() > 0 ? command.number() : 0;
+            running.put(command.number(), command);
         }
-        running.put(command.number(), command);
         return command.line();
     }
 
-    private void onFinished(Outcome<ShellCommand.Result> outcome) throws IOException {
+    private void onFinished(Outcome<CommandTask.Done> outcome) throws IOException {
         Started command = Objects.requireNonNull(running.get(outcome.index() + 1));
-        ShellCommand.Result result = outcome.value();
+        CommandTask.Done done = outcome.value();
         String problem = command.problem();
-        if (result == null) {
+        if (done == null) {
             problem = describe(outcome.failure());
-            result = new ShellCommand.Result(
-                    ERROR, System.currentTimeMillis(), 0, null, null, List.of(), List.of(), false);
-        } else if (result.exitCode() == ShellCommand.TIMED_OUT) {
+            done = new CommandTask.Done(
+                    new CommandTask.Run(0, JobSlots.NONE),
+                    new ShellCommand.Result(
+                            ERROR, System.currentTimeMillis(), 0, null, null, List.of(), List.of(), false));
+        } else if (done.result().exitCode() == ShellCommand.TIMED_OUT) {
             problem = "it was killed because it timed out";
-        } else if (result.exitCode() == 0) {
-            problem = save(command, result);
+        } else if (done.result().exitCode() == 0) {
+            problem = save(command, done.result());
         }
+        ShellCommand.Result result = done.result();
+        String line = command.lineIn(done.run().slot());
         int code = problem != null && result.exitCode() == 0 ? 1 : result.exitCode();
         wasInterrupted |= code == INTERRUPTED;
-        boolean halts = count(command, code);
-        report.log(command, result, code);
-        var finished = new Finished(command, result);
-        unprinted.put(command.number(), finished);
-        long added = finished.bytes();
-        while (!unprinted.isEmpty() && (!plan.keepsOrder() || unprinted.firstKey() == printed + 1)) {
-            Finished next = unprinted.pollFirstEntry().getValue();
-            report.print(next.command(), next.result());
-            printed++;
-            added -= next.bytes();
-        }
-        addUnprinted(added);
+        boolean halts = count(code);
+        onStarted(command.number(), result.isReused() ? 0 : plan.delayMillis());
+        report.log(command.number(), line, result, code);
+        printer.onFinished(command.number(), done);
+        release(command);
         if (problem != null) {
-            Report.say(command.line() + ": " + problem);
+            Report.say(line + ": " + problem);
         }
         if (halts) {
             Report.say((plan.halt().isNow() ? "ending all" : "starting no more")
-                    + " commands after this one, whose exit code is " + code + ": " + command.line());
+                    + " commands after this one, whose exit code is " + code + ": " + line);
         }
     }
 
-    private synchronized void addUnprinted(long bytes) {
-        unprintedBytes += bytes;
+    /** Lets the next command start. */
+    private synchronized void release(Started command) {
+        Optional.ofNullable(command.part()).ifPresent(GridFile::release);
+        running.remove(command.number());
         notifyAll();
     }
 
@@ -352,8 +401,8 @@ public final class EachRun {
         }
     }
 
-    /** Lets the next command start. Returns whether this one has reached the rule for halting. */
-    private synchronized boolean count(Started command, int exitCode) {
+    /** Returns whether a command with this exit code reaches the rule for halting. */
+    private synchronized boolean count(int exitCode) {
         succeeded += exitCode == 0 ? 1 : 0;
         failed += exitCode == 0 ? 0 : 1;
         boolean halts = haltedWith == null
@@ -362,8 +411,6 @@ public final class EachRun {
         if (halts) {
             haltedWith = plan.halt().exitCode(exitCode, failed, inputs.count());
         }
-        running.remove(command.number());
-        notifyAll();
         return halts;
     }
 }

@@ -5,13 +5,15 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +21,13 @@ import org.jspecify.annotations.Nullable;
  * The arguments or parts of a file on which the commands run. Confined to one thread.
  *
  * @param count the number of inputs, or -1 if it is unknown
+ * @param names the names of the columns
  */
-public record Inputs(Iterator<Input> all, long count) {
+public record Inputs(Iterator<Input> all, long count, List<String> names) {
+    /** Linux passes at most 128 KiB to a shell as its command. */
+    private static final int MAX_COMMAND_BYTES = 100_000;
+
+    private static final Pattern NAMED = Pattern.compile("\\{([^{}]*?)(|/|//|\\.|/\\.)}");
     private static final Pattern BLOCK =
             Pattern.compile("(-?\\d{1,15}(?:\\.\\d+)?)([kmgt]?)(i?)", Pattern.CASE_INSENSITIVE);
 
@@ -31,115 +38,87 @@ public record Inputs(Iterator<Input> all, long count) {
      */
     record Input(List<String> arguments, @Nullable GridFile part) {}
 
-    /** Returns whether a word starts a list of arguments. */
-    public static boolean isSeparator(String word) {
-        return word.matches(":::{1,2}\\+?");
+    static <T> Stream<T> streamOf(Iterator<T> elements) {
+        return StreamSupport.stream(Spliterators.spliteratorUnknownSize(elements, Spliterator.ORDERED), false);
     }
 
-    /**
-     * Returns all combinations of the lists, or else the lines of standard input.
-     *
-     * @param files the lists that come first
-     * @param words the end of the command line, from its first separator
-     */
-    public static Inputs of(List<String> files, List<String> words, boolean endsWithNul, InputStream in)
-            throws IOException {
-        List<List<String>> lists = new ArrayList<>();
-        for (String file : files) {
-            lists.add(read(file, endsWithNul, in));
-        }
-        boolean areFiles = false;
-        for (String word : words) {
-            if (isSeparator(word)) {
-                if (word.endsWith("+")) {
-                    throw new IllegalArgumentException(
-                            word
-                                    + " of GNU parallel is not supported; use ::: for all combinations, or pass complete commands on standard input");
-                }
-                areFiles = word.equals("::::");
-                lists.addAll(areFiles ? List.of() : List.of(new ArrayList<>()));
-            } else if (areFiles) {
-                lists.add(read(word, endsWithNul, in));
-            } else {
-                lists.get(lists.size() - 1).add(word);
+    /** Replaces the names of columns in the replacement strings of a text with their positions. */
+    public String withPositions(String text) {
+        return NAMED.matcher(text).replaceAll(found -> {
+            int index = names.indexOf(found.group(1));
+            return Matcher.quoteReplacement(index < 0 ? found.group() : "{" + (index + 1) + found.group(2) + "}");
+        });
+    }
+
+    /** Joins up to {@code size} inputs for each command, as far as its text stays short enough; 0 leaves no arguments. */
+    public Inputs grouped(int size, Template command) {
+        var groups = new Iterator<Input>() {
+            private @Nullable Input held;
+
+            @Override
+            public boolean hasNext() {
+                return held != null || all.hasNext();
             }
-        }
-        return lists.isEmpty() ? ofLines(new ArgumentList(in, endsWithNul)) : combinations(lists);
-    }
 
-    private static List<String> read(String file, boolean endsWithNul, InputStream standard) throws IOException {
-        if (!file.equals("-") && Files.isDirectory(Path.of(file))) {
-            throw new IllegalArgumentException(file + " is a directory; to use its files, write ::: " + file + "/*");
-        }
-        List<String> arguments = new ArrayList<>();
-        try (InputStream in = file.equals("-") ? standard : Files.newInputStream(Path.of(file))) {
-            new ArgumentList(in, endsWithNul).forEachRemaining(arguments::add);
-        }
-        return arguments;
-    }
-
-    private static Inputs ofLines(Iterator<String> lines) {
-        return new Inputs(
-                new Iterator<>() {
-                    @Override
-                    public boolean hasNext() {
-                        return lines.hasNext();
-                    }
-
-                    @Override
-                    public Input next() {
-                        return new Input(List.of(lines.next()), null);
-                    }
-                },
-                -1);
-    }
-
-    /** An empty list among others counts as one empty argument. */
-    private static Inputs combinations(List<List<String>> lists) {
-        long count = lists.stream().allMatch(List::isEmpty) ? 0 : 1;
-        for (List<String> list : lists) {
-            count = Math.multiplyExact(count, Math.max(1, list.size()));
-        }
-        return new Inputs(
-                LongStream.range(0, count)
-                        .mapToObj(index -> combination(lists, index))
-                        .iterator(),
-                count);
-    }
-
-    private static Input combination(List<List<String>> lists, long index) {
-        List<String> arguments = new ArrayList<>();
-        long rest = index;
-        for (int i = lists.size() - 1; i >= 0; i--) {
-            List<String> list = lists.get(i).isEmpty() ? List.of("") : lists.get(i);
-            arguments.add(list.get((int) (rest % list.size())));
-            rest /= list.size();
-        }
-        Collections.reverse(arguments);
-        return new Input(arguments, null);
+            @Override
+            public Input next() {
+                List<String> arguments = new ArrayList<>();
+                long bytes = command.bytes(List.of());
+                for (int i = 0; i == 0 || i < size && held == null && all.hasNext(); i++) {
+                    Input input = held == null ? all.next() : held;
+                    bytes += command.addedBytes(input.arguments());
+                    held = i > 0 && bytes > MAX_COMMAND_BYTES ? input : null;
+                    arguments.addAll(held == null && size > 0 ? input.arguments() : List.of());
+                }
+                return new Input(arguments, null);
+            }
+        };
+        List<Input> known = count < 0 || size <= 1 ? null : streamOf(groups).toList();
+        return known == null ? new Inputs(groups, count, names) : new Inputs(known.iterator(), known.size(), names);
     }
 
     /**
      * Returns the parts of text files.
      *
-     * @param block a size, in which k is 1,000 and K is 1,024; or a negative number of parts for each slot
+     * @param block a size, or a negative number of parts for each slot
+     * @param headerLines the number of lines that each part repeats from the start of the file, which must be the only one
      */
-    public static Inputs ofParts(List<String> files, String block, int slots) throws IOException {
+    public static Inputs ofParts(List<String> files, String block, int slots, int headerLines) throws IOException {
+        double amount = amountOf(block);
+        List<Input> parts = new ArrayList<>();
+        for (String file : files) {
+            long bytes = (long) (amount > 0 ? amount : 1 + Files.size(Path.of(file)) / (-amount * slots));
+            if (headerLines > 0) {
+                return ofStream(new StreamParts(Files.newInputStream(Path.of(file)), headerLines, 0, bytes, true));
+            }
+            GridFile.split(Path.of(file), Long.toString(bytes + 1))
+                    .forEach(part -> parts.add(new Input(List.of(), part)));
+        }
+        return new Inputs(parts.iterator(), parts.size(), List.of());
+    }
+
+    /** @param lines the number of lines in each part, or 0 for as many as fit into a block */
+    public static Inputs ofPipe(InputStream in, String block, int lines, int headerLines) {
+        if (amountOf(block) < 1) {
+            throw new IllegalArgumentException("--pipe requires a --block of at least one byte");
+        }
+        return ofStream(new StreamParts(in, headerLines, lines, (long) amountOf(block), false));
+    }
+
+    private static Inputs ofStream(StreamParts parts) {
+        return new Inputs(parts, -1, List.of());
+    }
+
+    /** Parses a size, in which k is 1,000 and K is 1,024. */
+    private static double amountOf(String block) {
         Matcher size = BLOCK.matcher(block);
         if (!size.matches() || Double.parseDouble(size.group(1)) == 0) {
             throw new IllegalArgumentException("--block requires a size such as 64M, not '" + block + "'");
         }
         String unit = size.group(2);
-        double amount = Double.parseDouble(size.group(1))
+        return Double.parseDouble(size.group(1))
                 * Math.pow(
                         size.group(3).isEmpty() && unit.matches("[a-z]") ? 1_000 : 1_024,
                         unit.isEmpty() ? 0 : "kmgt".indexOf(unit.toLowerCase(Locale.ROOT)) + 1);
-        List<Input> parts = new ArrayList<>();
-        for (String file : files) {
-            long bytes = (long) (amount > 0 ? amount : 1 + Files.size(Path.of(file)) / (-amount * slots));
-            GridFile.split(Path.of(file), Long.toString(bytes + 1))
-                    .forEach(part -> parts.add(new Input(List.of(), part)));
-        }
-        return new Inputs(parts.iterator(), parts.size());
     }
 }

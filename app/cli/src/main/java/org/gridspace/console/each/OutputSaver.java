@@ -63,7 +63,7 @@ final class OutputSaver {
         for (int i = 0; i < names.size(); i++) {
             Output output = i < result.outputs().size() ? result.outputs().get(i) : null;
             GridFile content = output == null ? null : output.content();
-            adviseIfLarge(names.get(i), i, number);
+            adviseIfLarge(names.get(i), number);
             if (output == null) {
                 problems.add("it has not made " + names.get(i));
             } else if (content != null) {
@@ -81,11 +81,11 @@ final class OutputSaver {
     }
 
     /** Each local command examines its whole folder, so the time grows with the product of commands and files. */
-    private void adviseIfLarge(String name, int index, long number) throws IOException {
+    private void adviseIfLarge(String name, long number) throws IOException {
         if (!hasAdvised
                 && number % ADVICE_PERIOD == 1
                 && transfers.isHere()
-                && transfers.isReturnedByAll(index)
+                && transfers.isReturnedByAll(name)
                 && Files.isDirectory(Path.of(name))) {
             try (Stream<Path> all = Files.list(Path.of(name))) {
                 hasAdvised = all.skip(LARGE_FOLDER).findAny().isPresent();

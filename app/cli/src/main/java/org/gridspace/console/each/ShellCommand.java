@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +37,20 @@ record ShellCommand(
      *
      * @param timeoutMillis 0 for no limit
      * @param variables changes to the environment, in which an empty value removes a variable
+     * @param delayMillis the pause before another attempt
+     * @param streams the folder in which the output of all attempts is appended, or null to keep only that of the last
      */
-    record Settings(int attempts, long timeoutMillis, Map<String, String> variables) implements Serializable {}
+    record Settings(
+            int attempts,
+            long timeoutMillis,
+            Map<String, String> variables,
+            long delayMillis,
+            @Nullable String streams)
+            implements Serializable {
+        Settings(int attempts, long timeoutMillis, Map<String, String> variables) {
+            this(attempts, timeoutMillis, variables, 0, null);
+        }
+    }
 
     /**
      * The files that a command needs and makes, under names that are relative to its working directory.
@@ -92,6 +105,7 @@ record ShellCommand(
     private Result runWith(List<OutputWatch> watches) throws Exception {
         Result result = attempt(settings.attempts() == 1, watches);
         for (int done = 1; result == null; done++) {
+            TimeUnit.MILLISECONDS.sleep(settings.delayMillis());
             result = attempt(settings.attempts() == done + 1, watches);
         }
         return result;
@@ -113,7 +127,7 @@ record ShellCommand(
     }
 
     private @Nullable Result attempt(boolean isLast, List<OutputWatch> here) throws Exception {
-        Path streams = GridFile.tempFolder();
+        Path streams = settings.streams() == null ? GridFile.tempFolder() : Path.of(settings.streams());
         Path directory = folder == null || !folder.isOwn() ? null : prepare(folder);
         List<OutputWatch> watches = directory == null ? here : begin(watchesIn(directory));
         long startMillis = System.currentTimeMillis();

@@ -2,6 +2,7 @@ package org.gridspace.console.each;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.task.GridFile;
@@ -53,8 +54,12 @@ public final class Transfers {
     }
 
     private List<String> inputs(List<String> arguments, long number) {
-        return Stream.concat(sharedNames.stream(), sent.stream().map(name -> name.expand(arguments, number)))
+        return Stream.concat(sharedNames.stream(), expand(sent, arguments, number).stream())
                 .toList();
+    }
+
+    private static List<String> expand(List<Template> names, List<String> arguments, long number) {
+        return names.stream().flatMap(name -> name.words(arguments, number)).toList();
     }
 
     /** Returns the files of a command that are sent with it, or that are only its output. */
@@ -62,8 +67,7 @@ public final class Transfers {
         List<String> inputs = inputs(arguments, number);
         return Stream.concat(
                         isHere ? Stream.empty() : inputs.stream(),
-                        returned.stream()
-                                .map(name -> name.expand(arguments, number))
+                        returned(arguments, number).stream()
                                 .filter(name -> !inputs.contains(name) && !arguments.contains(name)))
                 .toList();
     }
@@ -108,18 +112,18 @@ public final class Transfers {
 
     private List<String> namesFor(List<String> arguments) {
         return Stream.concat(sent.stream(), returned.stream())
-                .map(name -> name.expand(arguments, 0))
+                .flatMap(name -> name.words(arguments, 0))
                 .toList();
     }
 
     /** Returns the names under which the outputs of a command are saved. */
     List<String> returned(List<String> arguments, long number) {
-        return returned.stream().map(name -> name.expand(arguments, number)).toList();
+        return expand(returned, arguments, number);
     }
 
-    /** Returns whether all commands have the same name for one of their outputs. */
-    boolean isReturnedByAll(int index) {
-        return returned.get(index).isConstant();
+    /** Returns whether all commands have an output with this name. */
+    boolean isReturnedByAll(String name) {
+        return returned.stream().anyMatch(each -> each.isConstant(name));
     }
 
     /** Returns whether commands have outputs among this machine's files, which the cache needs to know. */
@@ -151,19 +155,18 @@ public final class Transfers {
             return new ShellCommand.Folder(List.of(), outputs, named, false);
         }
         List<String> renamed = rename(arguments);
-        return isEmpty() || isHere
-                ? null
-                : new ShellCommand.Folder(
-                        Stream.concat(
-                                        shared.stream(),
-                                        sent.stream()
-                                                .map(name -> GridFile.of(Path.of(name.expand(arguments, number)))
-                                                        .named(inside(name.expand(renamed, number)))))
-                                .toList(),
-                        returned.stream()
-                                .map(name -> inside(name.expand(renamed, number)))
-                                .toList(),
-                        List.of(),
-                        true);
+        if (isEmpty() || isHere) {
+            return null;
+        }
+        List<GridFile> files = new ArrayList<>(shared);
+        Iterator<String> names = expand(sent, renamed, number).iterator();
+        for (String name : expand(sent, arguments, number)) {
+            files.add(GridFile.of(Path.of(name)).named(inside(names.next())));
+        }
+        return new ShellCommand.Folder(
+                List.copyOf(files),
+                returned(renamed, number).stream().map(Transfers::inside).toList(),
+                List.of(),
+                true);
     }
 }

@@ -21,6 +21,15 @@ import org.junit.jupiter.api.Test;
 class CommandDescriberTest {
     private static final ShellCommand.Settings ONCE = new ShellCommand.Settings(1, 0, Map.of());
 
+    private static CommandTask task(int number, String line) {
+        return new CommandTask(new ShellCommand(number, line, null, null, ONCE), OutputMode.GROUPED, true);
+    }
+
+    private static String causeOf(ShellCommand.Result result) {
+        var done = new CommandTask.Done(new CommandTask.Run(0, 1), result);
+        return new CommandDescriber(0).failureIn(done).cause();
+    }
+
     private static <T> List<T> contents(Grid grid, T template) {
         try (var all = grid.typedSpace().contents(Query.like(template))) {
             return all.toList();
@@ -30,14 +39,15 @@ class CommandDescriberTest {
     @Test
     void command_exitsWithAnError_isAFailureOfTheJobAndStillAResult() {
         String failing = "seq 9999; echo broken >&2; exit 3";
-        List<ShellCommand> commands =
-                List.of(new ShellCommand(1, "true", null, null, ONCE), new ShellCommand(2, failing, null, null, ONCE));
+        List<CommandTask> commands = List.of(task(1, "true"), task(2, failing));
         try (Grid grid = Grid.inProcess();
                 GridExecutor pool = grid.executor("each")) {
-            CommandDescriber.install(pool);
+            CommandDescriber.install(pool, 0);
 
-            assertThat(pool.map(commands, ShellCommand::run).batch(1).toList())
-                    .extracting(ShellCommand.Result::exitCode)
+            assertThat(pool.map(commands, task -> task.run(new CommandTask.Neighbors()))
+                            .batch(1)
+                            .toList())
+                    .extracting(done -> done.result().exitCode())
                     .containsExactly(0, 3);
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 List<JobDetailsEntry> entries = contents(grid, JobDetailsEntry.template(pool.jobId()));
@@ -61,7 +71,7 @@ class CommandDescriberTest {
         var timedOut = new ShellCommand.Result(ShellCommand.TIMED_OUT, 0, 0, null, null, List.of(), List.of(), false);
         var missing = new ShellCommand.Result(0, 0, 0, null, null, Collections.singletonList(null), List.of(), false);
 
-        assertThat(new CommandDescriber().failureIn(timedOut).cause()).isEqualTo("timeout");
-        assertThat(new CommandDescriber().failureIn(missing).cause()).isEqualTo("missing output file");
+        assertThat(causeOf(timedOut)).isEqualTo("timeout");
+        assertThat(causeOf(missing)).isEqualTo("missing output file");
     }
 }

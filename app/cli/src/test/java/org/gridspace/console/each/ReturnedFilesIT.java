@@ -82,19 +82,21 @@ class ReturnedFilesIT {
                 Template.ofCommand(List.of(line), false, false),
                 isHere ? Transfers.here(inputs, List.of(), outputs) : Transfers.onGrid(inputs, List.of(), outputs),
                 Halt.parse("never"),
-                jobs,
-                false,
+                OutputMode.GROUPED,
                 1,
+                0,
                 0,
                 Map.of());
         List<String> words =
                 Stream.concat(Stream.of(":::"), Stream.of(arguments)).toList();
-        try (var report = new Report(false, aside.resolve("log").toString(), ":")) {
-            var run = new EachRun(plan, Inputs.of(List.of(), words, false, InputStream.nullInputStream()), report);
+        try (var report = new Report(aside.resolve("log").toString(), ":")) {
+            Inputs all = new ArgumentSources(false, false, null, false)
+                    .read(List.of(), words, InputStream.nullInputStream());
+            var run = new EachRun(plan, all, report, new OutputPrinter(null, "", false, false));
             try (GridExecutor pool = grid.executor(
                     "each",
                     JobOptions.builder().cache(run.cacheSettings("each")).build())) {
-                return run.run(pool, true, false);
+                return run.run(new EachRun.Place(grid, pool, () -> jobs, true), false);
             }
         }
     }

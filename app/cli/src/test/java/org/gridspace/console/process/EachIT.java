@@ -88,6 +88,42 @@ class EachIT {
                 """.lines();
     }
 
+    static Stream<String> optionScripts() {
+        return """
+                each -k -n2 echo {1}-{2} a{}b ::: 1 2 3
+                each -k -N2 echo {1}-{2} a{}b 'c {.}x{#} d{#}' ::: 1.e '2 2' 3
+                seq 5 | each -k --max-args=3 --tag echo; each -k -N0 --dry-run -q echo {#} {} ::: a b
+                each -k -q -N2 printf '%s|' 'x {}y' ::: a b ::: c d
+                printf 'a, b\\n\\n c ,\\n' | each -k --dry-run --colsep , echo {1} {2} {3} = {}
+                printf 'x,y\\r\\n1.a,2\\r\\n\\r\\n3,4\\r\\n' | each -k -C, --header : --tagstring {y} echo {x.} {z}
+                printf 'n\\tm\\na b\\tc\\n' > t; each --header : 'echo {m} > {n}' :::: t
+                printf 'a  b\\nc d\\ne f\\n' | each -k -N2 -C '[[:space:]]+' echo {4} {1}
+                each -k --header : echo {b/} {a} ::: a 1 2 ::: b c/d e
+                each -I @ --tag echo @ {} {1} {.} @. ::: a.b
+                each -kC' ' echo {2} ::: 'a b'; each -C= echo {2} ::: c=d
+                each -k --link echo ::: 1 2 3 ::: a b
+                seq 2 > l; each -k echo ::: x y ::: 1 2 3 :::+ a b c ::::+ l ::: p q
+                each -k -N2 --tagstring '\\033[1m{#}\\tp{}' 'printf "a\\rb\\n"; :' ::: a b c
+                each -k --lb --tagstring {} 'echo a; sleep 0.3; printf "b\\nc"; : {}' ::: x y
+                each -j2 --line-buffer ::: 'echo a; until [ -s out ]; do sleep 0.05; done; echo b' > out
+                each -j2 --lb ::: 'printf a; touch 1; until [ -s out ]; do sleep 0.05; done; echo b' 'until [ -e 1 ]; do sleep 0.05; done; sleep 0.3; echo c' > out
+                each -u --tag 'printf {}; until [ -s out ]; do sleep 0.05; done; echo b' ::: a > out
+                each -u --retries 3 'echo x >> {}; wc -l < {}; false' ::: f
+                each --lb 'seq 300000; sleep 0.3; seq 300000; :' ::: a | cksum
+                each -j2 --delay 0.5 'date +%s%N >> t; :' ::: a b; echo $(($(tail -1 t) - $(head -1 t) > 300000000)); rm t
+                seq 20000 | each -k --pipe --block 10k 'echo {#}; wc'
+                seq 7 | each -k --pipe --header : -N2 paste -s; each --pipe wc < /dev/null
+                { seq 30; printf '%050d\\n' 1; seq 30; printf end; } > n; each -k --pipe --block 16 wc < n
+                seq 3000 > n; each -k --pipepart -a n --header : --block 4k 'sed -n "1,2p;\\$p"'
+                seq 3 | each -k --pipe -N2 --retries 2 'cat >> {#}; false'
+                echo text > a; each --no-notice --trc {}.gz 'gzip -n < {} > {}.gz' ::: a
+                each -j1 --verbose echo {%} {} ::: a b 2>&1 | grep -v INFO; each -t --dry-run echo ::: c 2>&1
+                each -j3 'touch {%}-$PARALLEL_JOBSLOT; until [ $(ls | wc -l) = 3 ]; do sleep 0.05; done' ::: $(seq 9)
+                each -j1 --joblog log --tagstring {%} "echo '{%}' {}" ::: '{%}'; cut -f9 log; rm log
+                export PARALLEL='-k -j 2 --tag echo'; each -j1 x ::: a b; each -j 1 --plain echo ::: c
+                """.lines();
+    }
+
     private Effects run(String program, String name, String script) throws Exception {
         Path directory = Files.createDirectory(folder.resolve(name));
         Path output = folder.resolve(name + ".out");
@@ -126,13 +162,24 @@ class EachIT {
     }
 
     @ParameterizedTest
+    @MethodSource("optionScripts")
+    void options_forTablesPartsAndLiveOutput_haveTheEffectsOfGnuParallel(String script) throws Exception {
+        each_supportedOptions_haveTheEffectsOfGnuParallel(script);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '#', quoteCharacter = '~', textBlock = """
             printf '\\357\\273\\277a\\r\\nb\\r\\n' | each -k printf '[%s]'     # [a][b]                   # 0
             printf 'é\\r\\nb' | iconv -f UTF-8 -t UTF-16 | each -k printf '[%s]' # [é][b]                   # 0
             each printf '[%q]' ::: $'a\\nb'                                     # [$'a\\nb']               # 0
             each {1} {2} ::: echo ::: '$(echo x)'                               # $(echo x)                # 0
-            each -k --colsep , echo ::: a 2>&1                                  # --colsep is not supported # 255
-            each echo {%} ::: a 2>&1                                            # {%} of GNU parallel      # 255
+            printf '\\357\\273\\277a,b\\r\\n1,2\\r\\n' | each -C, --header : echo {a}{b}. # 12.                # 0
+            each --verbose --resume echo ::: a 2>&1 | tail -1                   # --cache                  # 0
+            PARALLEL='--load 80%' each echo ::: a 2>&1                          # --load in $PARALLEL      # 255
+            PARALLEL=4 each echo ::: a                                          # a                        # 0
+            each echo '{= s/a/b/ =}' ::: a 2>&1                                 # =} of GNU parallel       # 255
+            seq 100000 | each -n 100000 echo | wc -w                            # 100000                   # 0
+            each -u ::: 'while echo y; do sleep 0.01; done' | head -1           # y                        # 0
             each echo :::: absent 2>&1                                          # absent                   # 255
             each --launch-with no-ssh echo ::: a 2>&1 | grep -c 'cannot run'    # 1                        # 0
             yes | each echo | head -1                                           # y                        # 0
@@ -142,6 +189,46 @@ class EachIT {
 
         assertThat(effects.output()).contains(output);
         assertThat(effects.exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void cache_withPartsAndLiveOutput_runsOnlyWhatHasChanged() throws Exception {
+        Effects effects = run("GRIDSPACE_DIR=../state " + GRIDSPACE, "ours", """
+                touch runs
+                for last in 4 5; do
+                  seq $last | each -k --cache --lb --pipe -N2 'echo >> run?; : {%}; paste -s'
+                done
+                """);
+
+        assertThat(effects).isEqualTo(new Effects("1\t2\n3\t4\n1\t2\n3\t4\n5\n", 0, Map.of("runs", "\n\n\n")));
+    }
+
+    @Test
+    void pipe_eightTimesTheHeap_reachesTheCommands() throws Exception {
+        Effects effects = run("JAVA_TOOL_OPTIONS=-Xmx64m " + GRIDSPACE, "ours", """
+                yes 1234567 | head -c 512M | each -j2 --pipe --block 128M wc -c
+                """);
+
+        assertThat(effects.output()).isEqualTo("134217728\n".repeat(4));
+    }
+
+    @Test
+    void jobs_moreThanResultsOfUnknownSizeWouldAllow_allRunAtOnce() throws Exception {
+        Effects effects = run("JAVA_TOOL_OPTIONS=-Xmx256m " + GRIDSPACE, "ours", """
+                each -j70 'touch {}; until set -- *; [ $# = 70 ]; do sleep 0.5; done' ::: $(seq 70)
+                """);
+
+        assertThat(effects.files()).hasSize(70);
+    }
+
+    @Test
+    void each_onTwoWorkersOfOneMachine_fillsAllSlotsWithDistinctNumbersAndPrintsLines() throws Exception {
+        Effects effects = run(GRIDSPACE + " --launch-with sh --workers 2 --slots 2", "ours", """
+                each -j100% --lb "echo {%} \\$PARALLEL_JOBSLOT; until [ \\$(wc -l < $PWD/out) = 4 ]; do sleep 0.1; done" ::: a b c d > out
+                sort out
+                """);
+
+        assertThat(effects.output()).isEqualTo("1 1\n2 2\n3 3\n4 4\n");
     }
 
     @Test
@@ -180,12 +267,17 @@ class EachIT {
         each -k --pipepart -a 'a b.txt' --block 1m wc -l
                     each --basefile 'a b.txt' --return o 'echo {} $(find . -type f -size +9) > o' ::: /usr 2>&1; cat o; rm o
                     each --halt soon,fail=1 'sleep 0.5; echo; exit {}' ::: $(seq 20) 2> err | wc -l
-                    rm *.txt count err
+                    each -j2 'echo {%}; sleep 3' ::: a b | sort
+                    echo d > d.txt; seq 3 | each -k --pipe -N2 --lb paste -s
+                    each -N2 --trc {.}.m 'for f in {} ; do cp $f ${f%.txt}.m; done' ::: c.txt d.txt; cat *.m
+                    rm *.txt *.m count err
         """);
 
             assertThat(effects)
                     .isEqualTo(new Effects(
-                            "1\n2\n158730\n41270\n/usr ./a b.txt\n2\n", 0, Map.of("a b.n", "200000\n", "c.n", "1\n")));
+                            "1\n2\n158730\n41270\n/usr ./a b.txt\n2\n1\n2\n1\t2\n3\nc\nd\n",
+                            0,
+                            Map.of("a b.n", "200000\n", "c.n", "1\n")));
         }
     }
 }

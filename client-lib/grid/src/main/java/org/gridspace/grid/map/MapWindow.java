@@ -36,6 +36,7 @@ public final class MapWindow {
     private static final long UNKNOWN_RESULT_BYTES = 16 << 20;
 
     private double size = MIN;
+    private int min = MIN;
     private int max = MAX;
     private long maxBySilence = Long.MAX_VALUE;
     private long latencyNanos = MAX_LATENCY_NANOS;
@@ -46,6 +47,14 @@ public final class MapWindow {
     public static MapWindow ofStream(long maxBytes) {
         var window = new MapWindow();
         window.maxBySilence = Math.max(MIN, maxBytes / UNKNOWN_RESULT_BYTES);
+        return window;
+    }
+
+    /** Returns a window that is never smaller than the given size. */
+    public static MapWindow atLeast(int size) {
+        var window = new MapWindow();
+        window.min = Math.max(MIN, Math.min(MAX, size));
+        window.size = window.min;
         return window;
     }
 
@@ -78,7 +87,7 @@ public final class MapWindow {
         long queuedNanos = roundTripNanos - ranNanos - latencyNanos;
         long scaleNanos = Math.max(NOISE_NANOS, Math.max(ranNanos, latencyNanos));
         if (queuedNanos > 2 * scaleNanos) {
-            size = Math.max(MIN, size - 0.5);
+            size = Math.max(min, size - 0.5);
         } else if (wasAwaited && queuedNanos < scaleNanos / 2) {
             size = Math.min(max, size + 1);
         }

@@ -28,6 +28,9 @@ public interface ElementDescriber {
     /** Returns the number of the first element. */
     int firstNumber();
 
+    /** Returns the number of batches that a mapping keeps in flight at least, because their results are small; or 0. */
+    int minWindow();
+
     /** Returns the failure for which a result stands, or null if it is a success. */
     @Nullable
     Failure failureIn(@Nullable Object result);

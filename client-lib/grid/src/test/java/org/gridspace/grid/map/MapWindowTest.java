@@ -91,6 +91,15 @@ class MapWindowTest {
     }
 
     @Test
+    void size_withAMinimum_startsThereAndDoesNotShrink() {
+        MapWindow wide = MapWindow.atLeast(300);
+
+        wide.onFinished(BATCH_NANOS, 100 * BATCH_NANOS, false);
+
+        assertThat(wide.size()).isEqualTo(300);
+    }
+
+    @Test
     void size_inAGridWithManySlots_widensToSeveralBatchesForEachSlot() {
         int slots = 8_000;
         for (int i = 0; i < 200; i++) {
