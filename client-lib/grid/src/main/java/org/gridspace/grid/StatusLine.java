@@ -28,6 +28,7 @@ public final class StatusLine {
     private final Map<Object, String> lines = new LinkedHashMap<>(); // guarded by lock, as are the next fields
     private List<String> drawn = List.of();
     private boolean isInForeignLine;
+    private boolean isHidden;
 
     /** @param out prints and flushes text */
     public StatusLine(Consumer<String> out) {
@@ -38,6 +39,19 @@ public final class StatusLine {
     @SuppressWarnings("checkstyle:RegexpSinglelineJava") // progress and task output belong on standard error
     static StatusLine onStandardError() {
         return on(System.err);
+    }
+
+    /** Returns the status line that all progress bars on the terminal share. */
+    public static StatusLine onTerminal() {
+        return Terminal.statusLine();
+    }
+
+    /** Takes the bars off the screen while another process uses the terminal, or brings them back. */
+    public void setHidden(boolean hides) {
+        write(() -> {
+            isHidden = hides;
+            return erase() + draw();
+        });
     }
 
     static StatusLine on(PrintStream stream) {
@@ -51,7 +65,9 @@ public final class StatusLine {
     void show(Object bar, String line) {
         write(() -> {
             boolean isNew = lines.put(bar, line) == null;
-            if (isInForeignLine && isNew) { // the program may complete its line only after this bar has ended
+            if (isHidden) {
+                return "";
+            } else if (isInForeignLine && isNew) { // the program may complete its line only after this bar has ended
                 isInForeignLine = false;
                 return System.lineSeparator() + draw();
             } else if (isInForeignLine) {
@@ -71,7 +87,8 @@ public final class StatusLine {
             if (line == null) {
                 return "";
             }
-            String text = isInForeignLine ? System.lineSeparator() + line : lines.isEmpty() ? "" : erase() + line;
+            String text =
+                    isInForeignLine || isHidden ? System.lineSeparator() + line : lines.isEmpty() ? "" : erase() + line;
             isInForeignLine = false;
             return text + System.lineSeparator() + draw();
         });
@@ -104,7 +121,7 @@ public final class StatusLine {
     }
 
     private String draw() {
-        drawn = isInForeignLine || lines.isEmpty()
+        drawn = isInForeignLine || isHidden || lines.isEmpty()
                 ? List.of()
                 : lines.values().stream().limit(MAX_LINES).toList();
         return String.join(System.lineSeparator(), drawn);

@@ -232,6 +232,20 @@ class ProgressBarTest {
     }
 
     @Test
+    void hiddenBar_leavesTheLineToAPrompt_andComesBack() {
+        line.show(this, "first");
+
+        line.setHidden(true);
+        text.append("Password:");
+        line.show(this, "second");
+        assertThat(screen()).containsExactly("Password:");
+        text.append(System.lineSeparator());
+        line.setHidden(false);
+
+        assertThat(screen()).containsExactly("Password:", "second");
+    }
+
+    @Test
     void report_afterALargeUpload_leavesTheTransferOutOfTheRate() throws IOException {
         List<Progress> reports = new ArrayList<>();
         var uploads = new UploadMonitor();

@@ -75,8 +75,11 @@ final class ExampleRunner {
     /** Runs the example. Prints its result to {@code out}, unless that is null, and its progress to {@code err}. */
     Result run(Grid grid, @Nullable PrintWriter out, PrintWriter err) throws Exception {
         var text = new StringWriter();
+        boolean isTerminal = ProgressBar.isTerminal();
         var bar = new ProgressBar(
-                new StatusLine(line -> err.append(line).flush()), ProgressBar.isTerminal(), example.name());
+                isTerminal ? StatusLine.onTerminal() : new StatusLine(line -> err.append(line).flush()),
+                isTerminal,
+                example.name());
         long start = System.nanoTime();
         var meter = new ProgressMeter(start);
         int exitCode;

@@ -5,7 +5,6 @@ import java.lang.System.Logger.Level;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.gridspace.client.SpaceAddress;
@@ -16,7 +15,6 @@ import org.gridspace.grid.launch.LaunchSettings;
  *
  * @param secrets adds what a worker needs to join the grid to its settings; may block
  * @param onChange is called when a worker's state has changed; does not block
- * @param logins limits the logins in progress
  * @param warnings the warnings that have been printed
  */
 record Launch(
@@ -24,19 +22,16 @@ record Launch(
         CompletableFuture<SpaceAddress> space,
         UnaryOperator<LaunchSettings> secrets,
         Runnable onChange,
-        Semaphore logins,
+        Logins logins,
         Set<String> warnings) {
     static final Logger LOG = System.getLogger(Launch.class.getName());
-
-    /** By default, sshd starts to refuse connections when ten have not logged in yet. */
-    private static final int MAX_LOGINS = 8;
 
     Launch(
             WorkerInstaller installer,
             CompletableFuture<SpaceAddress> space,
             UnaryOperator<LaunchSettings> secrets,
             Runnable onChange) {
-        this(installer, space, secrets, onChange, new Semaphore(MAX_LOGINS), ConcurrentHashMap.newKeySet());
+        this(installer, space, secrets, onChange, new Logins(Launch::nowMillis), ConcurrentHashMap.newKeySet());
     }
 
     static long nowMillis() {

@@ -6,7 +6,6 @@ import java.net.Socket;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
@@ -23,9 +22,6 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
     /** The time that a command gets to end by itself. */
     static final long EXIT_MILLIS = 3_000;
 
-    /** After this time without an answer, a login no longer holds up others. */
-    private static final long SLOW_LOGIN_MILLIS = 5_000;
-
     private final Launch launch;
     private final LaunchSettings settings;
     private final Machine machine;
@@ -35,7 +31,6 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
     private final String name =
             "gridspace-" + UUID.randomUUID().toString().replace("-", "").substring(0, 12);
     private final long startedAtMillis = Launch.nowMillis();
-    private final AtomicBoolean isLoggingIn = new AtomicBoolean();
     private final CompletableFuture<Ending> ending = new CompletableFuture<>();
     private volatile Step step = Step.LOGIN;
     private volatile long stepAtMillis = startedAtMillis;
@@ -59,7 +54,7 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
 
     /**
      * @param seat a small number that no other worker of the group has
-     * @param hasAlternative whether the group has other machines
+     * @param hasAlternative whether another machine or login could take its place
      */
     LaunchedWorker(Launch launch, LaunchSettings settings, Machine machine, int seat, boolean hasAlternative) {
         this.launch = launch;
@@ -81,7 +76,6 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
             } catch (IOException | InterruptedException | RuntimeException e) {
                 reason = e.getMessage() == null ? e.toString() : e.getMessage();
             }
-            endLogin();
             member = null;
             endShell();
             String known = failure;
@@ -94,15 +88,16 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
 
     /** Returns why the tunnel has ended. */
     private String run() throws IOException, InterruptedException {
-        launch.logins().acquire();
-        stepAtMillis = Launch.nowMillis();
-        isLoggingIn.set(true);
-        Shell started = isRetiring ? null : new Shell(machine.shellFor(seat), this::log);
-        shell = started;
-        if (started == null || isRetiring) {
-            return "";
-        }
-        if (allocator.isPresent()) {
+        Shell started = launch.logins().open(machine.routeFor(seat), this::log, made -> {
+            stepAtMillis = Launch.nowMillis();
+            shell = made;
+            if (isRetiring) {
+                made.kill();
+            }
+        });
+        if (allocator.isEmpty()) {
+            advance(Step.INSTALLATION, started);
+        } else {
             started.run(allocator.get().script(name));
             started.answer();
             advance(Step.ALLOCATION, started);
@@ -126,18 +121,11 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
 
     private void advance(Step next, Shell from) {
         if (step != next) {
-            endLogin();
             stepAtMillis = Launch.nowMillis();
             step = next;
             if (next == Step.READY) {
                 from.forgetErrors();
             }
-        }
-    }
-
-    private void endLogin() {
-        if (isLoggingIn.getAndSet(false)) {
-            launch.logins().release();
         }
     }
 
@@ -188,9 +176,7 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
         Tunnel open = tunnel;
         Shell running = shell;
         long limit = Timeout.LAUNCH_SILENCE.millis();
-        if (step == Step.LOGIN && stepMillis() > SLOW_LOGIN_MILLIS) {
-            endLogin();
-        } else if (open != null && running != null && open.silentMillis() > limit) {
+        if (open != null && running != null && open.silentMillis() > limit) {
             failure = "it has not answered for " + limit / 1_000 + " s";
 
             running.kill();
@@ -199,7 +185,7 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
 
     /** Asks the scheduler why the allocation has not started. Returns an empty string if it does not say. Blocks. */
     String whyWaiting() throws IOException, InterruptedException {
-        var query = new Shell(machine.shellFor(seat), line -> false);
+        Shell query = launch.logins().open(machine.routeFor(seat), line -> false, made -> {});
         try {
             query.run("say \"$(" + allocator.orElseThrow().whyWaiting(name) + " < /dev/null)\"");
             return query.answer();
@@ -246,7 +232,7 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
 
     @Override
     public Stage stage() {
-        boolean isStalled = hasAlternative && step == Step.LOGIN && stepMillis() > SLOW_LOGIN_MILLIS;
+        boolean isStalled = hasAlternative && step == Step.LOGIN && stepMillis() > Logins.SLOW_MILLIS;
         return isRetiring
                 ? Stage.LEAVING
                 : isStalled ? Stage.STALLED : step == Step.READY ? Stage.READY : Stage.STARTING;

@@ -182,6 +182,7 @@ public final class LaunchedWorkers implements GridWorkers {
                 .join();
         workers().forEach(LaunchedWorker::kill);
         groups.forEach(group -> group.machines().forEach(Machine::close));
+        launch.logins().close();
         space.cancel(false);
     }
 }

@@ -17,11 +17,8 @@ final class Machine {
     private static final int MAX_FAILED_STARTS = 3;
     private static final Backoff RETRY_MILLIS = new Backoff(250, 30_000);
 
-    /** Frequent failed logins get a user locked out. */
-    private static final long HOPELESS_RETRY_MILLIS = 300_000;
-
     private final String name;
-    private final List<String> command;
+    private final Router router;
     private final @Nullable SharedLogin login;
     private final String remedy;
     private @Nullable MemberInfo sample;
@@ -31,33 +28,44 @@ final class Machine {
     private long retryAtMillis = Long.MIN_VALUE;
     private String failure = "";
 
-    private Machine(String name, List<String> command, @Nullable SharedLogin login, String remedy) {
+    /** Finds the route for a worker; see {@link SharedLogin#routeFor}. */
+    private interface Router {
+        Route routeFor(int seat) throws IOException, InterruptedException;
+    }
+
+    private Machine(String name, Router router, @Nullable SharedLogin login, String remedy) {
         this.name = name;
-        this.command = command;
+        this.router = router;
         this.login = login;
         this.remedy = remedy;
     }
 
     /** Returns the machines of a group of workers. */
-    static List<Machine> of(LaunchSettings settings) {
+    static List<Machine> of(LaunchSettings settings, Logins logins) {
         List<String> words = settings.list(Key.WORDS);
         return switch (settings.kind()) {
             case SSH ->
                 words.stream()
-                        .map(host -> new Machine(host, SharedLogin.ssh(host), null, sshRemedy(host)))
+                        .map(host -> new Machine(host, seat -> Route.ssh(host), null, sshRemedy(host)))
                         .toList();
-            case SLURM -> cluster("Slurm", settings);
-            case KUBERNETES -> cluster("Kubernetes", settings);
+            case SLURM -> List.of(cluster("Slurm", settings, logins));
+            case KUBERNETES -> List.of(cluster("Kubernetes", settings, logins));
             case COMMAND ->
                 List.of(new Machine(
-                        words.get(0), words, null, "Check that `echo hostname | " + Shell.quote(words) + "` works"));
+                        words.get(0),
+                        seat -> Route.of(words),
+                        null,
+                        "Check that `echo hostname | " + Shell.quote(words) + "` works"));
         };
     }
 
-    private static List<Machine> cluster(String scheduler, LaunchSettings settings) {
-        return List.of(settings.text(Key.VIA)
-                .map(host -> new Machine(scheduler + " on " + host, List.of(), new SharedLogin(host), sshRemedy(host)))
-                .orElse(new Machine(scheduler, List.of("sh"), null, "Name the cluster's login machine")));
+    private static Machine cluster(String scheduler, LaunchSettings settings, Logins logins) {
+        String host = settings.text(Key.VIA).orElse(null);
+        if (host == null) {
+            return new Machine(scheduler, seat -> Route.of(List.of("sh")), null, "Name the cluster's login machine");
+        }
+        var login = new SharedLogin(host, logins);
+        return new Machine(scheduler + " on " + host, login::routeFor, login, sshRemedy(host));
     }
 
     private static String sshRemedy(String host) {
@@ -73,9 +81,14 @@ final class Machine {
         return remedy;
     }
 
-    /** Returns the command for a shell; see {@link SharedLogin#shellFor}. May block. */
-    List<String> shellFor(int seat) throws IOException, InterruptedException {
-        return login == null ? command : login.shellFor(seat);
+    /** Returns the route to a shell; see {@link SharedLogin#routeFor}. May block. */
+    Route routeFor(int seat) throws IOException, InterruptedException {
+        return router.routeFor(seat);
+    }
+
+    /** Returns whether a worker needs another login than the machine's first. */
+    boolean needsFurtherLogin(int seat) {
+        return login != null && seat >= SharedLogin.WORKERS_PER_CONNECTION;
     }
 
     boolean mayStart(long nowMillis) {
@@ -97,7 +110,7 @@ final class Machine {
     /** Records that a worker has ended unexpectedly. The delay of the next start grows unless it has lived for a while. */
     void lostWorker(long livedMillis, long nowMillis) {
         delayMillis = RETRY_MILLIS.after(livedMillis >= RETRY_MILLIS.longest() ? 0 : delayMillis);
-        retryAtMillis = nowMillis + (isHopeless() ? HOPELESS_RETRY_MILLIS : delayMillis);
+        retryAtMillis = nowMillis + (isHopeless() ? Logins.REFUSED_MILLIS : delayMillis);
     }
 
     /** Records that a worker could not be started, and returns whether that is the first failure in a row. Simultaneous starts count once. */

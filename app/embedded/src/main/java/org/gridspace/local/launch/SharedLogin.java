@@ -1,14 +1,10 @@
 package org.gridspace.local.launch;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.TreeDeleter;
 import org.jspecify.annotations.Nullable;
@@ -18,81 +14,90 @@ import org.jspecify.annotations.Nullable;
  * connection ends with this process. One that the user has opened already is used instead. Thread-safe.
  */
 final class SharedLogin implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(SharedLogin.class.getName());
-
     /** By default, sshd allows ten sessions. One keeps the connection open, and one asks why an allocation waits. */
-    private static final int WORKERS_PER_CONNECTION = 8;
+    static final int WORKERS_PER_CONNECTION = 8;
 
     private final String host;
-    private final Map<Integer, Shell> connections = new ConcurrentHashMap<>();
-    private volatile @Nullable Path sockets;
+    private final Logins logins;
+    private final Map<Integer, Connection> connections = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
-    private volatile @Nullable IOException failure;
 
-    SharedLogin(String host) {
+    SharedLogin(String host, Logins logins) {
         this.host = host;
+        this.logins = logins;
     }
 
     /**
-     * Returns the command for a shell on the login machine, and logs in first if necessary.
+     * Returns the route to a shell on the login machine, and logs in first if necessary.
      *
      * @param seat a small number that no other running worker has
      */
-    List<String> shellFor(int seat) throws IOException, InterruptedException {
-        IOException earlier = failure;
-        synchronized (this) {
-            IOException latest = failure;
-            if (latest != null && !latest.equals(earlier)) { // the login for which this caller has waited
-                throw latest;
-            }
-            try {
-                return open(seat);
-            } catch (IOException e) {
-                failure = e;
-                throw e;
-            }
-        }
+    Route routeFor(int seat) throws IOException, InterruptedException {
+        return connections
+                .computeIfAbsent(seat / WORKERS_PER_CONNECTION, number -> new Connection())
+                .route();
     }
 
-    /**
-     * Returns the command for a shell on a host. Like scp, it uses a shared connection but never provides one, which would end with its
-     * worker. It notices a dead link by itself. The first value of an option counts.
-     */
-    static List<String> ssh(String host, String... options) {
-        return Stream.of(
-                        List.of("ssh", "-T"),
-                        List.of(options),
-                        List.of("-o", "ControlMaster=no", "-o", "ServerAliveInterval=20", host, "sh"))
-                .flatMap(List::stream)
-                .toList();
-    }
+    /** Each connection has its own lock, so an unanswered question holds up only the workers that need this connection. */
+    private final class Connection {
+        private volatile @Nullable Shell master;
+        private volatile @Nullable Path folder;
+        private volatile @Nullable IOException failure;
 
-    private List<String> open(int seat) throws IOException, InterruptedException {
-        int number = seat / WORKERS_PER_CONNECTION;
-        Shell open = connections.get(number);
-        boolean isOpen = open != null && open.handle().isAlive();
-        if (!isOpen && (Os.isWindows() || isSharedByUser())) { // ssh cannot share a connection on Windows
-            return ssh(host);
-        }
-        Path folder = sockets;
-        if (folder == null) {
-            folder = Files.createTempDirectory(Path.of("/tmp"), "gridspace-ssh-"); // the path of a socket must be short
-            sockets = folder;
-        }
-        Path socket = folder.resolve(Integer.toString(number));
-        if (!isOpen) {
-            Files.deleteIfExists(socket);
-            var shell = new Shell(
-                    ssh(host, "-S", socket.toString(), "-o", "ControlMaster=yes", "-o", "ControlPersist=no"),
-                    line -> false);
-            connections.put(number, shell);
-            if (isClosed) {
-                close();
+        Route route() throws IOException, InterruptedException {
+            IOException earlier = failure;
+            synchronized (this) {
+                IOException latest = failure;
+                if (latest != null && !latest.equals(earlier)) { // the login for which this caller has waited
+                    throw latest;
+                }
+                try {
+                    return open();
+                } catch (IOException e) {
+                    failure = e;
+                    throw e;
+                }
             }
-            shell.run("say OPEN");
-            shell.answer();
         }
-        return ssh(host, "-S", socket.toString());
+
+        private Route open() throws IOException, InterruptedException {
+            Route route = Route.ssh(host);
+            Shell open = master;
+            boolean isOpen = open != null && open.handle().isAlive();
+            if (Os.isWindows()) { // ssh cannot share a connection there
+                return route;
+            } else if (!isOpen && isSharedByUser()) {
+                return route.withoutLogin();
+            }
+            Path parent = folder;
+            if (parent == null) {
+                parent = Files.createTempDirectory(Path.of("/tmp"), "gridspace-ssh-"); // a socket's path must be short
+                folder = parent;
+            }
+            Path socket = parent.resolve("socket");
+            if (!isOpen) {
+                Files.deleteIfExists(socket);
+                try {
+                    logins.open(route.with("-S", socket.toString(), "-oControlMaster=yes"), line -> false, shell -> master = shell);
+                } finally {
+                    if (isClosed) {
+                        close();
+                    }
+                }
+            }
+            return route.with("-S", socket.toString()).withoutLogin();
+        }
+
+        void close() {
+            Shell open = master;
+            Path parent = folder;
+            if (open != null) {
+                open.kill();
+            }
+            if (parent != null) {
+                TreeDeleter.tryDelete(parent);
+            }
+        }
     }
 
     private boolean isSharedByUser() throws IOException, InterruptedException {
@@ -107,14 +112,6 @@ final class SharedLogin implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        connections.values().forEach(Shell::kill);
-        Path folder = sockets;
-        try {
-            if (folder != null) {
-                TreeDeleter.delete(folder);
-            }
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "Cannot delete " + folder, e);
-        }
+        connections.values().forEach(Connection::close);
     }
 }

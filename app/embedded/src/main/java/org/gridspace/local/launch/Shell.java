@@ -10,7 +10,10 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -35,18 +38,21 @@ final class Shell {
     private final Process process;
     private final String marker = UUID.randomUUID() + " ";
     private final Deque<String> errors = new ArrayDeque<>(); // guarded by itself
+    private final Set<String> answers = new HashSet<>();
     private final Thread errorReader;
 
     /**
      * Starts the command.
      *
+     * @param variables additions to its environment
      * @param takesError gets each line of standard error, and returns false for one that may explain a failure
      */
-    Shell(List<String> command, Predicate<String> takesError) throws IOException {
+    Shell(List<String> command, Map<String, String> variables, Predicate<String> takesError) throws IOException {
         LOG.log(Level.DEBUG, () -> "Starting " + command);
         try {
             var builder = new ProcessBuilder(command);
             builder.environment().compute("JAVA_HOME", (name, given) -> System.getProperty(JAVA_HOME, given));
+            builder.environment().putAll(variables);
             process = builder.start();
         } catch (IOException e) {
             throw new IOException(
@@ -88,13 +94,16 @@ final class Shell {
     }
 
     /**
-     * Waits for what the script says next.
+     * Waits for what the script says next. No two answers may be equal.
      *
      * @throws IOException if the command ends first; the message is its own explanation
      */
     String answer() throws IOException {
         for (String line = readLine(output()); line != null; line = readLine(output())) {
             if (line.startsWith(marker)) {
+                if (!answers.add(line)) {
+                    throw new WorkerInstaller.Failure("the command has started several shells. It must start exactly one");
+                }
                 return printable(line.substring(marker.length()));
             }
         }

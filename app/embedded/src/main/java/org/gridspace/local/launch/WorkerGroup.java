@@ -53,7 +53,7 @@ final class WorkerGroup {
         this.launch = launch;
         this.settings =
                 given.kind() == Kind.KUBERNETES ? given.with(Key.SLOTS, Allocator.Kubernetes.slots(given)) : given;
-        this.machines = Machine.of(settings);
+        this.machines = Machine.of(settings, launch.logins());
         this.policy = new ScalingPolicy(
                 (int) settings.number(Key.MIN, machines.size()),
                 maxWorkers(settings),
@@ -138,7 +138,8 @@ final class WorkerGroup {
     }
 
     private void reportWait(LaunchedWorker worker, long now) {
-        if (worker.step() == Step.LOGIN && worker.stepMillis() > SLOW_LOGIN_MILLIS) {
+        if (worker.step() == Step.LOGIN
+                && Math.min(worker.stepMillis(), launch.logins().quietMillis()) > SLOW_LOGIN_MILLIS) {
             reportSilence(worker);
         } else if (worker.step() == Step.INSTALLATION && worker.stepMillis() > SLOW_INSTALLATION_MILLIS) {
             launch.warnOnce(
@@ -208,7 +209,8 @@ final class WorkerGroup {
                     .filter(each -> !taken.contains(each))
                     .min()
                     .orElseThrow();
-            var worker = new LaunchedWorker(launch, settings, machine, seat, machines.size() > 1);
+            var worker = new LaunchedWorker(
+                    launch, settings, machine, seat, machines.size() > 1 || machine.needsFurtherLogin(seat));
             workers.add(worker);
             worker.start();
         }

@@ -5,12 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -147,12 +145,9 @@ final class WorkerInstaller {
             onAnswer.run();
         }
         shell.run("say SHELL\n" + variables(settings) + SCRIPT);
-        Set<String> answers = new HashSet<>();
         for (String answer = shell.answer(); !answer.equals(TUNNEL); answer = shell.answer()) {
             onAnswer.run();
-            if (!answers.add(answer)) {
-                throw new Failure("the command has started several shells. It must start exactly one");
-            } else if (answer.startsWith(FAILED)) {
+            if (answer.startsWith(FAILED)) {
                 throw new Failure(answer.substring(FAILED.length())
                         .replace("has failed.", "has failed (" + shell.whyEnded() + ")."));
             } else if (answer.startsWith(NOTICE)) {

@@ -12,6 +12,7 @@ import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.AfterAll;
@@ -106,7 +107,7 @@ class KubernetesIT {
     @Test
     void launchedPod_isAcceptedAndDeletedAtTheEndOfTheInput() throws Exception {
         var allocator = new Allocator.Kubernetes("eclipse-temurin:21", List.of("--namespace", "batch"), 2, 0);
-        var shell = new Shell(inside("exec sh"), line -> false);
+        var shell = new Shell(inside("exec sh"), Map.of(), line -> false);
         String pods = "kubectl -n batch get pods -l app.kubernetes.io/component=launched-worker -o json";
 
         shell.run(allocator.script("gridspace-1"));

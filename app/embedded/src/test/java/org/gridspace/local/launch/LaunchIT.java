@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
@@ -141,7 +142,7 @@ class LaunchIT {
                         folder.resolve("kubectl"), "#!/bin/sh\necho \"$*\" >> " + calls + "\n[ $1 != run ] || exec sh"),
                 "rwx------");
         var allocator = new Allocator.Kubernetes("temurin", List.of("-n", "my batch", "--env=A=b"), 2, 0);
-        var shell = new Shell(List.of("env", "PATH=" + folder + ":" + System.getenv("PATH"), "sh"), line -> false);
+        var shell = new Shell(List.of("env", "PATH=" + folder + ":" + System.getenv("PATH"), "sh"), Map.of(), line -> false);
 
         shell.run(allocator.script("pod1"));
         shell.answer();
