@@ -117,6 +117,18 @@ class LauncherTest {
     }
 
     @Test
+    void temporaryFolder_followsTheVariable_unlessItIsUnusableOrThePropertyIsSet() throws IOException {
+        String scratch = folder.toRealPath().toString();
+
+        assertThat(launch("each", java(17), Map.of("TMPDIR", scratch))).contains("-Djava.io.tmpdir=" + scratch + " ");
+        assertThat(launch("each", java(17), Map.of("TMPDIR", scratch + "/missing")))
+                .contains("ignoring TMPDIR")
+                .doesNotContain("-Djava.io.tmpdir");
+        assertThat(launch("run", java(17), Map.of("TMPDIR", scratch, "JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=/own")))
+                .doesNotContain("-Djava.io.tmpdir");
+    }
+
+    @Test
     void javaHome_comesBeforeThePath_unlessItIsTooOld() throws IOException {
         assertThat(launch(java(17), Map.of("JAVA_HOME", java(25).toString()))).startsWith("Java 25:");
         assertThat(launch(java(21), Map.of("JAVA_HOME", java(11).toString()))).startsWith("Java 21:");

@@ -58,7 +58,7 @@ sealed interface Allocator {
         /** Without {@code --unbuffered}, srun holds back incomplete lines. */
         @Override
         public String start(String name) {
-            return "srun --unbuffered -n1 " + Shell.quote(options) + " -J " + name + " sh";
+            return "srun --unbuffered -n1 " + Shell.quote(options) + " -J " + name + " /bin/sh";
         }
 
         @Override

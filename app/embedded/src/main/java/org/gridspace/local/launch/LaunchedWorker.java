@@ -3,6 +3,7 @@ package org.gridspace.local.launch;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.Socket;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,7 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.launch.LaunchSettings;
 import org.gridspace.grid.launch.LaunchSettings.Key;
+import org.gridspace.grid.launch.LaunchSettings.Kind;
 import org.gridspace.local.launch.ScalingPolicy.Stage;
 import org.gridspace.local.worker.WorkerLogLine;
 import org.gridspace.vocabulary.Timeout;
@@ -95,19 +97,15 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
                 made.kill();
             }
         });
-        if (allocator.isEmpty()) {
-            advance(Step.INSTALLATION, started);
-        } else {
-            started.run(allocator.get().script(name));
-            started.answer();
-            advance(Step.ALLOCATION, started);
+        boolean needsLogin = settings.kind() == Kind.SSH || settings.has(Key.SETUP);
+        if (allocator.isPresent()) {
+            needsLogin |= !allocate(started, allocator.get());
         }
-        launch.installer()
-                .install(
-                        started,
-                        settings,
-                        () -> advance(Step.INSTALLATION, started),
-                        notice -> launch.warnOnce(machine, notice));
+        advance(Step.INSTALLATION, started);
+        if (needsLogin) {
+            LoginShell.enter(started, settings.list(Key.SETUP));
+        }
+        launch.installer().install(started, settings, notice -> launch.warnOnce(machine, notice));
         String first = launch.secrets().apply(settings).encode();
         Tunnel opened = Tunnel.open(started.output(), started.input());
         opened.sendLine(first);
@@ -117,6 +115,18 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
             return new Socket(space.host(), space.port());
         });
         return started.whyEnded();
+    }
+
+    /** Moves the shell into an allocation. Returns whether that has a user's environment, which Slurm can be told to withhold. */
+    private boolean allocate(Shell started, Allocator scheduler) throws IOException {
+        if (settings.has(Key.VIA)) {
+            LoginShell.enter(started, List.of());
+        }
+        started.run(scheduler.script(name));
+        started.answer();
+        advance(Step.ALLOCATION, started);
+        started.run("say ALLOCATED ${HOME:+WITH HOME}");
+        return started.answer().endsWith("HOME");
     }
 
     private void advance(Step next, Shell from) {
@@ -137,7 +147,7 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
                                 + settings.text(Key.VIA)
                                         .map(login -> " on " + login)
                                         .orElse("")
-                        : "Check that Java can run there";
+                        : "Check the profile of your shell there, and that Java can run";
     }
 
     /** Each worker of a cluster tends to print the same warnings. */
@@ -187,6 +197,9 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
     String whyWaiting() throws IOException, InterruptedException {
         Shell query = launch.logins().open(machine.routeFor(seat), line -> false, made -> {});
         try {
+            if (settings.has(Key.VIA)) {
+                LoginShell.enter(query, List.of());
+            }
             query.run("say \"$(" + allocator.orElseThrow().whyWaiting(name) + " < /dev/null)\"");
             return query.answer();
         } finally {

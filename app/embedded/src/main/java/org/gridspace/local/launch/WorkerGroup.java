@@ -144,7 +144,7 @@ final class WorkerGroup {
         } else if (worker.step() == Step.INSTALLATION && worker.stepMillis() > SLOW_INSTALLATION_MILLIS) {
             launch.warnOnce(
                     worker.machine(),
-                    "a worker has been starting for a minute. Check the setup command, the home folder and the link");
+                    "a worker has been starting for a minute. Check your profile, the setup command, the home folder and the link");
         } else if (worker.step() == Step.ALLOCATION
                 && worker.stepMillis() > SLOW_ALLOCATION_MILLIS
                 && now >= nextQueryMillis

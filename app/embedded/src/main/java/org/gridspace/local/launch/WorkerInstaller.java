@@ -35,18 +35,27 @@ final class WorkerInstaller {
     /** Follows the definitions of the variables. A whole jar is never replaced, because machines may share a home folder. */
     private static final String SCRIPT = """
             fail() { say "FAILED $*"; exit 1; }
-            eval "$gs_setup" < /dev/null >&2 || fail 'the setup command has failed. Try it in a login shell on that machine'
-            unset $gs_unset
+            gs_tmp=${TMPDIR-}
+            for gs_word in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-}; do
+              case $gs_word in -Djava.io.tmpdir=*) gs_tmp=${gs_word#*=} ;; esac
+            done
+            [ -z "$gs_tmp" ] || { [ -d "$gs_tmp" ] && [ -w "$gs_tmp" ]; } ||
+              { say "NOTICE Ignoring the temporary folder $gs_tmp, which is missing or read-only"; gs_tmp=; }
+            case $gs_tmp in [!/]*) gs_tmp=$PWD/$gs_tmp ;; esac
             case $gs_java in '~/'*) gs_java=$HOME/${gs_java#??} ;; esac
             [ ! -d "$gs_java" ] || gs_java=$gs_java/bin/java
+            gs_fallback=${gs_java:-${gs_earlier_java-}}
+            unset $gs_unset gs_earlier_java
             [ -n "$gs_java" ] || [ ! -x "${JAVA_HOME-}/bin/java" ] || gs_java=${JAVA_HOME:+$JAVA_HOME/bin/java}
             gs_remedy='Install Java 17 or later there, or name it with the option java, or load it with the option setup'
-            command -v "${gs_java:=java}" > /dev/null || fail "$gs_java was not found. $gs_remedy"
-            gs_version=$("$gs_java" -XX:-UsePerfData -Xmx16m -version 2>&1 < /dev/null)
-            case $gs_version in
-              *'version "1'[7-9]* | *'version "'[2-9][0-9]*) ;;
-              *) fail "$gs_java is too old or does not run ($(printf '%s\\n' "$gs_version" | head -n 1)). $gs_remedy" ;;
-            esac
+            recent() {
+              gs_version=$("$1" -XX:-UsePerfData -Xmx16m -version 2>&1 < /dev/null)
+              case $gs_version in *'version "1'[7-9]* | *'version "'[2-9][0-9]*) gs_java=$1 ;; *) false ;; esac
+            }
+            recent "${gs_java:=java}" || recent "${gs_fallback:-$gs_java}" || {
+              command -v "$gs_java" > /dev/null || fail "$gs_java was not found. $gs_remedy"
+              fail "$gs_java is too old or does not run ($(printf '%s\\n' "$gs_version" | head -n 1)). $gs_remedy"
+            }
             own() { [ ! -h "$1" ] && [ -d "$1" ] && [ -O "$1" ]; }
             private() { mkdir -m 700 "$1"; own "$1"; }
             usable() {
@@ -62,7 +71,7 @@ final class WorkerInstaller {
             if ! usable "${XDG_CACHE_HOME:-${HOME:-/dev/null}/.cache}" 2> /dev/null; then
               [ ! -e "${gs_dir%/*/*}" ] ||
                 say "NOTICE Using the temporary folder, because ${gs_dir%/*} is read-only, a link or another user's"
-              export XDG_CACHE_HOME="${TMPDIR:-/tmp}/gridspace-cache-$(id -u)"
+              export XDG_CACHE_HOME="${gs_tmp:-/tmp}/gridspace-cache-$(id -u)"
               { private "$XDG_CACHE_HOME" && usable "$XDG_CACHE_HOME"; } 2> /dev/null ||
                 fail 'neither the home folder nor the temporary folder is writable. Set XDG_CACHE_HOME with the option setup'
             fi
@@ -84,7 +93,7 @@ final class WorkerInstaller {
             export SHLVL=2 # below that level, bash takes itself for the shell of an ssh login, and runs .bashrc
             gs_left=
             [ -z "${SLURM_JOB_ID-}" ] || gs_left=$(squeue -h -j "$SLURM_JOB_ID" -o %L 2> /dev/null < /dev/null)
-            exec "$gs_java" $gs_options -cp "$gs_path" "$gs_main" "$gs_marker" "$gs_left"
+            exec "$gs_java" $gs_options ${gs_tmp:+"-Djava.io.tmpdir=$gs_tmp"} -cp "$gs_path" "$gs_main" "$gs_marker" "$gs_left"
             """;
 
     /** Standard output belongs to the tunnel, and the heap starts small because the machine may be large. */
@@ -134,22 +143,13 @@ final class WorkerInstaller {
     /**
      * Starts the worker, and returns when its tunnel begins.
      *
-     * @param onAnswer runs as soon as the shell has answered
      * @param onNotice gets each warning for the user
      */
-    void install(Shell shell, LaunchSettings settings, Runnable onAnswer, Consumer<String> onNotice)
-            throws IOException {
-        if (settings.has(Key.SETUP)) { // commands such as module exist only in a login shell
-            shell.run("say LOGIN\ncommand -v bash > /dev/null && exec bash -l\nexec sh -l");
-            shell.answer();
-            onAnswer.run();
-        }
-        shell.run("say SHELL\n" + variables(settings) + SCRIPT);
+    void install(Shell shell, LaunchSettings settings, Consumer<String> onNotice) throws IOException {
+        shell.run(variables(settings) + SCRIPT);
         for (String answer = shell.answer(); !answer.equals(TUNNEL); answer = shell.answer()) {
-            onAnswer.run();
             if (answer.startsWith(FAILED)) {
-                throw new Failure(answer.substring(FAILED.length())
-                        .replace("has failed.", "has failed (" + shell.whyEnded() + ")."));
+                throw new Failure(answer.substring(FAILED.length()));
             } else if (answer.startsWith(NOTICE)) {
                 onNotice.accept(answer.substring(NOTICE.length()));
             } else if (answer.startsWith(JAR)) {
@@ -160,10 +160,6 @@ final class WorkerInstaller {
 
     private String variables(LaunchSettings settings) {
         return Map.of(
-                        "setup",
-                                settings.list(Key.SETUP).stream()
-                                        .map(command -> "{ " + command + "\n}")
-                                        .collect(Collectors.joining(" && ")),
                         "java", settings.text(Key.JAVA).orElse(""),
                         "unset", String.join(" ", WorkerCommandLine.JVM_VARIABLES),
                         "hash", hash,

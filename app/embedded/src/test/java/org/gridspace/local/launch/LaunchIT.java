@@ -85,6 +85,20 @@ class LaunchIT {
     }
 
     @Test
+    void profile_providesTheTemporaryFolder_andItsOldJavaIsPassedOver(@TempDir Path home) throws Exception {
+        Path scratch = Files.createDirectory(home.resolve("my scratch"));
+        Path old = Files.createDirectory(home.resolve("bin")).resolve("java");
+        Os.setMode(Files.writeString(old, "#!/bin/sh\necho 'openjdk version \"11.0.2\"' >&2"), "rwx------");
+        Files.writeString(home.resolve(".profile"), "export JAVA_HOME=~ TMPDIR='" + scratch + "'");
+
+        try (Grid grid = Grid.launch(shell("HOME=" + home).setup("true").unconfined());
+                GridExecutor pool = grid.executor("scratch")) {
+            assertThat(pool.submit(() -> System.getProperty("java.io.tmpdir")).get())
+                    .isEqualTo(scratch.toString());
+        }
+    }
+
+    @Test
     void group_growsWithWorkThatFitsAndReturnsToZero() throws Exception {
         try (EmbeddedGrid grid = EmbeddedGrid.launch(List.of(shell().scale(0, 2).idleTimeout(Duration.ofSeconds(1))))) {
             try (GridExecutor unfit =
