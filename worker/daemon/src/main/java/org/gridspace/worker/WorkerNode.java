@@ -146,7 +146,11 @@ public final class WorkerNode implements AutoCloseable {
                 Owner.of(config.network().identity().credentials(), admission.owner())
                         .told());
         Path records = config.alone() ? UserFolder.cache() : LedgerPersister.stateFolder(config);
-        var journal = new CrashJournal(records.resolve("running"), CrashJournal.currentBoot(), id.toString());
+        var journal = new CrashJournal(
+                records.resolve("running"),
+                CrashJournal.currentBoot(),
+                id.toString(),
+                System.getProperty("gridspace.launch.allocation"));
         FaultHandler faults = FaultHandler.create(id.toString(), taskQueue, journal, this::announce);
         health = faults.health();
         core = new WorkerCore(

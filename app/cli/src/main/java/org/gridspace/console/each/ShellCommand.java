@@ -133,6 +133,9 @@ record ShellCommand(
         long startMillis = System.currentTimeMillis();
         int exitCode = CommandProcess.run(this, directory, streams);
         long ranMillis = System.currentTimeMillis() - startMillis;
+        if (exitCode == 128 + 15 || exitCode == 128 + 9) {
+            TimeUnit.SECONDS.sleep(1); // if the signal is on its way to the worker too, the command runs again
+        }
         if (exitCode != 0 && !isLast) {
             return null;
         }

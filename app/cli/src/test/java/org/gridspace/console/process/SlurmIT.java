@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests workers in the allocations of a real Slurm with two cores. No test may leave a process or an allocation behind. */
@@ -120,6 +121,35 @@ class SlurmIT {
             Lab.signal(each, signal);
 
             each.awaitExit(Lab.PATIENCE);
+        }
+    }
+
+    /** The second case also kills the scripts around srun. */
+    @ParameterizedTest
+    @ValueSource(strings = {"pgrep -x srun", "pgrep --ns $$ --nslist uts -u tester"})
+    void killedProcessesOnTheLoginMachine_leaveNoAllocation(String victims) throws Exception {
+        String command = "[ -e killed ] || { touch killed; sleep 987; }; rm killed; echo";
+        try (Launched each = lab.gridspace("each", "--ssh", "m1", "--slurm", "--export=NONE", command, ":::", "a")) {
+            await().atMost(Lab.PATIENCE)
+                    .until(() -> lab.processes().lines().anyMatch(line -> line.matches("\\S+ +\\S+ +sleep 987")));
+
+            lab.on("m1", "kill -KILL $(" + victims + ")");
+
+            assertThat(each.awaitExit(Lab.PATIENCE)).as("%s", each.err()).isZero();
+            assertThat(each.out()).containsExactly("a");
+        }
+    }
+
+    /** The command kills its worker, either alone or with the whole allocation. */
+    @ParameterizedTest
+    @CsvSource({"scancel -s KILL $SLURM_JOB_ID.0, false", "kill -KILL $(pgrep -u tester -f Launched[W]orkerMain), true"})
+    void threeKills_failACommand_onlyIfTheWorkerDiesAlone(String kill, boolean fails) throws Exception {
+        String command = "echo >> tries$SLURM_JOB_NAME; [ $(ls tries* | wc -l) -gt 3 ] || { " + kill + "; sleep 987; }; :";
+        lab.on("m1", "rm -f /home/tester/tries*");
+        try (Launched each = lab.gridspace("each", "--ssh", "m1", "--slurm", "-w m2", command, ":::", "a")) {
+            assertThat(each.awaitExit(Lab.PATIENCE)).as("%s", each.err()).isEqualTo(fails ? 1 : 0);
+            assertThat(each.err().stream().anyMatch(line -> line.contains("crashed")))
+                    .isEqualTo(fails);
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.gridspace.grid.launch.LaunchSettings;
 import org.gridspace.grid.launch.LaunchSettings.Key;
 
@@ -27,8 +28,18 @@ sealed interface Allocator {
     /** Returns the command that waits for the allocation and runs a shell in it. */
     String start(String name);
 
-    /** Returns the command that gives up the allocation, if ending its shell's input does not. It is repeated each second, and {@code gs_round} counts how often. */
+    /** Returns the command that gives up the allocation. */
     String cancel(String name);
+
+    /** Returns the command that gives up the allocation, but may leave a running worker the time to exit. */
+    default String withdraw(String name) {
+        return cancel(name);
+    }
+
+    /** Returns the commands that must precede all others in a shell. */
+    default String prelude() {
+        return "";
+    }
 
     /** Returns the command that prints why the allocation has not started. */
     String whyWaiting(String name);
@@ -39,22 +50,57 @@ sealed interface Allocator {
     /**
      * Returns a script that replaces its shell with one in an allocation. A waiting allocation does not read its input, so the script
      * watches for the end of the input itself. That also works when the program is killed.
+     *
+     * @param lost earlier allocations whose scripts may have been killed before they could give them up
      */
-    default String script(String name) {
-        return """
+    default String script(String name, List<String> lost) {
+        return prelude() + """
                 trap 'exit 1' USR1
                 exec 3<&0
+                cancel() { %s; } < /dev/null > /dev/null 2>&1
+                for gs_name in %s; do cancel; done
+                gs_name=%s
                 say ALLOCATING
                 {
-                  trap '' TERM; cat <&3; exec > /dev/null; gs_round=0
-                  while :; do %s; sleep 1; kill -0 $$ || break; gs_round=$((gs_round + 1)); done
-                } 2> /dev/null | { %s; kill -USR1 $$; } &
+                  trap '' HUP TERM; cat <&3; exec > /dev/null
+                  for gs_round in 1 2 3 4 5; do kill -0 $$ || break; %s; sleep 1; done
+                  while cancel; kill -0 $$; do sleep 1; done
+                } 2> /dev/null | { %s; cancel; kill -USR1 $$; } &
                 wait
-                exit 1""".formatted(cancel(name), start(name));
+                exit 1""".formatted(cancel("$gs_name"), Shell.quote(lost), name, withdraw(name), start(name));
+    }
+
+    /** Returns the options with one of the given names, and their values. A name with one letter may have its value attached. */
+    private static List<String> select(List<String> options, Set<String> names) {
+        return IntStream.range(0, options.size())
+                .filter(i -> names.contains(options.get(i).replaceFirst("(?s)^(-\\w|--[^=]+).*", "$1"))
+                        || i > 0 && names.contains(options.get(i - 1)))
+                .mapToObj(options::get)
+                .toList();
     }
 
     /** @param options the user's options of {@code srun} */
     record Slurm(List<String> options) implements Allocator {
+        /**
+         * Inside a job, Slurm's variables describe that job, and would make srun start a step of it. Only those remain that select a cluster
+         * or hold the user's defaults. Others would hide an allocation from scancel and squeue, or redirect the worker's streams.
+         */
+        @Override
+        public String prelude() {
+            return """
+                    gs_job=${SLURM_JOB_ID-}${SLURM_JOBID-}
+                    for gs_name in $(env | sed -n 's/^\\([A-Z][A-Z0-9_]*\\)=.*/\\1/p'); do
+                      case $gs_name in
+                        SCANCEL_* | SQUEUE_* | SLURM_LABELIO | SLURM_STD*MODE) unset "$gs_name" ;;
+                        SLURM_CONF* | SLURM_CLUSTERS | SLURM_JWT | SLURM_ACCOUNT | SLURM_PARTITION | SLURM_QOS) ;;
+                        SLURM_RESERVATION | SLURM_TIMELIMIT | SLURM_CONSTRAINT | SLURM_WCKEY) ;;
+                        SLURM* | SRUN_* | PMI_* | PMIX_* | *_VISIBLE_DEVICES | GPU_DEVICE_ORDINAL | ZE_AFFINITY_MASK)
+                          [ -z "$gs_job" ] || unset "$gs_name" ;;
+                      esac
+                    done
+                    """;
+        }
+
         /** Without {@code --unbuffered}, srun holds back incomplete lines. */
         @Override
         public String start(String name) {
@@ -63,12 +109,21 @@ sealed interface Allocator {
 
         @Override
         public String cancel(String name) {
-            return "scancel $([ $gs_round -ge 5 ] || echo -t PENDING) -n " + name;
+            return "scancel" + clusters() + " -n " + name;
+        }
+
+        @Override
+        public String withdraw(String name) {
+            return cancel(name) + " -t PENDING";
         }
 
         @Override
         public String whyWaiting(String name) {
-            return "squeue -h -t PENDING -n " + name + " -o %r";
+            return "squeue" + clusters() + " -h -t PENDING -n " + name + " -o %r | sed '/^CLUSTER: /d'";
+        }
+
+        private String clusters() {
+            return (" " + Shell.quote(select(options, Set.of("-M", "--clusters", "--cluster")))).stripTrailing();
         }
 
         @Override
@@ -124,16 +179,7 @@ sealed interface Allocator {
         }
 
         private String kubectl() {
-            List<String> words = new ArrayList<>(List.of("kubectl"));
-            for (int i = 0; i < options.size(); i++) {
-                String option = options.get(i);
-                if (SELECTORS.contains(option.split("=", 2)[0])
-                        || option.matches("-[ns].+")
-                        || i > 0 && SELECTORS.contains(options.get(i - 1))) {
-                    words.add(option);
-                }
-            }
-            return Shell.quote(words);
+            return ("kubectl " + Shell.quote(select(options, SELECTORS))).strip();
         }
 
         @Override

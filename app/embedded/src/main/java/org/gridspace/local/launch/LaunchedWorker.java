@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.client.SpaceAddress;
@@ -80,6 +81,9 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
             }
             member = null;
             endShell();
+            if (allocator.isPresent() && step != Step.LOGIN && !isRetiring) {
+                machine.lostAllocations().add(name);
+            }
             String known = failure;
             ending.complete(new Ending(
                     known != null ? known : step == Step.READY ? reason : reason + ". " + remedy(),
@@ -105,7 +109,7 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
         if (needsLogin) {
             LoginShell.enter(started, settings.list(Key.SETUP));
         }
-        launch.installer().install(started, settings, notice -> launch.warnOnce(machine, notice));
+        launch.installer().install(started, settings, name, notice -> launch.warnOnce(machine, notice));
         String first = launch.secrets().apply(settings).encode();
         Tunnel opened = Tunnel.open(started.output(), started.input());
         opened.sendLine(first);
@@ -122,8 +126,15 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
         if (settings.has(Key.VIA)) {
             LoginShell.enter(started, List.of());
         }
-        started.run(scheduler.script(name));
-        started.answer();
+        Set<String> all = machine.lostAllocations();
+        List<String> lost = List.copyOf(all).stream().filter(all::remove).toList();
+        try {
+            started.run(scheduler.script(name, lost));
+            started.answer();
+        } catch (IOException e) {
+            all.addAll(lost);
+            throw e;
+        }
         advance(Step.ALLOCATION, started);
         started.run("say ALLOCATED ${HOME:+WITH HOME}");
         return started.answer().endsWith("HOME");
@@ -200,7 +211,8 @@ final class LaunchedWorker implements ScalingPolicy.Worker {
             if (settings.has(Key.VIA)) {
                 LoginShell.enter(query, List.of());
             }
-            query.run("say \"$(" + allocator.orElseThrow().whyWaiting(name) + " < /dev/null)\"");
+            Allocator scheduler = allocator.orElseThrow();
+            query.run(scheduler.prelude() + "say \"$(exec < /dev/null; " + scheduler.whyWaiting(name) + ")\"");
             return query.answer();
         } finally {
             query.end(EXIT_MILLIS);

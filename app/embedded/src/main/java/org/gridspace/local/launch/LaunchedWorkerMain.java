@@ -61,6 +61,9 @@ public final class LaunchedWorkerMain {
     static final String BUSY = "BUSY";
     static final String FAILED = "FAILED ";
 
+    /** The exit code of a worker that has lost its program. */
+    static final int ABANDONED = 3;
+
     private static final long CHECK_MILLIS = 500;
     private static final long MAX_RETIREMENT_MILLIS = 60_000;
     private static final long EXIT_BEFORE_END_MILLIS = 3_000;
@@ -72,6 +75,7 @@ public final class LaunchedWorkerMain {
     private final Tunnel tunnel;
     private final SlurmAllocation allocation;
     private final CompletableFuture<LaunchSettings> settings = new CompletableFuture<>();
+    private final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("gridspace-launched-worker"));
     private volatile @Nullable WorkerNode node;
@@ -84,7 +88,7 @@ public final class LaunchedWorkerMain {
         this.allocation = allocation;
     }
 
-    /** Runs the worker. The arguments are the marker of the {@link Shell}, and the time that is left of a Slurm allocation. */
+    /** Runs the worker. The arguments are the marker of the {@link Shell}, and what {@code squeue} says about its allocation. */
     @SuppressWarnings(
             "checkstyle:RegexpSinglelineJava") // this process reports to its program through its standard streams
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -106,7 +110,7 @@ public final class LaunchedWorkerMain {
         }
         try {
             WorkerNode started = start(settings.join());
-            Runtime.getRuntime().addShutdownHook(new Thread(started::close, "gridspace-worker-end"));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> close(started), "gridspace-worker-end"));
             node = started;
             timer.execute(this::check);
         } catch (IOException | PolicyProblem | RuntimeException e) {
@@ -122,13 +126,13 @@ public final class LaunchedWorkerMain {
         } catch (IOException e) {
             // The program is gone, as at the end of the input.
         }
-        exit();
+        exit(ABANDONED);
     }
 
     private void onLine(String line) {
         switch (line) {
             case RETIRE -> timer.execute(this::retire);
-            case EXIT -> exit();
+            case EXIT -> exit(0);
             default -> settings.complete(LaunchSettings.decode(line));
         }
     }
@@ -199,7 +203,7 @@ public final class LaunchedWorkerMain {
     private void check() {
         if (tunnel.silentMillis() > 2 * Timeout.LAUNCH_SILENCE.millis()) {
             tunnel.close();
-            exit();
+            exit(ABANDONED);
         }
         WorkerNode running = node;
         if (running == null) {
@@ -213,7 +217,7 @@ public final class LaunchedWorkerMain {
             running.retire();
         }
         if (isRetiring && now.equals(IDLE)) {
-            exit();
+            exit(0);
         } else if (!now.equals(state)) {
             state = now;
             tunnel.sendLine(now);
@@ -233,12 +237,19 @@ public final class LaunchedWorkerMain {
                     + "An allocation has ended before its tasks, which start again on another worker."
                     + " If one task takes longer than an allocation, raise Slurm's time limit with -t");
         }
-        exit();
+        exit(0);
     }
 
     /** Exits on another thread, because the worker needs the tunnel to return its tasks. */
-    private void exit() {
-        timer.schedule(() -> Runtime.getRuntime().halt(0), MAX_EXIT_MILLIS, TimeUnit.MILLISECONDS);
-        DaemonThreads.start("gridspace-exit", () -> System.exit(0));
+    private void exit(int code) {
+        if (exitCode.complete(code)) {
+            DaemonThreads.start("gridspace-exit", () -> System.exit(code));
+        }
+    }
+
+    /** Runs when the process exits, also after a signal. The tunnel may be gone, so the worker gets only a few seconds. */
+    private void close(WorkerNode running) {
+        timer.schedule(() -> Runtime.getRuntime().halt(exitCode.getNow(1)), MAX_EXIT_MILLIS, TimeUnit.MILLISECONDS);
+        running.close();
     }
 }

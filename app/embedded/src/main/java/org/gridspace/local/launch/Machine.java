@@ -3,6 +3,8 @@ package org.gridspace.local.launch;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.common.Backoff;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.launch.LaunchSettings;
@@ -21,6 +23,7 @@ final class Machine {
     private final Router router;
     private final @Nullable SharedLogin login;
     private final String remedy;
+    private final Set<String> lostAllocations = ConcurrentHashMap.newKeySet();
     private @Nullable MemberInfo sample;
     private long failedAtMillis = Long.MIN_VALUE;
     private int failedStarts;
@@ -89,6 +92,11 @@ final class Machine {
     /** Returns whether a worker needs another login than the machine's first. */
     boolean needsFurtherLogin(int seat) {
         return login != null && seat >= SharedLogin.WORKERS_PER_CONNECTION;
+    }
+
+    /** Returns the names of the allocations that have ended unexpectedly, and that the next start cancels. The caller updates the set. */
+    Set<String> lostAllocations() {
+        return lostAllocations;
     }
 
     boolean mayStart(long nowMillis) {

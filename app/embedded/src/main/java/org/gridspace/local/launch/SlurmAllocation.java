@@ -11,14 +11,19 @@ import java.util.regex.Pattern;
  */
 record SlurmAllocation(long cores, long memoryBytes, long leftMillis) {
     private static final Pattern TIME = Pattern.compile("(?:(\\d{1,5})-)?(?:(\\d{1,2}):)?(\\d{1,2}):(\\d\\d)");
+    private static final Pattern MEMORY = Pattern.compile("[ ,]mem=(\\d{1,12}(?:\\.\\d+)?)([KMGTP])");
     private static final TimeUnit[] UNITS = {TimeUnit.DAYS, TimeUnit.HOURS, TimeUnit.MINUTES, TimeUnit.SECONDS};
 
-    /** @param timeLeft as {@code squeue} prints it */
-    static SlurmAllocation of(Map<String, String> environment, String timeLeft) {
+    /** @param job the time left and the allocated resources, as {@code squeue} prints them. Before 23.02, no variable has the memory. */
+    static SlurmAllocation of(Map<String, String> environment, String job) {
         long cores = number(environment, "SLURM_CPUS_ON_NODE");
         long mebibytes =
                 Math.max(number(environment, "SLURM_MEM_PER_NODE"), cores * number(environment, "SLURM_MEM_PER_CPU"));
-        Matcher time = TIME.matcher(timeLeft.strip());
+        Matcher memory = MEMORY.matcher(job);
+        if (mebibytes == 0 && memory.find()) {
+            mebibytes = (long) Math.scalb(Double.parseDouble(memory.group(1)), 10 * ("KMGTP".indexOf(memory.group(2)) - 1));
+        }
+        Matcher time = TIME.matcher(job.strip().split(" ", 2)[0]);
         long millis = 0;
         for (int i = 0; time.matches() && i < UNITS.length; i++) {
             millis += time.group(i + 1) == null ? 0 : UNITS[i].toMillis(Long.parseLong(time.group(i + 1)));

@@ -18,6 +18,7 @@ import org.gridspace.common.Sha256;
 import org.gridspace.disk.Os;
 import org.gridspace.grid.launch.LaunchSettings;
 import org.gridspace.grid.launch.LaunchSettings.Key;
+import org.gridspace.grid.launch.LaunchSettings.Kind;
 import org.gridspace.local.worker.TemporaryJarCopies;
 import org.gridspace.local.worker.WorkerClassPath;
 import org.gridspace.local.worker.WorkerCommandLine;
@@ -32,7 +33,13 @@ final class WorkerInstaller {
     private static final String JAR = "JAR ";
     private static final int HASH_BYTES = 16;
 
-    /** Follows the definitions of the variables. A whole jar is never replaced, because machines may share a home folder. */
+    /**
+     * Follows the definitions of the variables. A whole jar is never replaced, because machines may share a home folder.
+     *
+     * <p>Slurm ends an allocation by signalling all its processes. Unlike a JVM, {@code cat} ends at once, so the program never hears of the
+     * failures that the signal causes. A worker that has lost its program cancels its allocation, because its srun may have been killed.
+     * If the shell outlives a worker that has not shut down, it confirms the crash; see {@code CrashJournal}.
+     */
     private static final String SCRIPT = """
             fail() { say "FAILED $*"; exit 1; }
             gs_tmp=${TMPDIR-}
@@ -91,9 +98,25 @@ final class WorkerInstaller {
             done
             case $(locale charmap 2> /dev/null) in ANSI_X3.4-1968 | '') export LC_ALL=C.UTF-8 ;; esac
             export SHLVL=2 # below that level, bash takes itself for the shell of an ssh login, and runs .bashrc
-            gs_left=
-            [ -z "${SLURM_JOB_ID-}" ] || gs_left=$(squeue -h -j "$SLURM_JOB_ID" -o %L 2> /dev/null < /dev/null)
-            exec "$gs_java" $gs_options ${gs_tmp:+"-Djava.io.tmpdir=$gs_tmp"} -cp "$gs_path" "$gs_main" "$gs_marker" "$gs_left"
+            gs_job=
+            [ -z "${SLURM_JOB_ID-}" ] ||
+              gs_job=$(unset SQUEUE_PARTITION SQUEUE_STATES SQUEUE_ACCOUNT SQUEUE_QOS SQUEUE_NAMES
+                squeue -h -j "$SLURM_JOB_ID" -O TimeLeft:20,tres-alloc:400 2> /dev/null < /dev/null)
+            set -- $gs_options ${gs_tmp:+"-Djava.io.tmpdir=$gs_tmp"} -cp "$gs_path" "$gs_main" "$gs_marker" "$gs_job"
+            [ -n "$gs_allocation" ] || exec "$gs_java" "$@"
+            trap : TERM
+            exec 4>&2 2> /dev/null
+            {
+              gs_rename=mv; trap gs_rename=: TERM
+              "$gs_java" -Dgridspace.launch.allocation="$gs_allocation" "$@" 2>&4 4>&-
+              gs_code=$?
+              [ $gs_code != $gs_abandoned ] || scancel -n "$gs_allocation" >&2
+              for gs_file in "${gs_dir%/*/*}"/running/*."$gs_allocation"; do
+                [ -f "$gs_file" ] && sleep 1 && $gs_rename "$gs_file" "${gs_file%.*}.running"
+              done
+              [ $gs_code = 0 ] || [ $gs_rename = : ] || echo "Java has exited with code $gs_code" >&4
+            } | cat
+            exit
             """;
 
     /** Standard output belongs to the tunnel, and the heap starts small because the machine may be large. */
@@ -143,10 +166,11 @@ final class WorkerInstaller {
     /**
      * Starts the worker, and returns when its tunnel begins.
      *
+     * @param name the name of its allocation, if it has one
      * @param onNotice gets each warning for the user
      */
-    void install(Shell shell, LaunchSettings settings, Consumer<String> onNotice) throws IOException {
-        shell.run(variables(settings) + SCRIPT);
+    void install(Shell shell, LaunchSettings settings, String name, Consumer<String> onNotice) throws IOException {
+        shell.run(variables(settings, name) + SCRIPT);
         for (String answer = shell.answer(); !answer.equals(TUNNEL); answer = shell.answer()) {
             if (answer.startsWith(FAILED)) {
                 throw new Failure(answer.substring(FAILED.length()));
@@ -158,8 +182,10 @@ final class WorkerInstaller {
         }
     }
 
-    private String variables(LaunchSettings settings) {
+    private String variables(LaunchSettings settings, String name) {
         return Map.of(
+                        "allocation", settings.kind() == Kind.SLURM ? name : "",
+                        "abandoned", Integer.toString(LaunchedWorkerMain.ABANDONED),
                         "java", settings.text(Key.JAVA).orElse(""),
                         "unset", String.join(" ", WorkerCommandLine.JVM_VARIABLES),
                         "hash", hash,

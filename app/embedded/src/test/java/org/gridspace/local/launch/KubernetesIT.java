@@ -110,7 +110,7 @@ class KubernetesIT {
         var shell = new Shell(inside("exec sh"), Map.of(), line -> false);
         String pods = "kubectl -n batch get pods -l app.kubernetes.io/component=launched-worker -o json";
 
-        shell.run(allocator.script("gridspace-1"));
+        shell.run(allocator.script("gridspace-1", List.of()));
         shell.answer();
 
         await().untilAsserted(() -> assertThat(run(pods))

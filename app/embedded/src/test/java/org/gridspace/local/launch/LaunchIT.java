@@ -149,6 +149,30 @@ class LaunchIT {
     }
 
     @Test
+    void signalThatReachesTheSandboxBeforeTheWorker_failsNoTask(@TempDir Path folder) throws Exception {
+        String pidFile = folder.resolve("pid").toString();
+        try (EmbeddedGrid grid = EmbeddedGrid.launch(List.of(shell().unconfined()));
+                GridExecutor pool = grid.executor("signal")) {
+            GridCountDownLatch starts = grid.countDownLatch("starts", 2);
+            Future<Integer> result = pool.submit(() -> {
+                Files.writeString(Path.of(pidFile), "" + ProcessHandle.current().pid());
+                starts.countDown();
+                starts.await();
+                return 1;
+            });
+            await().until(() -> starts.getCount() == 1);
+            ProcessHandle sandbox = ProcessHandle.of(Long.parseLong(Files.readString(Path.of(pidFile))))
+                    .orElseThrow();
+
+            sandbox.destroy();
+            await().until(() -> !sandbox.isAlive());
+            grid.workers().forEach(ProcessHandle::destroy);
+
+            assertThat(result.get()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void kubernetes_attachesThroughKubectlAndDeletesThePodInItsNamespace(@TempDir Path folder) throws Exception {
         Path calls = folder.resolve("calls");
         Os.setMode(
@@ -158,7 +182,7 @@ class LaunchIT {
         var allocator = new Allocator.Kubernetes("temurin", List.of("-n", "my batch", "--env=A=b"), 2, 0);
         var shell = new Shell(List.of("env", "PATH=" + folder + ":" + System.getenv("PATH"), "sh"), Map.of(), line -> false);
 
-        shell.run(allocator.script("pod1"));
+        shell.run(allocator.script("pod1", List.of()));
         shell.answer();
         shell.run("say inside");
         assertThat(shell.answer()).isEqualTo("inside");

@@ -14,6 +14,13 @@ class SlurmAllocationTest {
         assertThat(SlurmAllocation.of(Map.of(), text).leftMillis()).isEqualTo(seconds * 1_000);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1000M,1000", "1.50G,1536", "2T,2097152"})
+    void memory_withoutAVariable_isThatOfSqueue(String text, long mebibytes) {
+        assertThat(SlurmAllocation.of(Map.of(), "1:00     cpu=1,mem=" + text + ",node=1,gres/gpumem=9G   "))
+                .isEqualTo(new SlurmAllocation(0, mebibytes << 20, 60_000));
+    }
+
     @Test
     void memory_isPerNodeOrPerCore() {
         assertThat(SlurmAllocation.of(Map.of("SLURM_CPUS_ON_NODE", "4", "SLURM_MEM_PER_CPU", "512"), ""))

@@ -33,6 +33,7 @@ public final class CrashJournal implements AutoCloseable {
     private static final String LOCK = ".lock";
     private static final String RUNNING = ".running";
     private static final String CRASHED = ".crashed";
+    private static final String ALLOCATION = "gridspace-\\w+";
     private static final Duration KEEP_CRASHES = Duration.ofHours(1);
 
     /** The files of another boot may belong to a running worker of another machine that shares the directory. */
@@ -46,6 +47,7 @@ public final class CrashJournal implements AutoCloseable {
     private final @Nullable Path folder;
     private final String prefix;
     private final String worker;
+    private final String suffix;
     private final byte[] records = new byte[MAX_RECORDS * RECORD_BYTES]; // guarded by this, as are all below
     private final BitSet used = new BitSet();
     private @Nullable ExclusiveFileLock lock;
@@ -79,6 +81,15 @@ public final class CrashJournal implements AutoCloseable {
      * @param boot identifies the machine's current boot; see {@link #currentBoot}
      */
     public CrashJournal(@Nullable Path folder, String boot, String worker) {
+        this(folder, boot, worker, null);
+    }
+
+    /**
+     * @param allocation the name of the worker's Slurm allocation, if it has one. The end of an allocation is no crash, so the file has
+     *     this name as its extension. The shell that has started the worker renames the file if the worker has died alone.
+     */
+    public CrashJournal(@Nullable Path folder, String boot, String worker, @Nullable String allocation) {
+        this.suffix = allocation == null ? RUNNING : "." + allocation;
         this.folder = folder;
         this.prefix = Integer.toHexString(boot.hashCode()) + "-";
         this.worker = worker;
@@ -98,7 +109,7 @@ public final class CrashJournal implements AutoCloseable {
         if (folder == null || isClosed) {
             return;
         }
-        Path running = folder.resolve(prefix + worker + RUNNING);
+        Path running = folder.resolve(prefix + worker + suffix);
         try {
             if (file != null && Files.exists(running) && Files.exists(sibling(running, LOCK))) {
                 return;
@@ -159,7 +170,7 @@ public final class CrashJournal implements AutoCloseable {
             if (folder != null && OwnFolders.isOwn(folder)) {
                 OwnFolders.find(
                                 folder,
-                                "(" + prefix + ".+|[0-9a-f]{1,8}-" + OwnFolders.UUID + ")\\.(lock|running|crashed)")
+                                "(" + prefix + ".+|[0-9a-f]{1,8}-" + OwnFolders.UUID + ")\\.(lock|running|crashed|" + ALLOCATION + ")")
                         .forEach(each -> examine(each, found));
             }
         } catch (RuntimeException e) {
@@ -180,6 +191,8 @@ public final class CrashJournal implements AutoCloseable {
                 AtomicFiles.move(path, sibling(path, CRASHED));
                 Files.deleteIfExists(sibling(path, LOCK));
                 found.addAll(read(sibling(path, CRASHED)));
+            } else if (name.matches(".*\\." + ALLOCATION) && isAbandoned(path) && deleteIfOlder(path, KEEP_CRASHES)) {
+                Files.deleteIfExists(sibling(path, LOCK));
             }
         } catch (IOException e) { // another worker may have moved the file
             LOG.log(Level.DEBUG, "Cannot examine " + path, e);
@@ -237,7 +250,7 @@ public final class CrashJournal implements AutoCloseable {
                     open.setLength(0);
                 }
             } finally {
-                Files.deleteIfExists(folder.resolve(prefix + worker + RUNNING));
+                Files.deleteIfExists(folder.resolve(prefix + worker + suffix));
                 Files.deleteIfExists(folder.resolve(prefix + worker + LOCK));
             }
         } catch (IOException e) {

@@ -18,6 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExitState {
     private static final int KILL = 9;
+    private static final int TERMINATE = 15;
+
+    /**
+     * A scheduler or a system that shuts down signals all processes, one after another. The report of such a signal waits for this long, so
+     * that the worker stops first and its task runs again.
+     */
+    private static final long SIGNAL_DELAY_MILLIS = 1_000;
 
     private static final long OUTPUT_SLACK = 1 << 20;
     private static final long EXIT_SECONDS = 10;
@@ -151,6 +158,10 @@ final class ExitState {
             }
             code = process.isAlive() ? -1 : process.exitValue();
             tailThread.join(1_000);
+            int signal = ExitSignalDecoder.of(code).orElse(0);
+            if (verdict.get() == null && (signal == TERMINATE || signal == KILL)) {
+                TimeUnit.MILLISECONDS.sleep(SIGNAL_DELAY_MILLIS);
+            }
         } catch (InterruptedException e) {
             interrupted = true;
         }

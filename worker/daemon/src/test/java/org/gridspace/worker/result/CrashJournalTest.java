@@ -67,6 +67,22 @@ class CrashJournalTest {
     }
 
     @Test
+    void findCrashes_inAnAllocation_findsOnlyOneThatItsShellHasConfirmed() throws IOException {
+        try (var journal = new CrashJournal(elsewhere, "boot", "victim", "gridspace-1")) {
+            journal.begin(TASK);
+            for (File file : elsewhere.toFile().listFiles()) {
+                Files.copy(file.toPath(), folder.resolve(file.getName()));
+            }
+        }
+        assertThat(found("boot")).isEmpty();
+
+        Path left = folder.toFile().listFiles((parent, name) -> name.endsWith(".gridspace-1"))[0].toPath();
+        Files.move(left, Path.of(left.toString().replace(".gridspace-1", ".running")));
+
+        assertThat(found("boot")).containsExactly(new Crash("victim", TASK, true));
+    }
+
+    @Test
     void findCrashes_afterAReboot_findsNone() throws IOException {
         crashDuring(TASK);
         assertThat(found("next boot")).isEmpty();
