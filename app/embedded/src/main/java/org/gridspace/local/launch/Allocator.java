@@ -139,32 +139,67 @@ sealed interface Allocator {
     record Kubernetes(String image, List<String> options, long slots, long taskBytes) implements Allocator {
         private static final long BYTES_PER_SLOT = 2L << 30;
 
-        /** The options that select the cluster and the namespace, which all commands need. */
-        private static final Set<String> SELECTORS = Set.of(
-                "-n", "--namespace", "--context", "--kubeconfig", "--cluster", "--user", "--as", "-s", "--server");
+        /** The options that select the cluster, the account and the namespace, which all commands need. */
+        private static final Set<String> SELECTORS = Set.of(("-n --namespace --context --kubeconfig --cluster -s --server"
+                        + " --tls-server-name --certificate-authority --user --as --as-group --as-uid --token --username"
+                        + " --password --client-certificate --client-key --cache-dir")
+                .split(" "));
+
+        /** Meets the standard {@code restricted}, and has the limits that quotas demand. */
+        private static final String POD = """
+                {"metadata": {"name": "%1$s",
+                  "labels": {"app.kubernetes.io/name": "gridspace", "app.kubernetes.io/component": "launched-worker"}},
+                 "spec": {"automountServiceAccountToken": false, "enableServiceLinks": false,
+                  "securityContext": {"runAsNonRoot": true, "runAsUser": 1000, "seccompProfile": {"type": "RuntimeDefault"}},
+                  "containers": [{"name": "worker", "resources": {"requests": %2$s, "limits": %2$s}, "securityContext": %3$s}]}}""";
+
+        private static final String UNPRIVILEGED =
+                "{\"allowPrivilegeEscalation\": false, \"capabilities\": {\"drop\": [\"ALL\"]}}";
+
+        /**
+         * The container's own process, whose output is logged. It ends after two minutes without a worker's shell, so a pod stops even if
+         * nobody can delete it.
+         */
+        private static final String WATCHDOG = """
+                trap exit TERM; idle=0
+                while [ $idle -lt 24 ]; do
+                  sleep 5 & wait
+                  case `cat /proc/[0-9]*/cmdline 2> /dev/null | tr -d '\\000'` in *gridspace[-]shell*) idle=0 ;; *) idle=$((idle + 1)) ;; esac
+                done""";
 
         /** A pod sees all cores of its node, so the number of slots cannot be left to the worker. */
         static long slots(LaunchSettings settings) {
             return settings.number(Key.SLOTS, 1);
         }
 
+        /** {@code kubectl run} applies only one override, so {@code kubectl patch} adds the user's before the pod is created. */
         @Override
         public String start(String name) {
             long bytes = taskBytes == 0 ? slots * BYTES_PER_SLOT : taskBytes / 3 * 4;
-            String pod =
-                    ("{'spec':{'automountServiceAccountToken':false,'enableServiceLinks':false,'containers':[{'name':'"
-                                    + name + "','resources':{'requests':{'cpu':'" + slots + "','memory':'" + bytes
-                                    + "'},'limits':{'memory':'" + bytes + "'}}}]}}")
-                            .replace('\'', '"');
-            List<String> words = new ArrayList<>(
-                    List.of("kubectl", "run", name, "-i", "--rm", "--quiet", "--restart=Never", "--image", image));
-            words.addAll(List.of(
-                    "--labels=app.kubernetes.io/name=gridspace,app.kubernetes.io/component=launched-worker",
-                    "--pod-running-timeout=24h",
-                    "--override-type=strategic",
-                    "--overrides=" + pod));
-            words.addAll(options);
-            return Shell.quote(words) + " --command -- sh";
+            boolean isPrivileged = options.stream().anyMatch(option -> option.matches("--privileged(=true)?"));
+            String pod = POD.formatted(
+                    name, "{\"cpu\": \"" + slots + "\", \"memory\": \"" + bytes + "\"}", isPrivileged ? "{}" : UNPRIVILEGED);
+            List<String> run = new ArrayList<>(List.of("kubectl", "run", "worker", "--restart=Never", "--image", image));
+            run.add("--labels=app.kubernetes.io/name=gridspace");
+            run.addAll(options);
+            run.addAll(List.of("--override-type=strategic", "--overrides=" + pod, "--dry-run=client", "-ojson"));
+            run.addAll(List.of("--command", "--", "sh", "-c", WATCHDOG));
+            String patch = value("--overrides")
+                    .map(overrides -> " && gs_pod=$(printf %s \"$gs_pod\" | " + kubectl() + " patch --local -f - -ojson "
+                            + Shell.quote(List.of("--type", value("--override-type").orElse("strategic"), "-p", overrides))
+                            + ")")
+                    .orElse("");
+            return """
+                    gs_pod=$(%1$s < /dev/null)%2$s && printf %%s "$gs_pod" | %3$s create -f - > /dev/null &&
+                      while [ "$(%3$s get pod %4$s -o 'jsonpath={.status.phase}' < /dev/null)" = Pending ]; do sleep 2; done &&
+                      %3$s exec -i %4$s -c worker -- sh -c 'sh; exit' gridspace-shell""".formatted(Shell.quote(run), patch, kubectl(), name);
+        }
+
+        /** Returns the last value that the user has given to an option. */
+        private Optional<String> value(String option) {
+            return select(options, Set.of(option)).stream()
+                    .reduce((earlier, later) -> later)
+                    .map(word -> word.replaceFirst("^" + option + "=", ""));
         }
 
         @Override
@@ -179,13 +214,18 @@ sealed interface Allocator {
         }
 
         private String kubectl() {
-            return ("kubectl " + Shell.quote(select(options, SELECTORS))).strip();
+            List<String> words = new ArrayList<>(List.of("kubectl"));
+            words.addAll(select(options, SELECTORS));
+            options.stream()
+                    .filter(option -> option.startsWith("--insecure-skip-tls-verify"))
+                    .forEach(words::add);
+            return Shell.quote(words);
         }
 
         @Override
         public String remedy() {
-            return "Check that `" + kubectl() + " run test -i --rm --restart=Never --image " + Shell.quote(image)
-                    + " --command -- java -version` works";
+            return "Check that `" + kubectl().replaceAll("(--(token|password)[ =])('[^']*'|\\S+)", "$1...")
+                    + "` may create pods and pods/exec, and that the image has a shell. --overrides can change the pod, whose container is named worker";
         }
     }
 }

@@ -76,4 +76,22 @@ class AllocatorIT {
                 .contains("scancel " + cluster + " -n lost", "scancel " + cluster + " -n first"));
         assertThat(slurm.whyWaiting("first")).startsWith("squeue " + cluster + " -h");
     }
+
+    @Test
+    void kubernetes_usesExecInsteadOfTheLoggedStreams_andDeletesThePodInItsNamespace() throws Exception {
+        standIn("kubectl", "case \" $* \" in *' exec '*) while [ $1 != -- ]; do shift; done; shift; exec \"$@\" ;; esac");
+        var pods = new Allocator.Kubernetes("temurin", List.of("-n", "batch", "--env=A=b", "--token=mock"), 2, 0);
+        allocate(pods, Map.of());
+
+        shell.run("say inside");
+        assertThat(shell.answer()).isEqualTo("inside");
+        shell.run("exit");
+        shell.handle().onExit().get();
+
+        assertThat(calls())
+                .anyMatch(line -> line.startsWith("kubectl -n batch --token=mock exec -i first"))
+                .anyMatch(line -> line.startsWith("kubectl -n batch --token=mock delete pod first"))
+                .noneMatch(line -> line.matches("kubectl run .* (-i|--stdin) .*"));
+        assertThat(pods.remedy()).contains("pods/exec").doesNotContain("mock");
+    }
 }

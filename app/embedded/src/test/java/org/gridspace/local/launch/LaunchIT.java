@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
@@ -170,26 +169,5 @@ class LaunchIT {
 
             assertThat(result.get()).isEqualTo(1);
         }
-    }
-
-    @Test
-    void kubernetes_attachesThroughKubectlAndDeletesThePodInItsNamespace(@TempDir Path folder) throws Exception {
-        Path calls = folder.resolve("calls");
-        Os.setMode(
-                Files.writeString(
-                        folder.resolve("kubectl"), "#!/bin/sh\necho \"$*\" >> " + calls + "\n[ $1 != run ] || exec sh"),
-                "rwx------");
-        var allocator = new Allocator.Kubernetes("temurin", List.of("-n", "my batch", "--env=A=b"), 2, 0);
-        var shell = new Shell(List.of("env", "PATH=" + folder + ":" + System.getenv("PATH"), "sh"), Map.of(), line -> false);
-
-        shell.run(allocator.script("pod1", List.of()));
-        shell.answer();
-        shell.run("say inside");
-        assertThat(shell.answer()).isEqualTo("inside");
-        shell.end(60_000);
-
-        await().untilAsserted(() -> assertThat(Files.readString(calls))
-                .contains("run pod1 -i", "'cpu':'2'".replace('\'', '"'), "-n my batch delete pod pod1"));
-        shell.handle().onExit().get();
     }
 }
