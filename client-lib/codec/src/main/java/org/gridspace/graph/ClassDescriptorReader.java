@@ -153,7 +153,7 @@ final class ClassDescriptorReader {
             found = StandIn.named(name);
         }
         if (found == null) {
-            found = Class.forName(name, false, loader);
+            found = Class.forName(TaskRandomSeeder.localName(name), false, loader);
         }
 
         return found;

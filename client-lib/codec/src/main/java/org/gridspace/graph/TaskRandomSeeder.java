@@ -46,6 +46,18 @@ public final class TaskRandomSeeder {
         return IS_GENERATOR.get(type);
     }
 
+    /** Returns the name that a class has in this Java. The JDK's generators have changed their package, but not their fields. */
+    static String localName(String className) {
+        if (!className.startsWith("jdk.")) {
+            return className;
+        }
+        int dot = className.lastIndexOf('.');
+        boolean hasMoved = Object.class.getModule().getPackages().contains("jdk.internal.random");
+        return GENERATOR_PACKAGES.contains(className.substring(0, dot))
+                ? (hasMoved ? "jdk.internal.random" : "jdk.random").concat(className.substring(dot))
+                : className;
+    }
+
     /** Looks for a method without reflection, which would load the types of all other methods. */
     private static boolean has(Class<?> type, String method, Class<?> result) {
         try {

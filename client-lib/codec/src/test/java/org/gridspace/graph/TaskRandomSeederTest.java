@@ -1,5 +1,6 @@
 package org.gridspace.graph;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TaskRandomSeederTest {
     static RandomGenerator[] sources() {
@@ -26,6 +28,20 @@ class TaskRandomSeederTest {
                 ObjectGraph.read(source, TaskRandomSeederTest.class.getClassLoader(), ReadHooks.TRUSTING);
         TaskRandomSeeder.reseed(copy, task);
         return copy.nextLong();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jdk.random.L64X128MixRandom", "jdk.internal.random.L64X128MixRandom"})
+    void generator_withTheClassNameOfAnyJava_continuesItsSequence(String name) throws Exception {
+        RandomGenerator source = RandomGeneratorFactory.of("L64X128MixRandom").create(5);
+        String own = source.getClass().getName();
+        String stream = new String(ObjectGraph.write(source, WriteHooks.PLAIN), ISO_8859_1);
+        String written = (char) (2 * own.length()) + own; // see StringEncoding
+        assertThat(stream).contains(written);
+
+        byte[] bytes = stream.replace(written, (char) (2 * name.length()) + name).getBytes(ISO_8859_1);
+
+        assertThat(first(bytes, 0)).isEqualTo(source.nextLong());
     }
 
     @ParameterizedTest

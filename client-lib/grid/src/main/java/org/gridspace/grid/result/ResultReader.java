@@ -369,7 +369,10 @@ public final class ResultReader {
         String reason = text(result.className)
                         .matches("org\\.gridspace\\.((travel|graph|task|grid\\.consume)\\..*|client\\.EntryHandler)")
                 ? OLDER_WORKER
-                : "a task can use only classes on the program's class path; classes generated at run time are not sent to workers";
+                : text(result.className).matches("(java|jdk|sun)\\..*")
+                        ? "the worker's Java lacks this class of the program's Java "
+                                + Runtime.version().feature() + "; run both on the same version"
+                        : "a task can use only classes on the program's class path; classes generated at run time are not sent to workers";
         return new TaskFailed(
                 "the worker cannot load " + text(result.className) + ": " + text(result.message) + " (" + reason + ")");
     }

@@ -45,6 +45,16 @@ class ResultReaderDeathTest {
     }
 
     @Test
+    void complete_missingClassOfTheJdk_namesTheJavaVersionInsteadOfTheClassPath() throws Exception {
+        ResultEntry missing = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.NOT_LOADABLE);
+        missing.className = "jdk.internal.Moved";
+
+        assertThat(causeAfter(missing))
+                .hasMessageContaining("Java " + Runtime.version().feature())
+                .hasMessageNotContaining("class path");
+    }
+
+    @Test
     void complete_deathWithEverythingKnown_isInTheCertificate() throws Exception {
         ResultEntry died = died();
         died.limit = "wall-time";
