@@ -51,7 +51,8 @@ for option in url scm; do [[ ${!option} =~ ^[a-z+]+://. ]] || refuse "--$option 
 [[ $email == ?*@?* && $email != *[\ \<\>]* ]] || refuse "--email must be an e-mail address without a name: $email"
 out=$(realpath -m -- "$out")
 [ ! -e "$out" ] || { [ -d "$out" ] && [ -z "$(ls -A "$out")" ]; } || refuse "$out is not an empty folder; choose another"
-for program in git mvn dpkg-deb ${key:+gpg}; do command -v "$program" > /dev/null || refuse "$program is required, but is not on the PATH"; done
+jar=${JAVA_HOME:+$JAVA_HOME/bin/}jar
+for program in git mvn dpkg-deb ${key:+gpg "$jar"}; do command -v "$program" > /dev/null || refuse "$program is required, but is not on the PATH"; done
 [ -e "$root/.git" ] || refuse "$root is not a Git clone; a release is built from a commit"
 commit=$(git -C "$root" rev-parse --short HEAD)
 
@@ -102,5 +103,8 @@ cd "$stage/release"
 mapfile -t files < <(find . -type f \( -name '*.jar' -o -name '*.pom' -o -name '*.tar.gz' -o -name '*.deb' \) -printf '%P\n' | sort)
 sha256sum "${files[@]}" > SHA256SUMS
 [ -z "$key" ] || for file in "${files[@]}" SHA256SUMS; do sign "$file"; done
+# Maven Central refuses a bundle that has files in a folder without a POM. A plain repository needs these for the plugin's prefix.
+[ -z "$key" ] || (cd maven && find . -type f ! -name 'maven-metadata*' -printf '%P\0' | sort -z |
+  xargs -0 "$jar" --create --no-manifest --file ../central-bundle.zip)
 mv ./* "$out/"
 echo "Gridspace $version is in $out"

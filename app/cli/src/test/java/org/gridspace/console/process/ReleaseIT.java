@@ -186,6 +186,18 @@ class ReleaseIT {
     }
 
     @Test
+    void centralBundle_hasSignaturesAndChecksums_andOnlyFoldersWithAPom() throws Exception {
+        List<String> names = run("\"$JAVA_HOME/bin/jar\" -tf 'the release/central-bundle.zip'");
+
+        assertThat(names)
+                .anyMatch(name -> name.endsWith(".jar.asc"))
+                .anyMatch(name -> name.endsWith(".pom.sha1"))
+                .allMatch(name -> names.stream()
+                        .anyMatch(pom -> pom.endsWith(".pom")
+                                && Path.of(pom).getParent().equals(Path.of(name).getParent())));
+    }
+
+    @Test
     void versionOfTheCheckout_isNowhereInTheRelease() throws Exception {
         assertThat(run("""
                         old=$(sed -n 's,^  <version>\\(.*\\)</version>,\\1,p' checkout/pom.xml)
