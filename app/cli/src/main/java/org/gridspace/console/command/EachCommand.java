@@ -55,14 +55,6 @@ public final class EachCommand extends BaseCommand {
     /** The name of the command. */
     public static final String NAME = "each";
 
-    /** Set by the launcher if it has replaced {@code LC_ALL}. */
-    private static final String LOCALE = "gridspace.each.locale";
-
-    private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
-    private static final int LAST_JAVA_WITH_VFORK = 24;
-    private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?|\\.\\d+)([smhd]?)");
-    private static final Map<String, Integer> SECONDS = Map.of("", 1, "s", 1, "m", 60, "h", 3_600, "d", 86_400);
-
     @Mixin
     private ConnectionOptions network;
 
@@ -258,7 +250,7 @@ public final class EachCommand extends BaseCommand {
 
     private EachRun prepare(List<String> command, boolean isRemote, int slots, Report report) throws IOException {
         boolean isVerbose = isVerbose(spec().commandLine().getParseResult());
-        long delayMillis = millis("--delay", delay);
+        long delayMillis = ChildProcesses.millis("--delay", delay);
         Inputs inputs = input.read(words.subList(command.size(), words.size()), slots);
         var plan = new EachRun.Plan(
                 input.command(command, inputs),
@@ -266,7 +258,7 @@ public final class EachCommand extends BaseCommand {
                 Halt.parse(halt),
                 output.mode(isVerbose || delayMillis > 0),
                 attempts,
-                millis("--timeout", timeout),
+                ChildProcesses.millis("--timeout", timeout),
                 delayMillis,
                 environment(isRemote));
         return new EachRun(
@@ -346,19 +338,8 @@ public final class EachCommand extends BaseCommand {
         }
     }
 
-    private static long millis(String option, String time) {
-        Matcher given = TIME.matcher(time);
-        if (!given.matches()) {
-            throw UsageErrors.of(option + " requires seconds, or a time such as 5m, not '" + time + "'");
-        }
-        return (long) Math.ceil(Double.parseDouble(given.group(1)) * SECONDS.getOrDefault(given.group(2), 1) * 1_000);
-    }
-
     private Map<String, String> environment(boolean isRemote) {
-        Map<String, String> changes = new HashMap<>();
-        if (!isRemote && System.getProperty(LOCALE) != null) {
-            changes.put("LC_ALL", System.getProperty(LOCALE));
-        }
+        Map<String, String> changes = new HashMap<>(isRemote ? Map.of() : ChildProcesses.originalLocale());
         if (cores > 1) {
             changes.put("OMP_NUM_THREADS", Integer.toString(cores));
         }
@@ -366,12 +347,7 @@ public final class EachCommand extends BaseCommand {
     }
 
     private int runHere(EachRun run, List<String> command, int slots) throws IOException {
-        if (Os.isLinux()
-                && Runtime.version().feature() <= LAST_JAVA_WITH_VFORK
-                && System.getProperty(LAUNCH_MECHANISM) == null) {
-            System.setProperty(LAUNCH_MECHANISM, "VFORK"); // saves the start of a helper for each command
-        }
-
+        ChildProcesses.useVfork();
         try (Grid grid = InProcessGrid.start(Math.min(slots, JobLimit.MAX));
                 GridExecutor pool =
                         grid.executor(nameOf(command), options(run, command).build())) {

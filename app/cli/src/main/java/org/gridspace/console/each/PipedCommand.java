@@ -106,9 +106,7 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
 
     private static <T> FutureTask<T> start(Callable<T> work) {
         var task = new FutureTask<>(work);
-        var thread = new Thread(task, "gridspace-command-stream"); // It ends with the stream.
-        thread.setDaemon(true);
-        thread.start();
+        new Thread(task, "gridspace-command-stream").start(); // It ends with the stream.
         return task;
     }
 
