@@ -6,8 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.cache.CacheSettings;
 import org.gridspace.cache.SavedFailure;
@@ -21,7 +19,6 @@ import org.gridspace.console.each.Report;
 import org.gridspace.console.each.Transfers;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.disk.ControlGroup;
-import org.gridspace.disk.Os;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
@@ -196,9 +193,7 @@ public final class EachCommand extends BaseCommand {
     private boolean isPlain;
 
     @Option(
-            names = {
-                "--will-cite", "--willcite", "--no-notice", "--nonotice", "--nn", "--gnu", "--group", "--cleanup"
-            },
+            names = {"--will-cite", "--willcite", "--no-notice", "--nonotice", "--nn", "--gnu", "--group", "--cleanup"},
             hidden = true,
             description = "Accepted without effect. Default: off.")
     @SuppressWarnings("unused") // they ask for what happens anyway
@@ -295,8 +290,8 @@ public final class EachCommand extends BaseCommand {
         if (sendsArguments || sent.isEmpty() && !roundTrips.isEmpty()) {
             in.add("{}");
         }
-        List<String> out =
-                input.resolve(Stream.concat(returned.stream(), roundTrips.stream()).toList(), inputs);
+        List<String> out = input.resolve(
+                Stream.concat(returned.stream(), roundTrips.stream()).toList(), inputs);
         if (isRemote) {
             return Transfers.onGrid(in, shared, out);
         }

@@ -128,7 +128,8 @@ final class EachInputOptions {
         try {
             return Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
-            throw UsageErrors.of("--colsep requires a regular expression, not '" + columns + "': " + e.getDescription());
+            throw UsageErrors.of(
+                    "--colsep requires a regular expression, not '" + columns + "': " + e.getDescription());
         }
     }
 

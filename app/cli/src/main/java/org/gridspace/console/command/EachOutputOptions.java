@@ -48,7 +48,9 @@ final class EachOutputOptions {
     OutputMode mode(boolean needsStarts) {
         return isUngrouped
                 ? OutputMode.BYTES
-                : buffersLines ? OutputMode.LINES : needsStarts || printsCommands ? OutputMode.START : OutputMode.GROUPED;
+                : buffersLines
+                        ? OutputMode.LINES
+                        : needsStarts || printsCommands ? OutputMode.START : OutputMode.GROUPED;
     }
 
     /** @param templates makes the template of a tag */
@@ -57,7 +59,8 @@ final class EachOutputOptions {
         Template prefix = tag == null
                 ? isTagged ? Template.ofText("{}") : null
                 : templates.apply(ESCAPE.matcher(tag)
-                        .replaceAll(found -> Matcher.quoteReplacement(found.group().translateEscapes())));
+                        .replaceAll(
+                                found -> Matcher.quoteReplacement(found.group().translateEscapes())));
         return new OutputPrinter(
                 isRaw ? null : prefix,
                 tag != null || buffersLines ? "\r\n" : "\n", // --tag alone does not split CRLF

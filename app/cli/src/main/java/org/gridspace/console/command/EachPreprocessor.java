@@ -65,6 +65,8 @@ final class EachPreprocessor implements IParameterPreprocessor {
         OptionSpec first = command.optionsMap().get(word.startsWith("--") ? word : word.substring(0, 2));
         boolean isCluster = !word.startsWith("--") && word.length() > 2;
         return first != null
-                && (first.arity().min() > 0 ? !isCluster : isCluster && isFollowedByValue("-" + word.substring(2), command));
+                && (first.arity().min() > 0
+                        ? !isCluster
+                        : isCluster && isFollowedByValue("-" + word.substring(2), command));
     }
 }

@@ -75,7 +75,8 @@ public record ArgumentSources(
 
     private Inputs ofLines(Iterator<String> lines) {
         List<String> names = hasHeader && lines.hasNext() ? namesIn(lines.next()) : List.of();
-        return new Inputs(Inputs.streamOf(lines).map(line -> split(List.of(line))).iterator(), -1, names);
+        return new Inputs(
+                Inputs.streamOf(lines).map(line -> split(List.of(line))).iterator(), -1, names);
     }
 
     private List<String> namesIn(String header) {
@@ -113,7 +114,11 @@ public record ArgumentSources(
 
     private int sizeOf(List<List<String>> group) {
         return Math.max(
-                1, group.stream().mapToInt(List::size).reduce(linksAll ? Math::max : Math::min).orElse(0));
+                1,
+                group.stream()
+                        .mapToInt(List::size)
+                        .reduce(linksAll ? Math::max : Math::min)
+                        .orElse(0));
     }
 
     private List<String> combination(List<List<List<String>>> groups, long index) {

@@ -43,7 +43,8 @@ record CommandTask(ShellCommand command, OutputMode mode, boolean isHere) implem
         var run = new Run(mode == OutputMode.GROUPED ? 0 : UUID.randomUUID().getLeastSignificantBits(), slot);
         try {
             ShellCommand placed = inSlot(slot);
-            boolean isAmongUserFiles = placed.folder() != null && !placed.folder().isOwn();
+            boolean isAmongUserFiles =
+                    placed.folder() != null && !placed.folder().isOwn();
             try (OutputSender sender = mode == OutputMode.GROUPED
                     ? null
                     : OutputSender.start(this, run, placed.settings().streams())) {

@@ -95,7 +95,9 @@ public final class OutputPrinter {
         ShellCommand.Result result = done.result();
         onRun(output, done.run(), !result.isReused());
         output.result = result;
-        hold(output, BYTES_PER_COMMAND + output.command.line().length() + bytesOf(result.out()) + bytesOf(result.err()));
+        hold(
+                output,
+                BYTES_PER_COMMAND + output.command.line().length() + bytesOf(result.out()) + bytesOf(result.err()));
         printDue(output);
     }
 
@@ -169,7 +171,8 @@ public final class OutputPrinter {
         PrintStream to = stream == 0 ? System.out : System.err;
         if (tag != null) {
             String text = tag.expand(output.command.arguments(), output.command.number());
-            byte[] prefix = ShellText.encode(Template.inSlot(text, requireNonNull(output.run).slot()) + "\t");
+            byte[] prefix = ShellText.encode(
+                    Template.inSlot(text, requireNonNull(output.run).slot()) + "\t");
             var out = new BufferedOutputStream(to);
             for (int last = '\n', next = in.read(); next >= 0; last = next, next = in.read()) {
                 if (lineEnds.indexOf(last) >= 0) {

@@ -42,7 +42,8 @@ final class OutputSender implements AutoCloseable {
             while (streams != null && !isClosed) {
                 boolean hasSent = false;
                 for (int stream = 0; stream < sent.length; stream++) {
-                    hasSent |= sendNext(stream, new File(streams, List.of("out", "err").get(stream)));
+                    hasSent |= sendNext(
+                            stream, new File(streams, List.of("out", "err").get(stream)));
                 }
                 LockSupport.parkNanos(hasSent ? 0 : PAUSE_NANOS);
             }
@@ -73,7 +74,9 @@ final class OutputSender implements AutoCloseable {
     private void send(int stream, byte[] bytes) {
         var chunk = new OutputChunk();
         chunk.run = run.id();
-        while (bytes.length > 0 && !isClosed && space.readIfExists(chunk, Duration.ZERO).isPresent()) {
+        while (bytes.length > 0
+                && !isClosed
+                && space.readIfExists(chunk, Duration.ZERO).isPresent()) {
             LockSupport.parkNanos(PAUSE_NANOS);
         }
         chunk.number = task.command().number();

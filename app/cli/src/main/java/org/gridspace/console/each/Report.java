@@ -33,9 +33,7 @@ public final class Report implements AutoCloseable {
     /** Starts the job log. */
     void open() throws IOException {
         boolean appends = jobLog != null && jobLog.startsWith("+");
-        log = jobLog == null || logsToOutput
-                ? null
-                : new FileOutputStream(jobLog.substring(appends ? 1 : 0), appends);
+        log = jobLog == null || logsToOutput ? null : new FileOutputStream(jobLog.substring(appends ? 1 : 0), appends);
         if (!appends) {
             writeLog("Seq\tHost\tStarttime\tJobRuntime\tSend\tReceive\tExitval\tSignal\tCommand\n");
         }

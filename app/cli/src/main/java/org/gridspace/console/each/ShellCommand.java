@@ -45,8 +45,7 @@ record ShellCommand(
             long timeoutMillis,
             Map<String, String> variables,
             long delayMillis,
-            @Nullable String streams)
-            implements Serializable {
+            @Nullable String streams) implements Serializable {
         Settings(int attempts, long timeoutMillis, Map<String, String> variables) {
             this(attempts, timeoutMillis, variables, 0, null);
         }

@@ -126,7 +126,9 @@ public final class Template {
     }
 
     private String repeat(String text, int programEnd, List<String> arguments, long number) {
-        return context == null || arguments.isEmpty() || !ALL_ARGUMENTS.matcher(text).find()
+        return context == null
+                        || arguments.isEmpty()
+                        || !ALL_ARGUMENTS.matcher(text).find()
                 ? fill(text, programEnd, arguments, arguments, number)
                 : arguments.stream()
                         .map(one -> fill(text, programEnd, arguments, List.of(one), number))

@@ -56,8 +56,7 @@ class NewProjectIT {
         try (Stream<Path> libraries = Files.list(project.resolve("target/lib"))) {
             assertThat(libraries.map(each -> each.getFileName().toString()))
                     .anyMatch(name -> name.startsWith("gridspace-river-"))
-                    .noneMatch(
-                            name -> name.matches("(asm|kryo|jsk|reggie|mahalo|outrigger)-.*")) // bundled in our jars
+                    .noneMatch(name -> name.matches("(asm|kryo|jsk|reggie|mahalo|outrigger)-.*")) // bundled in our jars
                     .noneMatch(name -> name.startsWith("junit"));
         }
     }
@@ -72,10 +71,20 @@ class NewProjectIT {
         Matcher command = Pattern.compile("mvn test -Dtest='(.*#chargesEachTime)' (-D\\S+)")
                 .matcher(all);
         assertThat(command.find()).as(all).isTrue();
-        Matcher failure = Pattern.compile("With the fault seed .* but was: <\\d+>").matcher(all);
+        Matcher failure =
+                Pattern.compile("With the fault seed .* but was: <\\d+>").matcher(all);
         assertThat(failure.find()).as(all).isTrue();
 
-        assertThat(run(1, project, "mvn", "-B", "-ntp", repository, "test", "-Dtest=" + command.group(1), command.group(2)))
+        assertThat(run(
+                        1,
+                        project,
+                        "mvn",
+                        "-B",
+                        "-ntp",
+                        repository,
+                        "test",
+                        "-Dtest=" + command.group(1),
+                        command.group(2)))
                 .contains("Tests run: 1, Failures: 1", failure.group());
     }
 

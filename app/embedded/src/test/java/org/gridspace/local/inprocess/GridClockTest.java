@@ -58,7 +58,8 @@ class GridClockTest {
     }
 
     @GridTest
-    void advance_toJustBeforeTheDueTime_letsRealTimeReleaseTheEntry(TypedSpace space, GridClock clock) throws Exception {
+    void advance_toJustBeforeTheDueTime_letsRealTimeReleaseTheEntry(TypedSpace space, GridClock clock)
+            throws Exception {
         space.writeAfter(new Note("a"), ofDays(1), FOREVER);
 
         clock.advance(ofDays(1).minusMillis(50));

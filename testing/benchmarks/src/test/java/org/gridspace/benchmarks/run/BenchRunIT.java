@@ -91,7 +91,8 @@ class BenchRunIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"replicated", "durable-latency", "idle", "restart", "failover", "garbage", "encrypted", "history"})
+            strings = {"replicated", "durable-latency", "idle", "restart", "failover", "garbage", "encrypted", "history"
+            })
     void run_ofRowsWithServersOfTheirOwn_measuresAllAndLeavesNoProcess(String row) throws Exception {
         String table = run(row, Set.of(), 1);
         assertThat(table).containsPattern("(?m)^\\S.*, .*  -?[0-9]").doesNotContain("not available");
