@@ -15,6 +15,7 @@ import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
@@ -51,7 +52,11 @@ class EngineClaimTest extends EngineScenario {
     }
 
     private void release(AttemptedEntry claim, Kind kind, long delay) {
-        assertThat(ask(n -> new ClaimRequest.Release(n, claim.transaction(), kind, delay, "because")))
+        release(claim, kind, delay, "because");
+    }
+
+    private void release(AttemptedEntry claim, Kind kind, long delay, String reason) {
+        assertThat(ask(n -> new ClaimRequest.Release(n, claim.transaction(), kind, delay, reason)))
                 .isEqualTo(new Outcome.Done());
     }
 
@@ -131,6 +136,30 @@ class EngineClaimTest extends EngineScenario {
         apply(new IdempotentCommand.AbandonSession(session));
         session = open(3, 10_000);
         assertThat(claimOne().failedAttempts()).isZero();
+    }
+
+    private String reasonOf(long id) {
+        return engine.state().store().attempts().get(id).reason();
+    }
+
+    @Test
+    void postponements_afterAFailure_keepItsReasonAndAddOnlyTheLatest() {
+        long id = writeAfter(0, FOREVER, "a");
+        release(claimOne(), Kind.FAILED_WITH_DELAY, 0, "no tax office");
+        release(claimOne(), Kind.POSTPONED, 0, "the space is full");
+        release(claimOne(), Kind.POSTPONED, 0, "no worker");
+        assertThat(reasonOf(id)).isEqualTo("no tax office; then postponed: no worker");
+
+        apply(new IdempotentCommand.CutShort(0, false, claimOne().transaction()));
+        assertThat(reasonOf(id)).endsWith("aborted its claim; before that: no tax office");
+    }
+
+    @Test
+    void postponement_withTwoLongReasons_keepsTheStartOfEach() {
+        long id = writeAfter(0, FOREVER, "a");
+        release(claimOne(), Kind.FAILED_WITH_DELAY, 0, "f".repeat(RequestLimits.REASON_CHARS));
+        release(claimOne(), Kind.POSTPONED, 0, "p".repeat(RequestLimits.REASON_CHARS));
+        assertThat(reasonOf(id)).hasSize(RequestLimits.REASON_CHARS).contains("f".repeat(400), "p".repeat(400));
     }
 
     @Test

@@ -129,7 +129,7 @@ final class ReferenceClaims {
         Item item = space.items.get(deal.claimed);
         String reason = cause;
         if (item != null && item.failures > 0) {
-            reason = item.reason.startsWith(cause) ? item.reason : cause + "; before that: " + item.reason;
+            reason = item.failure.startsWith(cause) ? item.failure : cause + "; before that: " + item.failure;
         }
         decide(deal, Kind.FAILED, 0, reason.length() > 1024 ? reason.substring(0, 1024) : reason);
     }
@@ -139,7 +139,9 @@ final class ReferenceClaims {
         if (item == null) {
             return;
         }
-        item.reason = reason;
+        item.failure = kind == Kind.POSTPONED ? item.failure : reason;
+        boolean keepsFailure = kind == Kind.POSTPONED && item.failures > 0;
+        item.reason = keepsFailure ? item.failure + "; then postponed: " + reason : reason;
         item.failures += kind == Kind.POSTPONED ? 0 : 1;
         boolean dies = kind == Kind.REJECTED || kind != Kind.POSTPONED && item.failures >= deal.retry.attempts();
         long due = dies ? DEAD : space.later(kind == Kind.FAILED ? backoff(deal.retry, item) : delay);

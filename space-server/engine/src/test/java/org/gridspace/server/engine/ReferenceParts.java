@@ -32,6 +32,7 @@ final class ReferenceParts {
         long end;
         int failures;
         String reason = "";
+        String failure = "";
         long due; // while the entry is absent; Long.MAX_VALUE if it is dead
 
         @Nullable

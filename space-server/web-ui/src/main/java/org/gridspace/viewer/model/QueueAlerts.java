@@ -69,12 +69,14 @@ final class QueueAlerts {
             return Optional.empty();
         }
         String program = ClientName.Parsed.parse(worst.client()).program();
+        String[] reasons = worst.reason().split(QueueFigures.Failure.THEN_POSTPONED, 2);
+        String postponed = reasons.length == 1 ? "" : " It was then postponed: " + quoted(reasons[1]) + ".";
         return Optional.of(new Alert(
                 WARN,
                 state.name() + " #" + worst.entry() + " keeps returning: it was taken " + count(worst.count())
                         + " times, and never finished.",
                 "The last attempt" + (program.isEmpty() ? "" : ", by " + shown(program) + ",") + " ended with: "
-                        + quoted(worst.reason()) + ". Correct the entry or the program that takes it.",
+                        + quoted(reasons[0]) + ". Correct the entry or the program that takes it." + postponed,
                 "entries/#" + worst.entry()));
     }
 

@@ -1,7 +1,9 @@
 package org.gridspace.server.engine.entries;
 
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import org.gridspace.insight.QueueFigures;
 import org.gridspace.server.engine.command.SpaceTime;
+import org.gridspace.vocabulary.RequestLimits;
 
 /**
  * Stores the failed attempts and the due times of entries. Only entries that have failed or are delayed have a row, so the
@@ -35,6 +37,24 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
         /** Returns the due time for a delay, which is finite even if the delay is not. */
         public static long dueAfter(long nowMillis, long delayMillis) {
             return delayMillis == 0 ? READY : Math.min(DEAD - 1, SpaceTime.after(nowMillis, delayMillis));
+        }
+
+        /** Returns the reason for the last failed attempt, without that for a later postponement. */
+        public String failure() {
+            int end = reason.indexOf(QueueFigures.Failure.THEN_POSTPONED, 1);
+            return end < 0 ? reason : reason.substring(0, end);
+        }
+
+        /** Returns the reason after a postponement. It keeps the last failure, and shortens both parts to fit. */
+        public String postponedFor(String cause) {
+            if (failedAttempts == 0) {
+                return cause;
+            }
+            String failure = failure();
+            String later = QueueFigures.Failure.THEN_POSTPONED + cause;
+            later = later.substring(0, Math.min(later.length(), RequestLimits.REASON_CHARS / 2));
+            return failure.substring(0, Math.min(failure.length(), RequestLimits.REASON_CHARS - later.length()))
+                    + later;
         }
 
         public boolean isReady() {

@@ -103,7 +103,9 @@ final class QueueInspector {
         int count = (int) Math.min(Integer.MAX_VALUE, (long) row.count() + attempts.failedAttempts());
         Failure failure;
         if (attempts.failedAttempts() > 0) {
-            failure = new Failure(id, count, shortened(attempts.reason()), "");
+            String last = attempts.failure();
+            String postponement = attempts.reason().substring(last.length());
+            failure = new Failure(id, count, shortened(last) + shortened(postponement), "");
         } else if (store.held().contains(id) || nowMillis - row.atMillis() < RETURN_MILLIS) {
             failure = new Failure(id, count, row.cause(), metadata.nameOf(row.session()));
         } else {

@@ -60,7 +60,8 @@ public final class Transaction extends EntryLockOwner {
                 return new AttemptTable.Row(failed, reason, AttemptTable.Row.DEAD);
             }
             long delay = kind == ClaimRequest.Release.Kind.FAILED ? retry.delayMillis(failed, entryId) : delayMillis;
-            return new AttemptTable.Row(failed, reason, AttemptTable.Row.dueAfter(nowMillis, delay));
+            return new AttemptTable.Row(
+                    failed, counts ? reason : before.postponedFor(reason), AttemptTable.Row.dueAfter(nowMillis, delay));
         }
     }
 

@@ -83,13 +83,13 @@ public final class HistoryRecorder {
     }
 
     /** Records the release of a claim, which leaves its entry in the given state. */
-    void released(long id, Transaction claim, ClaimRequest.Release.Kind how, AttemptTable.Row row) {
+    void released(long id, Transaction claim, ClaimRequest.Release.Kind how, String reason, AttemptTable.Row row) {
         Story.Kind kind = switch (how) {
             case FAILED, FAILED_WITH_DELAY -> Story.Kind.FAILED;
             case POSTPONED -> Story.Kind.POSTPONED;
             case REJECTED -> Story.Kind.REJECTED;
         };
-        append(kind, id, actor, claim, row.isDelayed() ? row.dueMillis() - context.nowMillis() : 0, row.reason());
+        append(kind, id, actor, claim, row.isDelayed() ? row.dueMillis() - context.nowMillis() : 0, reason);
         if (row.isDead()) {
             append(Story.Kind.DEAD, id, 0, claim, 0, "");
         }

@@ -164,7 +164,7 @@ public final class TerminationHandler {
     void failClaim(Transaction transaction, String cause) {
         Transaction.Claim claim = transaction.claim();
         if (claim != null) {
-            String before = store.attempts().get(claim.entryId()).reason();
+            String before = store.attempts().get(claim.entryId()).failure();
             String reason =
                     before.startsWith(cause) ? before : before.isEmpty() ? cause : cause + "; before that: " + before;
             releaseClaim(
@@ -186,7 +186,7 @@ public final class TerminationHandler {
         if (!row.isReady()) {
             matcher.beforeRemoval(id);
         }
-        history.released(id, transaction, kind, row);
+        history.released(id, transaction, kind, reason, row);
         store.setAttempts(id, row);
     }
 
