@@ -91,7 +91,7 @@
           page('Overview', 'home', space, ''),
           page('Entries', 'entries', space, 'entries', figures?.entries),
           page('History', 'history', space, 'history'),
-          page('Waits', 'waits', space, 'waits', figures?.hopeless || figures?.waits, Boolean(figures?.hopeless)),
+          page('Waits', 'waits', space, 'waits', figures?.hopeless || figures?.userWaits, Boolean(figures?.hopeless)),
         ];
   });
   let pages: Page[] = $derived([...gridPages, ...spacePages]);

@@ -6,6 +6,12 @@ const MOST: number = 768;
 const AGAIN: number = 2000;
 const MISSING: Shown = { text: '', kind: 'missing', whole: true, bytes: 0, line: '', parts: [] };
 
+/** The latest state of an entry. It has no line if it is gone. */
+export interface Latest {
+  entry: number;
+  line: Line | undefined;
+}
+
 /**
  * A sliding window over the entries of a space, ordered by ID. It grows at the end that the user scrolls to and is
  * trimmed at the other end, so its cost does not depend on the number of entries. If few entries match, the space
@@ -65,6 +71,13 @@ export class Rows {
     this.atStart = false;
     this.atEnd = true;
     await this.up();
+  }
+
+  /** Updates the state of one row, or removes the row if its entry is gone. */
+  update({ entry, line }: Latest): void {
+    this.lines = this.lines.flatMap((old) =>
+      old.entry !== entry ? [old] : line ? [{ ...line, values: old.values }] : [],
+    );
   }
 
   #restart(beyond: number): void {

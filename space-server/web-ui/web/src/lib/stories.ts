@@ -1,7 +1,7 @@
 import { post } from './api';
 import { address } from './place.svelte';
 import type { Shown, Test } from './types';
-import { lagOf, moment } from './words';
+import { lagOf, moment, quotedBlank } from './words';
 
 export interface StoryLine {
   /** 0 if the time is unknown. */
@@ -45,7 +45,7 @@ export function reach(of: Stories): string {
 
 /** Returns the text of a value that is not withheld. */
 export function textOf(value: Shown): string {
-  return value.kind === 'null' ? 'null' : value.line || value.text + (value.whole ? '' : '…');
+  return value.kind === 'null' ? 'null' : quotedBlank(value) || value.line || value.text + (value.whole ? '' : '…');
 }
 
 const COMPARISONS: Record<string, string> = {

@@ -23,6 +23,7 @@ export interface Figures {
   diskSize: number;
   clients: number;
   waits: number;
+  userWaits: number;
   hopeless: number;
   /** The number of blocked requests whose wait has not been proven to be normal. */
   doubtful: number;
@@ -198,6 +199,7 @@ export interface WaitLine {
   leftMillis: number;
   level: Level;
   says: string;
+  internal: boolean;
 }
 
 export interface Near {

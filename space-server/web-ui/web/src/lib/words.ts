@@ -1,4 +1,4 @@
-import type { Holder } from './types';
+import type { Holder, Shown } from './types';
 
 const numbers: Intl.NumberFormat = new Intl.NumberFormat('en-GB', { maximumFractionDigits: 0 });
 
@@ -87,6 +87,11 @@ export function lagOf(spaceNow: number): number {
 export function moment(millis: number): string {
   const date: Date = new Date(millis);
   return (date.getFullYear() === new Date().getFullYear() ? moments : momentsWithYear).format(date);
+}
+
+/** Returns a string in quotes if it is empty or only white space. Returns nothing for any other value. */
+export function quotedBlank(value: Shown): string {
+  return value.kind === 'string' && value.whole && value.text.trim() === '' ? JSON.stringify(value.text) : '';
 }
 
 /** Returns the process and machine of a client, for display after its name. */

@@ -4,7 +4,8 @@
   import { ANY, type ClassRow, rowsOf } from '../lib/classes';
   import { command } from '../lib/commands.svelte';
   import { address, adjust, place } from '../lib/place.svelte';
-  import type { FieldName, Filter, Line, Overview, Test } from '../lib/types';
+  import type { Latest } from '../lib/rows.svelte';
+  import type { FieldName, Filter, Overview, Test } from '../lib/types';
   import { count } from '../lib/words';
   import ClassList from '../parts/ClassList.svelte';
   import EntryDetail from '../parts/EntryDetail.svelte';
@@ -35,6 +36,8 @@
   let fields: FieldName[] = $state.raw([]);
   /** The entry that the user has written last. The table reloads when it changes. */
   let written: number = $state(0);
+  /** The state of the entry in the panel, which the table must not contradict. */
+  let latest: Latest = $state.raw({ entry: 0, line: undefined });
 
   $effect(() => {
     const wanted: string = place().filter;
@@ -72,8 +75,10 @@
     adjust({ filter: kept });
   }
 
-  function found(line: Line): void {
-    if (place().detail === '' && place().entry === line.entry) {
+  function found(state: Latest): void {
+    latest = state;
+    const { line } = state;
+    if (line && place().detail === '' && place().entry === line.entry) {
       const versions: number = rows.filter((row) => row.className === line.className).length;
       adjust({ detail: line.className, type: versions > 1 ? line.type : 0 });
     }
@@ -116,6 +121,7 @@
               total={here?.entries ?? 0}
               {away}
               {written}
+              {latest}
               {chosen}
               choose={(entry) => adjust({ entry })}
               learn={(known) => (fields = known)}

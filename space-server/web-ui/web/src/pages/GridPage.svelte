@@ -31,7 +31,9 @@
     if (loading) {
       return { level: '', says: `Loading ${loading.name} …` };
     }
-    const waiting = grid.jobs.find((job) => job.state === 'open' && job.verdict.cause !== 'running');
+    const waiting = grid.jobs.find(
+      (job) => job.state === 'open' && job.verdict.cause !== 'running' && job.verdict.cause !== 'master-gone',
+    );
     if (waiting) {
       return { level: '', says: `The job “${waiting.name}” is waiting.`, evidence: waiting.verdict.says };
     }
@@ -95,6 +97,9 @@
                     {worker.state === 'working' && worker.busy > 0 ? `${worker.busy} of ${worker.slots}` : worker.state}
                   </small>
                 </span>
+                {#if grid.workers.some((other) => other !== worker && other.machine === worker.machine)}
+                  <small class="cut">{[worker.owner, worker.process].filter(Boolean).join(', process ')}</small>
+                {/if}
                 <Slots {worker} />
               </a>
             {/each}

@@ -18,6 +18,8 @@
   let asking: boolean = $state(false);
   let chosen = $derived(Number(place().detail) || 0);
   let shown = $derived(waits?.find((wait) => wait.number === chosen) ?? null);
+  /** The grid's own requests come last, unless something is wrong with them. */
+  let firstRoutine = $derived(waits?.find((wait) => wait.internal && (wait.level === '' || wait.level === 'ok')));
   /** The ID of the first matching entry that is held, or 0. */
   let held = $derived(verdict?.level === 'warn' ? (verdict.nearest.find((near) => near.entry > 0)?.entry ?? 0) : 0);
 
@@ -67,6 +69,7 @@
         <p class="hint">Loading …</p>
       {:else}
         {#each waits as wait (wait.number)}
+          {#if wait === firstRoutine}<h2>Internal to the grid</h2>{/if}
           <a
             class="wait"
             href={address(space, 'waits', wait.number)}
@@ -132,6 +135,13 @@
   .list {
     overflow: auto;
     border-right: 1px solid var(--line);
+  }
+  h2 {
+    margin: 0;
+    padding: 20px 18px 4px;
+    color: var(--faint);
+    font-size: 11.5px;
+    font-weight: 500;
   }
   .wait {
     display: grid;

@@ -1,8 +1,9 @@
 <script lang="ts">
   import { get, of, post } from '../lib/api';
   import { closedByEscape } from '../lib/keys';
+  import type { Latest } from '../lib/rows.svelte';
   import type { Line, Listing } from '../lib/types';
-  import { bytes, lagOf, moment, time } from '../lib/words';
+  import { bytes, lagOf, moment, quotedBlank, time } from '../lib/words';
   import Ask from './Ask.svelte';
   import EntryEditor from './EntryEditor.svelte';
   import EntryStory from './EntryStory.svelte';
@@ -16,7 +17,7 @@
     now: number;
     unlocked: boolean;
     /** Called with the entry whenever it has been loaded. */
-    found: (line: Line) => void;
+    found: (latest: Latest) => void;
     /** Called with the ID of the replacement or copy that the user has written. */
     written: (entry: number) => void;
     close: () => void;
@@ -44,9 +45,7 @@
         (answer): void => {
           listing = answer;
           problem = '';
-          if (answer.lines[0]) {
-            found(answer.lines[0]);
-          }
+          found({ entry, line: answer.lines[0] });
         },
         (e: Error): void => {
           problem = stop.signal.aborted ? problem : e.message;
@@ -88,10 +87,9 @@
         <span class="dim">{field.name}<br /><small>{field.declared}</small></span>
         <span class="text">
           {#if !value || value.kind === 'null'}<span class="faint">null</span>
-          {:else if value.kind === 'string' && value.text === ''}<span class="faint">empty text</span>
           {:else}
             {#if value.parts.length > 0}<PartLines parts={value.parts} />
-            {:else}<bdi>{value.line || value.text}</bdi>{/if}
+            {:else}<bdi>{quotedBlank(value) || value.line || value.text}</bdi>{/if}
             {#if value.kind === 'bytes' && value.bytes > 60 && !broken.includes(i)}
               <img
                 src={of(space, `/entries/${entry}/${field.place}/image`)}

@@ -8,9 +8,9 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import { isForPage } from '../lib/keys';
-  import { Rows } from '../lib/rows.svelte';
+  import { type Latest, Rows } from '../lib/rows.svelte';
   import type { FieldName, Filter, Line, Shown } from '../lib/types';
-  import { bytes, count, moment, time } from '../lib/words';
+  import { bytes, count, moment, quotedBlank, time } from '../lib/words';
   import ColumnChooser from './ColumnChooser.svelte';
 
   interface Props {
@@ -23,11 +23,12 @@
     away: boolean;
     /** A number whose change reloads the table. */
     written: number;
+    latest: Latest;
     chosen: number;
     choose: (entry: number) => void;
     learn: (fields: FieldName[]) => void;
   }
-  let { space, filter, last, now, total, away, written, chosen, choose, learn }: Props = $props();
+  let { space, filter, last, now, total, away, written, latest, chosen, choose, learn }: Props = $props();
 
   const ROW: number = 32;
   const HEAD: number = 30;
@@ -59,8 +60,16 @@
     const fresh: Rows = new Rows(space, filter);
     rows = fresh;
     top = 0;
-    void fresh.from(untrack(() => chosen) || 1);
+    void fresh.from(untrack(() => chosen) || 1).then(async (): Promise<void> => {
+      if (!fresh.atStart && !fresh.problem) {
+        shift(await fresh.up()); // a short list cannot be scrolled to load the older entries
+      }
+    });
     return (): void => fresh.close();
+  });
+  $effect((): void => {
+    const state: Latest = latest;
+    untrack((): void => rows.update(state));
   });
   let wasAway: boolean = false;
   $effect(() => {
@@ -134,7 +143,9 @@
       const at: number = Date.parse(value.text);
       return Number.isNaN(at) ? value.text : moment(at);
     }
-    return value.line || (value.whole || value.kind === 'string' ? value.text : bytes(value.bytes));
+    return (
+      quotedBlank(value) || value.line || (value.whole || value.kind === 'string' ? value.text : bytes(value.bytes))
+    );
   }
 
   function isNumber(value: Shown): boolean {

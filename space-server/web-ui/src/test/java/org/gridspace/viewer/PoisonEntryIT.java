@@ -13,6 +13,7 @@ import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.job.ControlEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -115,6 +116,7 @@ class PoisonEntryIT {
             assertThat(shipped).hasSize(2).endsWith(new Order("A-1007", 40, null, State.PAID));
             follow();
             search();
+            listWaits();
         }
     }
 
@@ -130,6 +132,7 @@ class PoisonEntryIT {
 
         chromium.await(".group a", "#2").click();
         chromium.await("aside .value", "-40");
+        chromium.await("aside .value", "\"\"");
         chromium.await("aside .story li", "failed 3 times, last with");
         assertReadable();
     }
@@ -139,7 +142,7 @@ class PoisonEntryIT {
         chromium.await("details button", "Show all").click();
         chromium.until("the year of the date, and the last column", () -> {
             String line = chromium.driver().findElement(By.cssSelector(".line")).getDomProperty("textContent");
-            return line.contains("1970") && line.contains("OPEN");
+            return line.contains("1970") && line.contains("\"\"") && line.contains("OPEN");
         });
     }
 
@@ -163,6 +166,7 @@ class PoisonEntryIT {
     private void follow() throws Exception {
         chromium.await("aside .story li", "written in the console, replacing Order 2");
         chromium.await("aside .story li", "which wrote Shipment");
+        chromium.await(".line", "delayed");
         assertReadable();
 
         chromium.await("aside .story a", "Shipment").click();
@@ -174,6 +178,13 @@ class PoisonEntryIT {
         chromium.await("aside .value", MARKUP);
         chromium.driver().navigate().refresh();
         chromium.await(".line", "delayed"); // the table is not empty, although no order follows the chosen one
+    }
+
+    private void listWaits() throws Exception {
+        remote.client().take(new ControlEntry(), Long.MAX_VALUE);
+        chromium.await(".nav", "Waits").click();
+        chromium.await(".list h2 + .wait", "ControlEntry");
+        chromium.await(".wait:first-child", "Order");
     }
 
     private void search() throws Exception {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
@@ -97,6 +98,14 @@ final class BlockedRequestMonitor {
 
     List<BlockedRequestSummary> lines() {
         return lines;
+    }
+
+    /** Returns the number of requests in the lines that meet a condition. */
+    int count(Predicate<BlockedRequestSummary> condition) {
+        return lines.stream()
+                .filter(condition)
+                .mapToInt(BlockedRequestSummary::count)
+                .sum();
     }
 
     void refresh(SpaceClient space, Answer.Figures figures) throws Exception {

@@ -150,7 +150,7 @@ final class JobExplainer {
         return work.ofAll(work.ended()) + (work.ended() == 1 ? " has" : " have");
     }
 
-    private static JobVerdict masterGone(JobFindings job, JobStatus status) {
+    private JobVerdict masterGone(JobFindings job, JobStatus status) {
         String evidence = "According to its last report, " + progress(status) + " ended.";
         if (!job.isMasterGone()) {
             return new JobVerdict(
@@ -167,6 +167,15 @@ final class JobExplainer {
                 JobInspector.shown(name.machine()),
                 "",
                 false);
+        if (space.isRestarted(status)) {
+            boolean usesWorkers = job.isOpen() && status.unfinished() > 0;
+            return new JobVerdict(
+                    JobVerdict.MASTER_GONE,
+                    usesWorkers ? WARN : OK,
+                    "The program " + master.says() + ", has gone, and a newer job has replaced this one.",
+                    evidence,
+                    usesWorkers ? "Cancel this job to free the workers at once." : "");
+        }
         return new JobVerdict(
                 JobVerdict.MASTER_GONE,
                 BAD,

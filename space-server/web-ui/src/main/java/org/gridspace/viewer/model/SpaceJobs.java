@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.gridspace.client.session.ClientName;
 import org.gridspace.job.QueuedTaskEntry;
 
 /** The jobs, task leases and sessions that one poll has found in a space. Immutable. */
@@ -56,6 +57,18 @@ public final class SpaceJobs {
     /** Returns whether any job is open. */
     boolean hasOpenJobs() {
         return jobs.stream().anyMatch(JobFindings::isOpen);
+    }
+
+    /** Returns whether another process of a job's program has started a job of the same name since its last report. */
+    boolean isRestarted(JobStatus job) {
+        String program = ClientName.Parsed.parse(job.client()).program();
+        return jobs.stream()
+                .map(JobFindings::status)
+                .anyMatch(other -> other != null
+                        && other.name().equals(job.name())
+                        && other.sinceMillis() > Math.max(job.sinceMillis(), job.writtenMillis())
+                        && !other.client().equals(job.client())
+                        && ClientName.Parsed.parse(other.client()).program().equals(program));
     }
 
     /** Returns the tasks that a worker has leased in the given spaces. */

@@ -71,7 +71,8 @@ public record SpaceOverview(
      * @param diskSize the size of that disk, or 0 for an in-memory space
      * @param clients the number of open sessions
      * @param waits the number of blocked requests
-     * @param hopeless how many of them cannot be served in the current state
+     * @param userWaits how many of them are listed, and are not routine requests of the grid itself
+     * @param hopeless how many blocked requests cannot be served in the current state
      * @param doubtful how many might never be served: the hopeless ones, and older ones that are not fully analyzed
      * @param transactions the number of open transactions
      * @param locks the number of locks that are held or awaited
@@ -89,6 +90,7 @@ public record SpaceOverview(
             long diskSize,
             int clients,
             int waits,
+            int userWaits,
             int hopeless,
             int doubtful,
             int transactions,

@@ -290,7 +290,7 @@ public final class SpacePoller implements AutoCloseable {
 
     private SpaceOverview nothing(
             List<SpaceOverview.Alert> alerts, List<SpaceOverview.Host> itsHosts, long awayMillis, boolean isLoading) {
-        var figures = new SpaceOverview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        var figures = new SpaceOverview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         return new SpaceOverview(
                 name,
                 System.currentTimeMillis(),
@@ -387,10 +387,6 @@ public final class SpacePoller implements AutoCloseable {
 
     private SpaceOverview.Figures sums(Answer.Figures figures, List<SpaceOverview.ClassFigures> classes) {
         OperationRateMeter.Rates rates = rateMeter.all();
-        int hopeless = waits.lines().stream()
-                .filter(line -> line.level().equals(WaitDiagnosis.BAD))
-                .mapToInt(BlockedRequestSummary::count)
-                .sum();
         return new SpaceOverview.Figures(
                 classes.stream().mapToLong(SpaceOverview.ClassFigures::entries).sum(),
                 classes.stream().mapToLong(SpaceOverview.ClassFigures::bytes).sum(),
@@ -404,7 +400,8 @@ public final class SpacePoller implements AutoCloseable {
                 figures.diskSize(),
                 figures.clients(),
                 figures.waits(),
-                hopeless,
+                waits.count(line -> !BlockedRequestSummary.isRoutine(line)),
+                waits.count(line -> line.level().equals(WaitDiagnosis.BAD)),
                 Math.min(waits.doubtful(), figures.waits()),
                 figures.transactions(),
                 figures.locks());

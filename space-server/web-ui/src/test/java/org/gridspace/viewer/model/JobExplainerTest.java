@@ -156,6 +156,35 @@ class JobExplainerTest {
                 .containsExactly(JobVerdict.SPACE_UNREACHABLE, JobVerdict.MASTER_GONE);
     }
 
+    /** Returns the alerts for “render”, whose master last reported at time 50 and is gone, and another job. */
+    private List<SpaceOverview.Alert> alertsBeside(String state, String name, String client, long sinceMillis) {
+        var last = new JobStatus("render", "Main 4 oak", 1, -1, false, 10, 2, 0, 0, 17, 50, null);
+        var gone = new JobFindings(UUID.randomUUID(), null, last, state, 1, 1, -1, 0, false, 0, true, false);
+        var status = new JobStatus(name, client, sinceMillis, -1, false, 1, 1, 0, 0, 17, 99, null);
+        var other =
+                new JobFindings(UUID.randomUUID(), null, status, JobSummary.OPEN, 1, -1, -1, 0, false, 0, false, false);
+        return SpaceAlerts.withJobs(List.of(), space("farm", gone, other).unfinished(List.of(worker())));
+    }
+
+    @Test
+    void lostJob_isAnAlertUntilItsProgramHasStartedItAgain() {
+        assertThat(alertsBeside(JobSummary.LOST, "render", "Main 5 oak", 60)).isEmpty();
+        assertThat(alertsBeside(JobSummary.LOST, "render", "Main 5 fir", 60)).isEmpty();
+        assertThat(List.of(
+                        alertsBeside(JobSummary.LOST, "render", "Main 5 oak", 40),
+                        alertsBeside(JobSummary.LOST, "render", "Main 4 oak", 60),
+                        alertsBeside(JobSummary.LOST, "render", "Other 5 oak", 60),
+                        alertsBeside(JobSummary.LOST, "train", "Main 5 oak", 60)))
+                .allSatisfy(alerts -> assertThat(alerts.toString()).contains("Start the program again"));
+    }
+
+    @Test
+    void replacedJob_thatStillHasTasks_onlyNeedsToBeCancelled() {
+        assertThat(alertsBeside(JobSummary.OPEN, "render", "Main 5 oak", 60).toString())
+                .contains("replaced", "Cancel this job")
+                .doesNotContain("again");
+    }
+
     @Test
     void freeSlot_blamesNobody() {
         JobVerdict verdict = verdict(job("render", "ada", 0, 0, LONG), job("mine", "ken", 0, 1, 0));

@@ -63,6 +63,9 @@ class SpacePollerTest {
             assertThat(sight.waits())
                     .extracting(BlockedRequestSummary::isRoutine)
                     .containsExactly(false, true);
+            assertThat(sight.refresh().figures())
+                    .extracting(SpaceOverview.Figures::waits, SpaceOverview.Figures::userWaits)
+                    .containsExactly(2, 1);
         }
     }
 
