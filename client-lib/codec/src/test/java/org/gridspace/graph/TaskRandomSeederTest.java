@@ -39,7 +39,8 @@ class TaskRandomSeederTest {
         String written = (char) (2 * own.length()) + own; // see StringEncoding
         assertThat(stream).contains(written);
 
-        byte[] bytes = stream.replace(written, (char) (2 * name.length()) + name).getBytes(ISO_8859_1);
+        byte[] bytes =
+                stream.replace(written, (char) (2 * name.length()) + name).getBytes(ISO_8859_1);
 
         assertThat(first(bytes, 0)).isEqualTo(source.nextLong());
     }

@@ -77,7 +77,9 @@ final class ExampleRunner {
         var text = new StringWriter();
         boolean isTerminal = ProgressBar.isTerminal();
         var bar = new ProgressBar(
-                isTerminal ? StatusLine.onTerminal() : new StatusLine(line -> err.append(line).flush()),
+                isTerminal
+                        ? StatusLine.onTerminal()
+                        : new StatusLine(line -> err.append(line).flush()),
                 isTerminal,
                 example.name());
         long start = System.nanoTime();

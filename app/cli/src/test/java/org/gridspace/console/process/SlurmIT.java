@@ -142,9 +142,11 @@ class SlurmIT {
 
     /** The command kills its worker, either alone or with the whole allocation. */
     @ParameterizedTest
-    @CsvSource({"scancel -s KILL $SLURM_JOB_ID.0, false", "kill -KILL $(pgrep -u tester -f Launched[W]orkerMain), true"})
+    @CsvSource({"scancel -s KILL $SLURM_JOB_ID.0, false", "kill -KILL $(pgrep -u tester -f Launched[W]orkerMain), true"
+    })
     void threeKills_failACommand_onlyIfTheWorkerDiesAlone(String kill, boolean fails) throws Exception {
-        String command = "echo >> tries$SLURM_JOB_NAME; [ $(ls tries* | wc -l) -gt 3 ] || { " + kill + "; sleep 987; }; :";
+        String command =
+                "echo >> tries$SLURM_JOB_NAME; [ $(ls tries* | wc -l) -gt 3 ] || { " + kill + "; sleep 987; }; :";
         lab.on("m1", "rm -f /home/tester/tries*");
         try (Launched each = lab.gridspace("each", "--ssh", "m1", "--slurm", "-w m2", command, ":::", "a")) {
             assertThat(each.awaitExit(Lab.PATIENCE)).as("%s", each.err()).isEqualTo(fails ? 1 : 0);

@@ -140,10 +140,11 @@ sealed interface Allocator {
         private static final long BYTES_PER_SLOT = 2L << 30;
 
         /** The options that select the cluster, the account and the namespace, which all commands need. */
-        private static final Set<String> SELECTORS = Set.of(("-n --namespace --context --kubeconfig --cluster -s --server"
-                        + " --tls-server-name --certificate-authority --user --as --as-group --as-uid --token --username"
-                        + " --password --client-certificate --client-key --cache-dir")
-                .split(" "));
+        private static final Set<String> SELECTORS =
+                Set.of(("-n --namespace --context --kubeconfig --cluster -s --server"
+                                + " --tls-server-name --certificate-authority --user --as --as-group --as-uid --token --username"
+                                + " --password --client-certificate --client-key --cache-dir")
+                        .split(" "));
 
         /** Meets the standard {@code restricted}, and has the limits that quotas demand. */
         private static final String POD = """
@@ -178,16 +179,21 @@ sealed interface Allocator {
             long bytes = taskBytes == 0 ? slots * BYTES_PER_SLOT : taskBytes / 3 * 4;
             boolean isPrivileged = options.stream().anyMatch(option -> option.matches("--privileged(=true)?"));
             String pod = POD.formatted(
-                    name, "{\"cpu\": \"" + slots + "\", \"memory\": \"" + bytes + "\"}", isPrivileged ? "{}" : UNPRIVILEGED);
-            List<String> run = new ArrayList<>(List.of("kubectl", "run", "worker", "--restart=Never", "--image", image));
+                    name,
+                    "{\"cpu\": \"" + slots + "\", \"memory\": \"" + bytes + "\"}",
+                    isPrivileged ? "{}" : UNPRIVILEGED);
+            List<String> run =
+                    new ArrayList<>(List.of("kubectl", "run", "worker", "--restart=Never", "--image", image));
             run.add("--labels=app.kubernetes.io/name=gridspace");
             run.addAll(options);
             run.addAll(List.of("--override-type=strategic", "--overrides=" + pod, "--dry-run=client", "-ojson"));
             run.addAll(List.of("--command", "--", "sh", "-c", WATCHDOG));
             String patch = value("--overrides")
-                    .map(overrides -> " && gs_pod=$(printf %s \"$gs_pod\" | " + kubectl() + " patch --local -f - -ojson "
-                            + Shell.quote(List.of("--type", value("--override-type").orElse("strategic"), "-p", overrides))
-                            + ")")
+                    .map(overrides ->
+                            " && gs_pod=$(printf %s \"$gs_pod\" | " + kubectl() + " patch --local -f - -ojson "
+                                    + Shell.quote(List.of(
+                                            "--type", value("--override-type").orElse("strategic"), "-p", overrides))
+                                    + ")")
                     .orElse("");
             return """
                     gs_pod=$(%1$s < /dev/null)%2$s && printf %%s "$gs_pod" | %3$s create -f - > /dev/null &&

@@ -67,7 +67,8 @@ final class LoginShell {
      * @param setup the user's commands
      */
     static void enter(Shell shell, List<String> setup) throws IOException {
-        String commands = setup.stream().map(each -> "eval " + Shell.quote(each)).collect(Collectors.joining(" && "));
+        String commands =
+                setup.stream().map(each -> "eval " + Shell.quote(each)).collect(Collectors.joining(" && "));
         shell.run("gs_setup=" + Shell.quote(commands) + " gs_login=" + Shell.quote(LOGIN) + "\n" + START);
         if (shell.answer().equals("FAILED")) {
             throw new WorkerInstaller.Failure(

@@ -29,8 +29,9 @@ final class Logins implements AutoCloseable {
     private static final int MAX_UNEXPLAINED = 3;
 
     private static final long POLL_MILLIS = 200;
-    private static final Pattern REFUSAL = Pattern.compile("Permission denied \\(|Too many authentication failures|Authentication failed"
-            + "|Host key verification failed|Access denied|(?i:password|account) has expired");
+    private static final Pattern REFUSAL =
+            Pattern.compile("Permission denied \\(|Too many authentication failures|Authentication failed"
+                    + "|Host key verification failed|Access denied|(?i:password|account) has expired");
     private static final Pattern PROXY_ENDED = Pattern.compile("_exchange_identification|closed by UNKNOWN");
 
     private final LongSupplier clockMillis;

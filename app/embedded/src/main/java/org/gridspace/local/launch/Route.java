@@ -50,7 +50,10 @@ record Route(List<String> command, List<String> servers, boolean isSsh) {
     /** @param configuration as {@code ssh -G} prints it */
     static Route ssh(String host, String configuration) {
         Map<String, String> settings = new HashMap<>();
-        configuration.lines().map(line -> line.split(" ", 2)).forEach(pair -> settings.put(pair[0], pair[pair.length - 1]));
+        configuration
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .forEach(pair -> settings.put(pair[0], pair[pair.length - 1]));
         List<String> command = new ArrayList<>(List.of("ssh"));
         command.addAll(OPTIONS);
         NEWER_OPTIONS.stream()
@@ -58,9 +61,12 @@ record Route(List<String> command, List<String> servers, boolean isSsh) {
                 .forEach(option -> command.add("-o" + option));
         command.addAll(List.of(host, "sh"));
         String proxy = settings.getOrDefault("proxyjump", settings.getOrDefault("proxycommand", ""));
-        String server = settings.get("user") + "@" + settings.getOrDefault("hostname", host) + ":" + settings.get("port");
+        String server =
+                settings.get("user") + "@" + settings.getOrDefault("hostname", host) + ":" + settings.get("port");
         return new Route(
-                command, proxy.isEmpty() ? List.of(server) : List.of(proxy.split(",", 2)[0], proxy + " " + server), true);
+                command,
+                proxy.isEmpty() ? List.of(server) : List.of(proxy.split(",", 2)[0], proxy + " " + server),
+                true);
     }
 
     /** Returns this route with further options of ssh, which take precedence. */

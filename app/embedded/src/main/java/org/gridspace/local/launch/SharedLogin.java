@@ -78,7 +78,10 @@ final class SharedLogin implements AutoCloseable {
             if (!isOpen) {
                 Files.deleteIfExists(socket);
                 try {
-                    logins.open(route.with("-S", socket.toString(), "-oControlMaster=yes"), line -> false, shell -> master = shell);
+                    logins.open(
+                            route.with("-S", socket.toString(), "-oControlMaster=yes"),
+                            line -> false,
+                            shell -> master = shell);
                 } finally {
                     if (isClosed) {
                         close();

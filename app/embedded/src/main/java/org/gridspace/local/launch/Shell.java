@@ -102,7 +102,8 @@ final class Shell {
         for (String line = readLine(output()); line != null; line = readLine(output())) {
             if (line.startsWith(marker)) {
                 if (!answers.add(line)) {
-                    throw new WorkerInstaller.Failure("the command has started several shells. It must start exactly one");
+                    throw new WorkerInstaller.Failure(
+                            "the command has started several shells. It must start exactly one");
                 }
                 return printable(line.substring(marker.length()));
             }

@@ -21,7 +21,8 @@ record SlurmAllocation(long cores, long memoryBytes, long leftMillis) {
                 Math.max(number(environment, "SLURM_MEM_PER_NODE"), cores * number(environment, "SLURM_MEM_PER_CPU"));
         Matcher memory = MEMORY.matcher(job);
         if (mebibytes == 0 && memory.find()) {
-            mebibytes = (long) Math.scalb(Double.parseDouble(memory.group(1)), 10 * ("KMGTP".indexOf(memory.group(2)) - 1));
+            mebibytes =
+                    (long) Math.scalb(Double.parseDouble(memory.group(1)), 10 * ("KMGTP".indexOf(memory.group(2)) - 1));
         }
         Matcher time = TIME.matcher(job.strip().split(" ", 2)[0]);
         long millis = 0;

@@ -38,7 +38,8 @@ class AllocatorIT {
     }
 
     private void allocate(Allocator allocator, Map<String, String> variables, String... lost) throws IOException {
-        shell = new Shell(List.of("env", "PATH=" + folder + ":" + System.getenv("PATH"), "sh"), variables, line -> false);
+        shell = new Shell(
+                List.of("env", "PATH=" + folder + ":" + System.getenv("PATH"), "sh"), variables, line -> false);
         shell.run(allocator.script("first", List.of(lost)));
         shell.answer();
     }
@@ -72,14 +73,16 @@ class AllocatorIT {
 
         allocate(slurm, Map.of(), "lost");
 
-        await().untilAsserted(() -> assertThat(calls())
-                .contains("scancel " + cluster + " -n lost", "scancel " + cluster + " -n first"));
+        await().untilAsserted(() ->
+                assertThat(calls()).contains("scancel " + cluster + " -n lost", "scancel " + cluster + " -n first"));
         assertThat(slurm.whyWaiting("first")).startsWith("squeue " + cluster + " -h");
     }
 
     @Test
     void kubernetes_usesExecInsteadOfTheLoggedStreams_andDeletesThePodInItsNamespace() throws Exception {
-        standIn("kubectl", "case \" $* \" in *' exec '*) while [ $1 != -- ]; do shift; done; shift; exec \"$@\" ;; esac");
+        standIn(
+                "kubectl",
+                "case \" $* \" in *' exec '*) while [ $1 != -- ]; do shift; done; shift; exec \"$@\" ;; esac");
         var pods = new Allocator.Kubernetes("temurin", List.of("-n", "batch", "--env=A=b", "--token=mock"), 2, 0);
         allocate(pods, Map.of());
 

@@ -120,16 +120,17 @@ class KubernetesIT {
                         kubectl -n strict patch quota all --subresource status --type merge \\
                           -p '{"status":{"hard":{"limits.cpu":"9","limits.memory":"9Gi"},"used":{"limits.cpu":"0","limits.memory":"0"}}}' &&
                         echo '{"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"all"},
-                          "spec":{"limits":[{"type":"Container","default":{"cpu":"500m"}}]}}' | kubectl -n strict apply -f -"""))
-                .contains("limitrange/all created");
+                          "spec":{"limits":[{"type":"Container","default":{"cpu":"500m"}}]}}' | kubectl -n strict apply -f -""")).contains("limitrange/all created");
         String pods = "kubectl -n strict get pods -l app.kubernetes.io/component=launched-worker -o json";
 
-        Shell shell = launch("gridspace-1", "--namespace", "strict", "--env=A=from-option", "--labels=team=x", "--overrides", """
+        Shell shell = launch(
+                "gridspace-1", "--namespace", "strict", "--env=A=from-option", "--labels=team=x", "--overrides", """
                 {"spec":{"nodeSelector":{"pool":"batch"},"containers":[{"name":"worker","resources":{"limits":{"nvidia.com/gpu":1}}}]}}""");
 
         await().untilAsserted(() -> assertThat(run(pods))
                 .as(shell.lastErrors())
-                .contains("\"automountServiceAccountToken\": false", "\"cpu\": \"2\"", "Guaranteed", "eclipse-temurin:21")
+                .contains(
+                        "\"automountServiceAccountToken\": false", "\"cpu\": \"2\"", "Guaranteed", "eclipse-temurin:21")
                 .contains("from-option", "\"team\": \"x\"", "\"pool\": \"batch\"", "nvidia.com/gpu")
                 .doesNotContain("stdin"));
         assertThat(run(new Allocator.Kubernetes("any", List.of("-nstrict"), 1, 0).whyWaiting("gridspace-1")))
@@ -143,8 +144,9 @@ class KubernetesIT {
     @Test
     void podsOwnProcess_outlastsTheWorkersShell_andThenEnds() throws Exception {
         Shell shell = launch("gridspace-3", "-n", "batch");
-        await().until(() -> run("kubectl -n batch get pod gridspace-3 -o 'jsonpath={.spec.containers[0].command[2]}' > own.sh && echo saved")
-                .contains("saved"));
+        await().until(() ->
+                run("kubectl -n batch get pod gridspace-3 -o 'jsonpath={.spec.containers[0].command[2]}' > own.sh && echo saved")
+                        .contains("saved"));
         shell.end(60_000);
         Files.writeString(folder.resolve("pod.sh"), """
                 mkfifo input

@@ -29,7 +29,16 @@ class LoginShellIT {
 
     private void logIn(String account, String path, String... setup) throws IOException {
         shell = new Shell(
-                List.of("setsid", "env", "-i", "-C", home.toString(), "HOME=" + home, "SHELL=" + account, "PATH=" + path, "/bin/sh"),
+                List.of(
+                        "setsid",
+                        "env",
+                        "-i",
+                        "-C",
+                        home.toString(),
+                        "HOME=" + home,
+                        "SHELL=" + account,
+                        "PATH=" + path,
+                        "/bin/sh"),
                 Map.of(),
                 line -> false);
         LoginShell.enter(shell, List.of(setup));
@@ -66,7 +75,8 @@ class LoginShellIT {
             })
     void setup_knowsTheFunctionsOfAnInteractiveShell_whateverTheProfileDoesNext(String end) throws IOException {
         otherShell();
-        Files.writeString(home.resolve(".bashrc"), "case $- in *i*) ;; *) return ;; esac\nconda() { export TOOL=$2; }\n");
+        Files.writeString(
+                home.resolve(".bashrc"), "case $- in *i*) ;; *) return ;; esac\nconda() { export TOOL=$2; }\n");
         Files.writeString(home.resolve(".profile"), ". ~/.bashrc\n" + end + "\n");
 
         logIn("/bin/bash", "/usr/bin:/bin", "conda activate 'a!b' # comment", "ulimit -n 99");

@@ -42,7 +42,9 @@ class LoginsIT {
 
     private Future<Shell> open(String script, String... servers) {
         var route = new Route(
-                List.of("sh", "-c", "cd " + folder + "; echo >> tries; " + script + "; exec sh"), List.of(servers), true);
+                List.of("sh", "-c", "cd " + folder + "; echo >> tries; " + script + "; exec sh"),
+                List.of(servers),
+                true);
         return threads.submit(() -> logins.open(route, line -> false, shells::add));
     }
 

@@ -170,7 +170,8 @@ public final class CrashJournal implements AutoCloseable {
             if (folder != null && OwnFolders.isOwn(folder)) {
                 OwnFolders.find(
                                 folder,
-                                "(" + prefix + ".+|[0-9a-f]{1,8}-" + OwnFolders.UUID + ")\\.(lock|running|crashed|" + ALLOCATION + ")")
+                                "(" + prefix + ".+|[0-9a-f]{1,8}-" + OwnFolders.UUID + ")\\.(lock|running|crashed|"
+                                        + ALLOCATION + ")")
                         .forEach(each -> examine(each, found));
             }
         } catch (RuntimeException e) {

@@ -76,7 +76,9 @@ class CrashJournalTest {
         }
         assertThat(found("boot")).isEmpty();
 
-        Path left = folder.toFile().listFiles((parent, name) -> name.endsWith(".gridspace-1"))[0].toPath();
+        Path left = folder.toFile()
+                .listFiles((parent, name) -> name.endsWith(".gridspace-1"))[0]
+                .toPath();
         Files.move(left, Path.of(left.toString().replace(".gridspace-1", ".running")));
 
         assertThat(found("boot")).containsExactly(new Crash("victim", TASK, true));
