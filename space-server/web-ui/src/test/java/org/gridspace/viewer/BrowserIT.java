@@ -244,12 +244,16 @@ class BrowserIT {
             await("main [role=status]", "Retried 2 of 2");
             await(".group a", "#3").click();
             await(".line", "dead");
-            chromium.until("the older entries too", () -> browser.findElements(By.className("line")).size() == 3);
+            chromium.until(
+                    "the older entries too",
+                    () -> browser.findElements(By.className("line")).size() == 3);
             await("aside", "too late");
             await("aside button", "Remove…").click();
             await("dialog button", "Remove").click();
             await("aside", "no longer exists");
-            chromium.until("a table without it", () -> browser.findElements(By.id("entry-3")).isEmpty());
+            chromium.until(
+                    "a table without it",
+                    () -> browser.findElements(By.id("entry-3")).isEmpty());
             assertThat(remote.typed().contents(invoices)).hasSize(2);
             remote.client().close();
             browser.manage().deleteAllCookies();
