@@ -163,6 +163,11 @@ public final class Onlooker {
         return types;
     }
 
+    /** Like the next method, for a template without comparisons. */
+    public CompletableFuture<SpaceLease> watchPacked(PackedEntry template, long leaseMillis, EventReceiver receiver) {
+        return watchPacked(new PackedTemplate(template), leaseMillis, receiver);
+    }
+
     /** Notifies the receiver of matching entries as they become visible, until the lease ends. */
     public CompletableFuture<SpaceLease> watchPacked(
             PackedTemplate template, long leaseMillis, EventReceiver receiver) {

@@ -192,7 +192,10 @@ class SpaceServerTest {
             await().until(() -> !warnings.isEmpty());
             log.get().rise(FeatureLevel.CONSUMERS);
             await().until(handled::isDone);
-            assertThat(warnings).singleElement().asString().contains(consumer + " waits for an upgrade");
+            assertThat(warnings)
+                    .satisfiesExactly(
+                            first -> assertThat(first).contains(consumer + " waits for an upgrade"),
+                            second -> assertThat(second).isEqualTo(consumer + " continues"));
         } finally {
             logger.removeHandler(handler);
             logger.setLevel(null);
