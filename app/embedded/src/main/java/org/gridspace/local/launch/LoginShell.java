@@ -39,14 +39,15 @@ final class LoginShell {
             }
             {
               shopt -s expand_aliases; enable -n exec
-              alias exec=gs_exec exit=return logout=return
+              gs_how=gs_exec gs_end=return # a function of the profile keeps what an alias stood for
+              alias exec='${gs_how:-exec}' exit='${gs_end:-exit}' logout='${gs_end:-logout}'
               [ ! -r /etc/profile ] || command . /etc/profile
               for gs_file in ${BASH:+.bash_profile .bash_login} .profile; do
                 [ ! -r "$HOME/$gs_file" ] || { command . "$HOME/$gs_file"; break; }
               done
               set +eu
               case ${SHELL##*/} in zsh | fish | *csh | *ksh) gs_adopt '' "$SHELL" -l ;; esac
-              unalias exec exit logout; enable exec; command cd "$gs_folder"
+              unalias exec exit logout; unset gs_how gs_end; enable exec; command cd "$gs_folder"
               IFS=:; gs_lost=
               for gs_file in $gs_path; do case :$PATH: in *:"$gs_file":*) ;; *) gs_lost=$gs_lost$gs_file: ;; esac; done
               unset IFS; PATH=$gs_lost$PATH

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.TreeDeleter;
+import org.gridspace.disk.UserFolder;
 import org.gridspace.grid.ProgressBar;
 import org.gridspace.grid.StatusLine;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Prompter implements AutoCloseable {
     private static final long POLL_MILLIS = 50;
+    private static final String PREFIX = "gridspace-login-";
 
     /** A login keeps the terminal for this long after an answer, because a second factor or a second attempt may follow. */
     private static final long NEXT_QUESTION_MILLIS = 4_000;
@@ -36,7 +38,8 @@ final class Prompter implements AutoCloseable {
               exec printf '\\r\\n%%s\\r\\n' "$1" > /dev/tty
             fi
             [ -n "$dialog" ] || (: < /dev/tty) 2> /dev/null || exit 1
-            trap 'rm -f "$question"; [ -z "$modes" ] || { stty "$modes"; echo; } <> /dev/tty >&0' EXIT
+            discard_typing() { stty -icanon min 0 time 0; cat > /dev/null; stty "$modes"; }
+            trap 'rm -f "$question"; [ -z "$modes" ] || { discard_typing; echo; } <> /dev/tty >&0' EXIT
             trap 'exit 1' HUP INT TERM
             modes=
             : > "$question"
@@ -45,7 +48,7 @@ final class Prompter implements AutoCloseable {
               sleep 0.1
             done
             [ -z "$dialog" ] || { "$own" "$@"; exit; }
-            case $1 in *yes/no* | *"'yes'"*) ;; *) modes=$(stty -g < /dev/tty) && stty -echo < /dev/tty || exit ;; esac
+            case $1 in *yes/no* | *"'yes'"*) ;; *) { modes=$(stty -g) && discard_typing && stty -echo; } < /dev/tty || exit ;; esac
             printf %%s "$1" > /dev/tty
             IFS= read -r answer < /dev/tty && printf '%%s\\n' "$answer"
             """;
@@ -59,13 +62,11 @@ final class Prompter implements AutoCloseable {
             return Map.of();
         }
         try {
-            Path made = Files.createTempDirectory("gridspace-login-").toAbsolutePath();
-            folder = made;
-            String text = SCRIPT.formatted(
-                    ProcessHandle.current().pid(),
-                    Shell.quote(System.getenv().getOrDefault("SSH_ASKPASS", "ssh-askpass")),
-                    Shell.quote(System.getenv().getOrDefault("SSH_ASKPASS_REQUIRE", "")));
-            Path script = Os.setMode(Files.writeString(made.resolve("ask"), text), "rwx------");
+            Path script = writeScript(Files.createTempDirectory(PREFIX));
+            if (!Files.isExecutable(script)) { // the file system is mounted with noexec
+                TreeDeleter.tryDelete(script.resolveSibling(""));
+                script = writeScript(Files.createTempDirectory(Files.createDirectories(UserFolder.cache()), PREFIX));
+            }
             return Files.isExecutable(script)
                     ? Map.of("SSH_ASKPASS", script.toString(), "SSH_ASKPASS_REQUIRE", "force")
                     : Map.of();
@@ -73,6 +74,15 @@ final class Prompter implements AutoCloseable {
             Launch.LOG.log(Level.DEBUG, "Cannot write the script that asks for passwords", e);
             return Map.of();
         }
+    }
+
+    private Path writeScript(Path made) throws IOException {
+        folder = made.toAbsolutePath();
+        String text = SCRIPT.formatted(
+                ProcessHandle.current().pid(),
+                Shell.quote(System.getenv().getOrDefault("SSH_ASKPASS", "ssh-askpass")),
+                Shell.quote(System.getenv().getOrDefault("SSH_ASKPASS_REQUIRE", "")));
+        return Os.setMode(Files.writeString(made.toAbsolutePath().resolve("ask"), text), "rwx------");
     }
 
     /**

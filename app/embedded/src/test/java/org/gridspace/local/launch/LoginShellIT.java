@@ -109,6 +109,15 @@ class LoginShellIT {
     }
 
     @Test
+    void setup_functionOfTheProfileThatExits_endsIt() throws IOException {
+        Files.writeString(home.resolve(".profile"), "die() { exit 1; }\n");
+
+        assertThatThrownBy(() -> logIn("/bin/bash", "/usr/bin:/bin", "die; touch after"))
+                .isInstanceOf(IOException.class);
+        assertThat(home.resolve("after")).doesNotExist();
+    }
+
+    @Test
     void failedSetup_isExplainedByItsOwnError() {
         assertThatThrownBy(() -> logIn("/bin/bash", "/usr/bin:/bin", "echo no such module >&2; false", "true"))
                 .hasMessageContaining("setup command has failed (no such module)");
