@@ -193,7 +193,7 @@ public final class EachCommand extends BaseCommand {
     private boolean isPlain;
 
     @Option(
-            names = {"--will-cite", "--willcite", "--no-notice", "--nonotice", "--nn", "--gnu", "--group", "--cleanup"},
+            names = {"--will-cite", "--willcite", "--no-notice", "--nonotice", "--nn", "--gnu", "--cleanup"},
             hidden = true,
             description = "Accepted without effect. Default: off.")
     @SuppressWarnings("unused") // they ask for what happens anyway
@@ -398,9 +398,18 @@ public final class EachCommand extends BaseCommand {
                 .toArray(String[]::new);
     }
 
+    /** A range of workers grows only while commands wait, so its present slots cannot be the measure. */
     private int runOnLaunched(EachRun run, GridExecutor pool, EmbeddedGrid grid, JobLimit limit) throws IOException {
         try {
-            return run.run(new EachRun.Place(grid, pool, () -> jobsOn(grid.members(), limit), false), showsProgress());
+            return run.run(
+                    new EachRun.Place(
+                            grid,
+                            pool,
+                            () -> launch.isRange() && needsSlots(limit)
+                                    ? limit.of(Math.max(1, ControlGroup.availableProcessors() / cores))
+                                    : jobsOn(grid.members(), limit),
+                            false),
+                    showsProgress());
         } catch (RuntimeException e) { // each machine's reason has been printed
             throw grid.ready().isCompletedExceptionally()
                     ? new IllegalStateException(ProgramGridSelector.NO_WORKER, e)

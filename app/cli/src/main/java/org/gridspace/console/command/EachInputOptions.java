@@ -100,7 +100,8 @@ final class EachInputOptions {
         if (pipesParts) {
             return Inputs.ofParts(filesToCut(lists), block, slots, headerLines);
         } else if (!pipes) {
-            return new ArgumentSources(endsWithNul, links, separator(), header != null).read(files, lists, System.in);
+            return new ArgumentSources(endsWithNul, links, separator(), header != null, columns != null)
+                    .read(files, lists, System.in);
         } else if (!files.isEmpty() || !lists.isEmpty()) {
             throw UsageErrors.of("--pipe with arguments is not supported; to cut a file, use --pipepart");
         }

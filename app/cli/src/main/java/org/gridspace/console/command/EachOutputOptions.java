@@ -44,6 +44,12 @@ final class EachOutputOptions {
             description = "Print each command on standard error when it starts, as --verbose also does. Default: off.")
     private boolean printsCommands;
 
+    @Option(names = "--group", hidden = true, description = "Overrides an earlier -u or --line-buffer. Default: off.")
+    void setGrouped(boolean isGrouped) {
+        isUngrouped &= !isGrouped;
+        buffersLines &= !isGrouped;
+    }
+
     /** @param needsStarts whether the start of each command must be known */
     OutputMode mode(boolean needsStarts) {
         return isUngrouped

@@ -138,6 +138,11 @@ final class LaunchOptions {
         return !hosts.isEmpty() || slurm != null || kubernetes != null || command != null;
     }
 
+    /** Returns whether the number of workers follows the work. */
+    boolean isRange() {
+        return count != null && count.contains("..");
+    }
+
     /** Returns whether a policy file defines what tasks may do. */
     boolean hasPolicy() {
         return policy != null;

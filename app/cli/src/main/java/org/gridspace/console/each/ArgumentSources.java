@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param linksAll whether the lists advance together, and the shorter ones start again
  * @param columns separates the columns of an argument, or is null if it has none
  * @param hasHeader whether each list starts with the names of its columns
+ * @param trims whether white space around a column is removed
  */
 public record ArgumentSources(
-        boolean endsWithNul, boolean linksAll, @Nullable Pattern columns, boolean hasHeader) {
+        boolean endsWithNul, boolean linksAll, @Nullable Pattern columns, boolean hasHeader, boolean trims) {
     private static final Pattern MARGIN = Pattern.compile("^\\s++|\\s++\\z");
 
     /** Returns whether a word starts a list of arguments. */
@@ -89,7 +90,7 @@ public record ArgumentSources(
                         ? arguments
                         : arguments.stream()
                                 .flatMap(row -> Stream.of(columns.split(row, -1)))
-                                .map(cell -> MARGIN.matcher(cell).replaceAll(""))
+                                .map(cell -> trims ? MARGIN.matcher(cell).replaceAll("") : cell)
                                 .toList(),
                 null);
     }

@@ -12,12 +12,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gridspace.cache.CacheSettings;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the result cache what a command depends on, and which of its results to keep. Thread-safe. */
 final class CommandKeys implements CacheSettings.Rules {
+    /** A command can get any slot, so a name with one stands for the files of this many. */
+    private static final int SLOTS_IN_PATHS = 64;
+
     /** Must change whenever stored results must not be reused. Earlier ones held files that their commands had not made. */
     private static final int FORMAT = 2;
 
@@ -87,7 +91,12 @@ final class CommandKeys implements CacheSettings.Rules {
 
     /** Returns the paths that a command, or a function that it calls, may name. */
     static Stream<Path> pathsIn(String line) {
-        return ShellWords.of(ExportedFunctions.withDefinitions(line)).flatMap(CommandKeys::pathOf);
+        String text = ExportedFunctions.withDefinitions(line);
+        return IntStream.rangeClosed(1, text.contains(Template.SLOT) ? SLOTS_IN_PATHS : 1)
+                .boxed()
+                .flatMap(slot -> ShellWords.of(Template.inSlot(text, slot)))
+                .distinct()
+                .flatMap(CommandKeys::pathOf);
     }
 
     private static Stream<Path> pathOf(String name) {

@@ -1,20 +1,25 @@
 package org.gridspace.console.each;
 
 import java.io.File;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.concurrent.TimeoutException;
 import org.gridspace.disk.ProcessTree;
 import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the process of a command. Stateless. */
 final class CommandProcess {
+
+    private static final long END_OF_OUTPUT_SECONDS = 3;
 
     private CommandProcess() {}
 
@@ -27,11 +32,12 @@ final class CommandProcess {
     static int run(ShellCommand command, @Nullable Path directory, Path streams) throws Exception {
         ShellCommand.Settings settings = command.settings();
         GridFile part = command.part();
-        Function<File, ProcessBuilder.Redirect> into =
-                settings.streams() == null ? ProcessBuilder.Redirect::to : ProcessBuilder.Redirect::appendTo;
-        var builder = new ProcessBuilder()
-                .redirectOutput(into.apply(streams.resolve("out").toFile()))
-                .redirectError(into.apply(streams.resolve("err").toFile()));
+        boolean isLive = settings.streams() != null;
+        var builder = new ProcessBuilder();
+        if (!isLive) { // a command can truncate such a file by opening /dev/stdout, which would confuse its reader
+            builder.redirectOutput(streams.resolve("out").toFile())
+                    .redirectError(streams.resolve("err").toFile());
+        }
         Map<String, String> environment = builder.environment();
         settings.variables()
                 .forEach((name, value) -> environment.compute(name, (same, old) -> value.isEmpty() ? null : value));
@@ -40,8 +46,15 @@ final class CommandProcess {
         builder.redirectInput(
                 part == null ? ProcessBuilder.Redirect.from(new File("/dev/null")) : ProcessBuilder.Redirect.PIPE);
         try (InputStream input = part == null ? null : part.open();
+                OutputStream out =
+                        isLive ? new FileOutputStream(streams.resolve("out").toFile(), true) : null;
+                OutputStream err =
+                        isLive ? new FileOutputStream(streams.resolve("err").toFile(), true) : null;
                 ProcessTree tree = ProcessTree.start(builder, command.line())) {
             Process process = tree.shell();
+            List<FutureTask<Long>> copies = out == null || err == null
+                    ? List.of()
+                    : List.of(copy(process.getInputStream(), out), copy(process.getErrorStream(), err));
             FutureTask<Long> feeding = input == null ? null : feed(input, process);
             if (!process.waitFor(
                     settings.timeoutMillis() == 0 ? Integer.MAX_VALUE * 1_000L : settings.timeoutMillis(),
@@ -50,7 +63,24 @@ final class CommandProcess {
             } else if (feeding != null && feeding.isDone()) {
                 feeding.get();
             }
+            for (FutureTask<Long> copy : copies) {
+                await(copy);
+            }
             return process.exitValue();
+        }
+    }
+
+    private static FutureTask<Long> copy(InputStream from, OutputStream to) {
+        var copy = new FutureTask<>(() -> from.transferTo(to));
+        new Thread(copy, "gridspace-each-copy").start(); // It ends with the stream.
+        return copy;
+    }
+
+    private static void await(FutureTask<Long> copy) throws InterruptedException, ExecutionException {
+        try {
+            copy.get(END_OF_OUTPUT_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            return; // the command has left a process behind that keeps the stream open
         }
     }
 

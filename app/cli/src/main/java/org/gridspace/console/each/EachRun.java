@@ -227,16 +227,22 @@ public final class EachRun {
         Query<OutputChunk> chunks = Query.like(template);
         try {
             while (true) {
-                for (OutputChunk chunk : place.grid().typedSpace().takeAll(chunks, MAX_CHUNKS, TypedSpace.FOREVER)) {
-                    onStarted(Objects.requireNonNull(chunk.number), plan.delayMillis());
-                    printer.onChunk(chunk);
+                try {
+                    for (OutputChunk chunk :
+                            place.grid().typedSpace().takeAll(chunks, MAX_CHUNKS, TypedSpace.FOREVER)) {
+                        onStarted(Objects.requireNonNull(chunk.number), plan.delayMillis());
+                        chunk.bytes = plan.mode().isLive() ? chunk.bytes : new byte[0];
+                        printer.onChunk(chunk);
+                    }
+                } catch (GridException e) { // the results contain all output
+                    TimeUnit.SECONDS.sleep(1);
                 }
             }
         } catch (IOException e) {
             isOutputClosed = true;
             closeMapping.run();
-        } catch (InterruptedException | GridException e) {
-            return; // the results contain all output
+        } catch (InterruptedException e) {
+            return; // the run has ended
         }
     }
 

@@ -7,10 +7,14 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import org.gridspace.common.Sha256;
 import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +26,7 @@ public final class OutputPrinter {
     private static final long MAX_HELD_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private static final long BYTES_PER_COMMAND = 1_024;
+    private static final int DIGEST_BYTES = 1 << 16;
 
     private final @Nullable Template tag;
     private final String lineEnds;
@@ -40,6 +45,7 @@ public final class OutputPrinter {
         final EachRun.Started command;
         final List<OutputChunk> chunks = new ArrayList<>();
         final long[] printed = new long[2];
+        final Map<Integer, MessageDigest> digests = new HashMap<>();
         CommandTask.@Nullable Run run;
         ShellCommand.@Nullable Result result;
         long bytes;
@@ -115,6 +121,7 @@ public final class OutputPrinter {
             output.run = run;
             output.chunks.clear();
             Arrays.fill(output.printed, 0);
+            output.digests.clear();
             if (isVerbose && hasRun) {
                 System.err.write(ShellText.encode(output.command.lineIn(run.slot()) + "\n"));
             }
@@ -144,6 +151,9 @@ public final class OutputPrinter {
             if (requireNonNull(chunk.offset) == output.printed[stream]) { // after a gap, the rest waits for the result
                 print(output, stream, new ByteArrayInputStream(requireNonNull(chunk.bytes)));
                 output.printed[stream] += chunk.bytes.length;
+                output.digests
+                        .computeIfAbsent(stream, any -> Sha256.newDigest())
+                        .update(chunk.bytes);
             }
         }
         output.chunks.clear();
@@ -157,14 +167,28 @@ public final class OutputPrinter {
         return result != null;
     }
 
+    /** Chunks are ordinary entries, which other members can write, so they are compared with the result. */
     private void printRest(Pending output, int stream, @Nullable GridFile file) throws IOException {
-        if (file != null) {
-            try (InputStream in = file.open()) {
-                in.skipNBytes(Math.min(file.size(), output.printed[stream]));
-                print(output, stream, in);
+        try (InputStream in = file == null ? InputStream.nullInputStream() : file.open()) {
+            MessageDigest printed = output.digests.get(stream);
+            if (printed != null && !MessageDigest.isEqual(printed.digest(), digestOf(in, output.printed[stream]))) {
+                throw new IllegalStateException(
+                        "the output that was printed while this command ran differs from its result: "
+                                + output.command.line());
             }
+            print(output, stream, in);
+        }
+        if (file != null) {
             file.release();
         }
+    }
+
+    private static byte[] digestOf(InputStream in, long count) throws IOException {
+        MessageDigest digest = Sha256.newDigest();
+        for (long left = count; left > 0; left -= DIGEST_BYTES) {
+            digest.update(in.readNBytes((int) Math.min(left, DIGEST_BYTES)));
+        }
+        return digest.digest();
     }
 
     private void print(Pending output, int stream, InputStream in) throws IOException {

@@ -90,7 +90,7 @@ class ReturnedFilesIT {
         List<String> words =
                 Stream.concat(Stream.of(":::"), Stream.of(arguments)).toList();
         try (var report = new Report(aside.resolve("log").toString(), ":")) {
-            Inputs all = new ArgumentSources(false, false, null, false)
+            Inputs all = new ArgumentSources(false, false, null, false, false)
                     .read(List.of(), words, InputStream.nullInputStream());
             var run = new EachRun(plan, all, report, new OutputPrinter(null, "", false, false));
             try (GridExecutor pool = grid.executor(

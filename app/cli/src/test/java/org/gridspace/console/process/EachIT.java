@@ -39,6 +39,8 @@ class EachIT {
     static Stream<String> scripts() {
         return """
                 each -k echo ::: a b c
+                each --lb 'echo a{} >/dev/stdout; sleep .3; echo second{} >/dev/stdout' ::: 1
+                each --header : printf '[%s]' {f} ::: f 'a '
                 each -k echo {} {.} {/} {//} {/.} {#} ::: a/b.c d.e.f /g .h i/ ''
                 each -k echo {2}-{1.} {-1/} {3} ::: a.x b.y ::: c/d e
                 each -k echo pre{}post ::: a 'b c' ::: d
