@@ -75,7 +75,7 @@ class EachIT {
                 each -k --timeout 1 'echo {}; sleep {}; touch {}' ::: 0 30
                 each -j1 --halt now,fail=1 'touch {}; exit {}' ::: 0 4 5
                 each -j2 --halt now,fail=1 'sleep {1}; touch {1}; exit 7' ::: 0.2 20
-                each -j2 --halt soon,fail=1 'sleep {1}; touch {1}; exit 7' ::: 0 1 2
+                each -j2 --halt soon,fail=1 'touch {1}; until [ -e 1 ]; do sleep 0.05; done; sleep {1}; touch {1}.end; exit 7' ::: 0 1 2
                 each -j1 --halt soon,fail=2 'echo {}; exit {}' ::: 3 0 4 5
                 each -j1 --halt now,success=1 'echo {}; exit {}' ::: 3 0 5
                 each -j1 --halt now,fail=50% exit ::: 3 7 5 0

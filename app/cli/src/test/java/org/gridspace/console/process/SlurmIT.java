@@ -128,7 +128,7 @@ class SlurmIT {
     @ParameterizedTest
     @ValueSource(strings = {"pgrep -x srun", "pgrep --ns $$ --nslist uts -u tester"})
     void killedProcessesOnTheLoginMachine_leaveNoAllocation(String victims) throws Exception {
-        String command = "[ -e killed ] || { touch killed; sleep 987; }; rm killed; echo";
+        String command = "[ -e killed ] || { touch killed; exec sleep 987; }; rm killed; echo";
         try (Launched each = lab.gridspace("each", "--ssh", "m1", "--slurm", "--export=NONE", command, ":::", "a")) {
             await().atMost(Lab.PATIENCE)
                     .until(() -> lab.processes().lines().anyMatch(line -> line.matches("\\S+ +\\S+ +sleep 987")));
