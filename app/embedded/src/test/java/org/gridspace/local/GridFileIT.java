@@ -43,6 +43,17 @@ class GridFileIT {
 
     private record Pair(GridFile file, long length) {}
 
+    private static final class ConversionException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+        private final GridFile input;
+        private final GridFile output;
+
+        ConversionException(GridFile input) {
+            this.input = input;
+            this.output = GridFile.write("output", out -> out.write(noise((int) input.size() + 1)));
+        }
+    }
+
     @BeforeAll
     static void start() {
         grids = Map.of("local", Grid.local(2), "in process", Grid.inProcess());
@@ -280,6 +291,25 @@ class GridFileIT {
             assertThat(small.path()).isEqualTo(copy).hasContent("a");
             small.release();
             assertThat(copy).doesNotExist();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void exception_withFilesOfEverySize_keepsItsClassAndTheirContent(String kind) throws Exception {
+        try (GridExecutor pool = executor(kind)) {
+            for (int size : List.of(10, 65_000, 200_000, 1_000_000, 2 * LARGE)) {
+                GridFile input = GridFile.of(write(size + ".bin", noise(size)));
+
+                assertThatThrownBy(pool.submit(() -> {
+                            throw new ConversionException(input);
+                        })::get)
+                        .cause()
+                        .isInstanceOfSatisfying(ConversionException.class, thrown -> {
+                            assertThat(thrown.input.path()).hasBinaryContent(noise(size));
+                            assertThat(thrown.output.path()).hasBinaryContent(noise(size + 1));
+                        });
+            }
         }
     }
 }

@@ -183,7 +183,8 @@ public final class GridFile implements Serializable {
 
     /**
      * Frees the disk space of a file that a task has returned or that {@link #write} has made, without waiting for the
-     * garbage collector. No unfinished task may need it. Saved copies and the program's own files stay.
+     * garbage collector. No unfinished task may need it, and no equal value may be read afterwards, such as one that a
+     * task has passed back. Saved copies and the program's own files stay.
      */
     public void release() {
         content.release();

@@ -16,8 +16,8 @@ class BoundedByteStream extends ByteArrayOutputStream {
         }
     }
 
-    private final int maxBytes;
     private final String messagePrefix;
+    private int maxBytes;
     private int sentBytes;
 
     BoundedByteStream(int maxBytes, String messagePrefix) {
@@ -36,6 +36,14 @@ class BoundedByteStream extends ByteArrayOutputStream {
     public synchronized void write(byte[] bytes, int offset, int length) {
         check(length);
         super.write(bytes, offset, length);
+    }
+
+    int limit() {
+        return maxBytes;
+    }
+
+    void raiseLimitTo(int bytes) {
+        maxBytes = Math.max(maxBytes, bytes);
     }
 
     private void check(int more) {

@@ -101,11 +101,8 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
     }
 
     private byte @Nullable [] serialize() {
-        BoundedByteStream bytes =
-                new BoundedByteStream(SandboxProcessSettings.MAX_THROWABLE, "the throwable is larger than ");
         try {
-            call.write(thrown, bytes);
-            return bytes.toByteArray();
+            return call.serialize(thrown);
         } catch (Throwable e) { // The throwable cannot be serialized, so only its text is sent.
             return null;
         }

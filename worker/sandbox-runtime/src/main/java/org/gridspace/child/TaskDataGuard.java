@@ -1,5 +1,6 @@
 package org.gridspace.child;
 
+import java.util.function.UnaryOperator;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectStreamClass;
@@ -45,8 +46,8 @@ final class TaskDataGuard implements WriteHooks {
     private final Predicate<Class<?>> program = TaskCodeClasses.program(packages);
     private volatile StaticFieldIndex staticFields;
 
-    /** The thread that is writing an outcome for the program, if any. */
-    private volatile @Nullable Thread returning;
+    /** Replaces the files in the outcome that a thread is writing. */
+    private final ThreadLocal<@Nullable UnaryOperator<FileContent>> files = new ThreadLocal<>();
 
     private TaskDataGuard(JobJar jar, JobClassLoader loader, byte @Nullable [] keys, TaskCodeClasses code) {
         this.loader = loader;
@@ -106,13 +107,13 @@ final class TaskDataGuard implements WriteHooks {
         return allowed.skippedHooks();
     }
 
-    /** Writes the value or the exception of a task. */
-    void writeOutcome(@Nullable Object outcome, OutputStream to, boolean isForProgram) throws IOException {
-        returning = isForProgram ? Thread.currentThread() : null;
+    /** Writes the value or the exception of a task, with the forms that a function returns for its files. */
+    void writeOutcome(@Nullable Object outcome, OutputStream to, UnaryOperator<FileContent> forms) throws IOException {
+        files.set(forms);
         try {
             ObjectGraph.write(outcome, to, this);
         } finally {
-            returning = null;
+            files.set(null);
         }
     }
 
@@ -120,8 +121,9 @@ final class TaskDataGuard implements WriteHooks {
     @Override
     public Object replace(Object object) {
         loader.advisor().onReturned(object);
-        if (Thread.currentThread().equals(returning) && object instanceof FileContent file) {
-            return file.asReturned();
+        if (object instanceof FileContent file) {
+            UnaryOperator<FileContent> forms = files.get();
+            return forms == null ? file : forms.apply(file);
         }
         return object instanceof ReportingProperties properties ? properties.plainCopy() : object;
     }

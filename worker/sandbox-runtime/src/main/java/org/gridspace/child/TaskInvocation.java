@@ -1,5 +1,8 @@
 package org.gridspace.child;
 
+import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.gridspace.task.file.FileContent;
+import java.util.function.UnaryOperator;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.PrivilegedExceptionAction;
@@ -144,17 +147,32 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         throw new ClassCastException("a task must be a Callable or a Runnable");
     }
 
-    /** Serializes the value or the exception of this task. */
-    void write(@Nullable Object value, OutputStream to) throws IOException {
-        write(value, to, loader, !program.isSubtask());
+    /** Serializes the exception of this task. The files inside it count only toward the limit on results. */
+    byte[] serialize(Throwable thrown) throws IOException {
+        var bytes = new BoundedByteStream(SandboxProcessSettings.MAX_THROWABLE, "the throwable is larger than ");
+        int most = Math.min(result.limit(), SandboxProcessSettings.MAX_THROWABLE_WITH_FILES);
+        write(thrown, bytes, loader, file -> {
+            FileContent form = formOf(file);
+            bytes.raiseLimitTo((int) Math.min(most, bytes.limit() + (form.hasBytes() ? form.size() : 0)));
+            return form;
+        });
+        return bytes.toByteArray();
+    }
+
+    private FileContent formOf(FileContent file) {
+        return program.isSubtask() ? file : file.asReturned();
+    }
+
+    private void write(@Nullable Object value, OutputStream to) throws IOException {
+        write(value, to, loader, this::formOf);
     }
 
     /** Serializes an object as a graph with a result header, for a master that has the same classes. */
-    static void write(@Nullable Object value, OutputStream to, JobClassLoader loader, boolean isForProgram)
+    static void write(@Nullable Object value, OutputStream to, JobClassLoader loader, UnaryOperator<FileContent> files)
             throws IOException {
         Privileged.callIo(() -> {
             to.write(ResultHeader.blank());
-            loader.resultHooks().writeOutcome(value, to, isForProgram);
+            loader.resultHooks().writeOutcome(value, to, files);
             return true;
         });
     }

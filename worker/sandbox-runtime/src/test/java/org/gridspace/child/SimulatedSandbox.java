@@ -1,5 +1,6 @@
 package org.gridspace.child;
 
+import org.gridspace.task.file.FileContent;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -54,7 +55,7 @@ final class SimulatedSandbox {
     /** Serializes a value or an exception as the outcome of a task. */
     byte[] serialize(Object outcome) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        TaskInvocation.write(outcome, bytes, loader, true);
+        TaskInvocation.write(outcome, bytes, loader, FileContent::asReturned);
         return bytes.toByteArray();
     }
 

@@ -1,5 +1,7 @@
 package org.gridspace.worker.result;
 
+import org.gridspace.task.file.FileContent;
+import java.nio.charset.StandardCharsets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,6 +69,15 @@ public final class FileUploader {
     /** Spares the finished files, because the task may have passed them on: in its result, an entry or a subtask. */
     public void keep() {
         stored.clear();
+    }
+
+    /** Spares the finished files if a serialized exception holds any file, in which case it names a class for files. */
+    void keepIfUsedBy(byte @Nullable [] exception) {
+        if (exception != null
+                && !stored.isEmpty()
+                && new String(exception, StandardCharsets.ISO_8859_1).contains(FileContent.class.getPackageName())) {
+            keep();
+        }
     }
 
     /** Deletes all other files in the background. */

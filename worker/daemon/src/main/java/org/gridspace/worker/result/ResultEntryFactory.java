@@ -34,6 +34,7 @@ public record ResultEntryFactory(QueuedTaskEntry task, String worker) {
             result.className = threw.className();
             result.stackTrace = threw.stackTrace();
             result.value = threw.serialized();
+            parts.files().keepIfUsedBy(result.value);
             return result;
         }
         var notLoadable = (TaskReply.NotLoadable) reply;

@@ -356,7 +356,7 @@ public final class SandboxProcess implements TaskRunner {
     }
 
     private int longestReply() {
-        return Math.min(context.settings().resultBytes(), SandboxProcessSettings.RESULT_PART_BYTES)
+        return Math.min(context.settings().resultBytes(), SandboxProcessSettings.MAX_THROWABLE_WITH_FILES)
                 + SandboxProcessSettings.FRAME_OVERHEAD_BYTES;
     }
 

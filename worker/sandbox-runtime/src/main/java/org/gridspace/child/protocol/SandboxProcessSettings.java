@@ -37,8 +37,10 @@ public record SandboxProcessSettings(
     public static final int MAX_MESSAGE = 4_096;
     /** Maximum length of a stack trace, in characters. */
     public static final int MAX_TRACE = 32_768;
-    /** Maximum size of a serialized throwable, in bytes. */
+    /** Maximum size of a serialized throwable without the content of its files, in bytes. */
     public static final int MAX_THROWABLE = 65_536;
+    /** Maximum size of a serialized throwable, which must fit into an entry, in bytes. */
+    public static final int MAX_THROWABLE_WITH_FILES = 7 << 20;
     /** The number of bytes that a frame may need in addition to a result. */
     public static final int FRAME_OVERHEAD_BYTES = 4 * (MAX_MESSAGE + MAX_TRACE) + MAX_THROWABLE;
     /** The line on standard error that marks the end of the runtime's own startup output. */
