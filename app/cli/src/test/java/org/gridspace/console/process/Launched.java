@@ -234,13 +234,27 @@ final class Launched implements AutoCloseable {
 
     /** Waits until the process has exited and all its output has been read, and returns the exit code. */
     int awaitExit(Duration atMost) throws InterruptedException {
-        assertThat(process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS))
-                .as("%s ends within %s; it said %s %s", command, atMost, out, err)
-                .isTrue();
+        if (!process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new AssertionError(
+                    command + " has not ended within " + atMost + "; it said " + out + " " + err + "\n" + threadDump());
+        }
         for (Thread reader : readers) {
             reader.join();
         }
         return process.exitValue();
+    }
+
+    private String threadDump() {
+        if (!process.info().command().orElse("").endsWith("java")) {
+            return ""; // the signal of jcmd would end any other program
+        }
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        var dump = new ProcessBuilder("timeout", "60", jcmd, "" + process.pid(), "Thread.print", "-l");
+        try (InputStream text = dump.redirectErrorStream(true).start().getInputStream()) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return "There is no thread dump: " + e;
+        }
     }
 
     List<ProcessHandle> descendants() {
