@@ -26,8 +26,7 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
         extends Spliterators.AbstractSpliterator<GridFuture<T>> {
     private static final long WINDOW_CHECK_SECONDS = 1;
 
-    /** A small task takes up to 4 KiB, including its copies in a space of this process. Such tasks get a quarter of the heap. */
-    private static final int HEAP_BYTES_PER_TASK = 16 << 10;
+    
 
     private final Spliterator<? extends Callable<T>> tasks;
     private final Function<Callable<T>, ExecutorFuture<T>> submission;
@@ -57,7 +56,7 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
             long heapBytes) {
         super(tasks.estimateSize(), NONNULL);
         this.window = window;
-        this.maxPending = heapBytes / HEAP_BYTES_PER_TASK;
+        this.maxPending = heapBytes / TaskWindow.HEAP_BYTES_PER_TASK;
         this.tasks = tasks;
         this.submission = submission;
         this.unsubmitted = new AtomicLong(tasks.getExactSizeIfKnown());

@@ -23,8 +23,11 @@ public final class TaskWindow {
 
     private static final int MAX_TASKS = 1 << 18;
 
-    /** Small tasks are not charged to the memory limit, so they get a quarter of the heap at this size each. */
-    private static final int BYTES_PER_TASK = 2 << 10;
+    /**
+     * Small tasks are not charged to the memory limit. Each takes up to 4 KiB, including its copies in a space of this
+     * process, and together they get a quarter of the heap.
+     */
+    public static final int HEAP_BYTES_PER_TASK = 16 << 10;
 
     private static final Backoff PAUSE_SECONDS = new Backoff(2, 300);
 
@@ -72,7 +75,7 @@ public final class TaskWindow {
 
     private void count(Runnable retry) {
         try {
-            long most = Math.min(MAX_TASKS, Runtime.getRuntime().maxMemory() / 4 / BYTES_PER_TASK);
+            long most = Math.min(MAX_TASKS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_TASK);
             long counted = slots.getAsLong();
             int wanted = (int) Math.min(most, TASKS_PER_SLOT * counted);
             pauseSeconds = PAUSE_SECONDS.after(counted > countedSlots + countedSlots / 4 ? 0 : pauseSeconds);
