@@ -79,7 +79,7 @@ public final class ConsoleServer implements AutoCloseable {
         var metrics = new MetricsRoute(
                 new ScrapeAuthenticator(keys, metricsToken, host, listener.requiresTls()),
                 (scrape, who) -> GridMetrics.report(
-                        scrape, publisher.grid(), () -> api.grid().visibleTo(who)));
+                        scrape, publisher.grid(), api.grid().visibleTo(who)));
         listener.accept(
                 authenticator::login,
                 () -> new ConsoleHandler(authenticator, api, resources, publisher, metrics, workers));

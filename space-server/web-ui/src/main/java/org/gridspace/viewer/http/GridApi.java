@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -53,7 +54,7 @@ final class GridApi {
         if (path.size() > 1 && !path.get(0).equals("jobs")) {
             throw ConsoleApi.notFound();
         }
-        GridOverview view = visibleTo(who);
+        GridOverview view = path.get(0).equals("jobs") ? withJobs(path.size() == 1 ? null : path.get(1), who) : visibleTo(who);
         if (path.size() == 1) {
             return switch (path.get(0)) {
                 case "grid" -> grid(view);
@@ -126,7 +127,7 @@ final class GridApi {
 
     /** Cancels a job on a thread of its own, because that takes seconds if the job's master does not react. */
     CompletableFuture<?> cancel(String id, BrowserLogin who) throws IOException {
-        GridOverview view = visibleTo(who);
+        GridOverview view = withJobs(id, who);
         JobSummary job = job(view, id);
         SpacePoller space = reachable(view, job);
         ConsolePermissions permissions = who.in(space.rights());
@@ -138,15 +139,33 @@ final class GridApi {
                 .thenCompose(done -> done);
     }
 
-    private static JobSummary job(GridOverview view, String id) {
+    /** Returns the visible view, unless it may still lack the job with the given ID, or any job if the ID is null. */
+    private GridOverview withJobs(@Nullable String id, @Nullable BrowserLogin who) {
+        GridOverview whole = monitor.view();
+        GridOverview view = visibleTo(who, whole);
+        if (find(view, id).isPresent()) {
+            return view;
+        } else if (whole.spaces().stream().anyMatch(GridOverview.Space::loading)) {
+            throw new HttpStatusException(
+                    HttpResponseStatus.SERVICE_UNAVAILABLE, "A space has not listed its jobs yet. Try again.");
+        } else if (whole.spaces().isEmpty() && !whole.hasTracker()) {
+            throw new HttpStatusException(
+                    HttpResponseStatus.SERVICE_UNAVAILABLE, "No tracker is responding. Try again, or run `gridspace doctor`.");
+        }
+        return view;
+    }
+
+    private static Optional<JobSummary> find(GridOverview view, @Nullable String id) {
         return view.jobs().stream()
                 .filter(job -> job.job().toString().equalsIgnoreCase(id))
-                .findFirst()
+                .findFirst();
+    }
+
+    private static JobSummary job(GridOverview view, String id) {
+        return find(view, id)
                 .orElseThrow(() -> new HttpStatusException(
                         HttpResponseStatus.NOT_FOUND,
-                        view.spaces().stream().anyMatch(GridOverview.Space::loading)
-                                ? "Loading …"
-                                : "There is no job with that ID. /api/jobs lists the jobs of the last hour."));
+                        "There is no job with that ID. /api/jobs lists the jobs of the last hour."));
     }
 
     private SpacePoller reachable(GridOverview view, JobSummary job) {
@@ -161,7 +180,10 @@ final class GridApi {
      * visible to every member, as they are through the trackers.
      */
     GridOverview visibleTo(@Nullable BrowserLogin who) {
-        GridOverview view = monitor.view();
+        return visibleTo(who, monitor.view());
+    }
+
+    private GridOverview visibleTo(@Nullable BrowserLogin who, GridOverview view) {
         if (who == null || !who.isGuest()) {
             return view;
         }

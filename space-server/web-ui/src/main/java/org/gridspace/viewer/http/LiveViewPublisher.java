@@ -150,6 +150,9 @@ final class LiveViewPublisher implements AutoCloseable {
             throw new HttpStatusException(
                     HttpResponseStatus.NOT_FOUND, "There is no space with that name. The first page lists the spaces.");
         }
+        if (grid.overview(name).isPresent()) { // from a view of the grid, which may be an hour old
+            grid.poller(name).refreshIfDue();
+        }
         return seen.computeIfAbsent(name, fresh -> {
             var made = new WatchedSpace(fresh);
             made.ticking = timer.scheduleWithFixedDelay(made, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);

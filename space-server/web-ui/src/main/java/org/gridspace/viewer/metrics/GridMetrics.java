@@ -1,9 +1,7 @@
 package org.gridspace.viewer.metrics;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.gridspace.viewer.model.GridMonitor;
@@ -15,9 +13,6 @@ import org.gridspace.viewer.timeline.WorkCounts;
 
 /** Reports a whole grid from the console's cached view of it. Stateless. */
 public final class GridMetrics {
-    /** The extra time that a scrape waits for a busy space, compared with a page. Prometheus gives up after ten seconds. */
-    private static final Duration PATIENCE = Duration.ofSeconds(4);
-
     private static final String BAD = "bad";
     private static final String RUNNING = "running";
     private static final String WAITING = "waiting";
@@ -26,13 +21,11 @@ public final class GridMetrics {
     private GridMetrics() {}
 
     /**
-     * Reports the problems, workers, spaces and jobs of a grid. Blocks for at most a few seconds.
+     * Reports the problems, workers, spaces and jobs of a grid.
      *
-     * @param visible supplies the part of the monitor's view that the scraper may see
+     * @param view the part of the monitor's view that the scraper may see
      */
-    public static void report(Scrape scrape, GridMonitor monitor, Supplier<GridOverview> visible) {
-        monitor.awaitPolls(PATIENCE);
-        GridOverview view = visible.get();
+    public static void report(Scrape scrape, GridMonitor monitor, GridOverview view) {
         for (String level : List.of("warn", BAD)) {
             scrape.set(
                     Metric.PROBLEMS, count(view.problems(), each -> each.level().equals(level)), level);

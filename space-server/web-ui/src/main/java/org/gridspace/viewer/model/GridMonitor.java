@@ -42,6 +42,12 @@ public final class GridMonitor implements AutoCloseable {
     /** The multiple of the patience for which a space with a pending answer is shown as loading. */
     private static final int LATE_FACTOR = 5;
 
+    /**
+     * The multiple of the patience that a view waits in addition for a space without a recent answer. A page reports a
+     * silent console after eight seconds, and Prometheus gives up after ten.
+     */
+    private static final int LOADING_FACTOR = 2;
+
     private static final long SLOW_TRACKER_MILLIS = 5_000;
     private static final long EVICTION_MILLIS = 3_600_000;
     private static final long UNWATCHED_EVICTION_MILLIS = 60_000;
@@ -67,12 +73,12 @@ public final class GridMonitor implements AutoCloseable {
     /** The latest listing from the trackers. */
     private record Listing(List<String> spaces, Set<String> unwatched, List<GridWorker> workers, boolean isCurrent) {}
 
-    /** Creates a monitor that waits two seconds for the answers that make up a view. */
+    /** Creates a monitor that waits two seconds for the answers that make up a view, or six for first answers. */
     public GridMonitor(SpaceDirectory directory, JobAdvisor advisor) {
         this(directory, advisor, PATIENCE);
     }
 
-    /** Creates a monitor that waits for the given time for the answers that make up a view. */
+    /** Creates a monitor that waits for the given time for answers, and three times as long for first answers. */
     public GridMonitor(SpaceDirectory directory, JobAdvisor advisor, Duration patience) {
         this.directory = directory;
         this.advisor = advisor;
@@ -93,14 +99,6 @@ public final class GridMonitor implements AutoCloseable {
             latest = view;
         }
         return view.copy();
-    }
-
-    /** Polls the known spaces unless that has just happened, so that the next view does not find a busy space late. */
-    public void awaitPolls(Duration longest) {
-        Listing grid = listed;
-        if (grid != null) {
-            await(shown(grid).stream().map(MonitoredSpace::poll), System.nanoTime() + longest.toNanos());
-        }
     }
 
     /** Returns the last poll of a space, if there has been one. */
@@ -139,7 +137,13 @@ public final class GridMonitor implements AutoCloseable {
                     System.currentTimeMillis(), List.of(GridProblems.NO_TRACKER), List.of(), List.of(), List.of());
         }
         List<MonitoredSpace> shown = shown(grid);
-        await(shown.stream().map(MonitoredSpace::poll), deadline);
+        List<CompletableFuture<?>> polls =
+                shown.stream().<CompletableFuture<?>>map(MonitoredSpace::poll).toList();
+        await(polls.stream(), deadline);
+        if (shown.stream().anyMatch(space -> space.state().isLoading())) {
+            deadline += LOADING_FACTOR * patience.toNanos();
+            await(polls.stream(), deadline);
+        }
         List<State> states = shown.stream().map(MonitoredSpace::state).toList();
         boolean hasTracker = grid.isCurrent && !isTrackerSlow && !lookup.isCompletedExceptionally();
         return compose(grid, states, hasTracker, deadline);

@@ -193,10 +193,11 @@ class GridApiTest {
         assertThat(sampler.get(typed, job, 2).ageMillis()).isZero();
     }
 
-    /** Adds a space that never answers. */
+    /** Adds a space that does not answer until it is released, and then fails. */
     private final class WithHangingSpace implements SpaceDirectory {
         final CompletableFuture<Void> released = new CompletableFuture<>();
         final AtomicInteger attempts = new AtomicInteger();
+        volatile CompletableFuture<?> farmReady = CompletableFuture.completedFuture(null);
 
         @Override
         public List<String> names() {
@@ -206,6 +207,7 @@ class GridApiTest {
         @Override
         public SpaceClient connect(String name) throws IOException {
             if (name.equals("farm")) {
+                farmReady.join();
                 return SpaceClient.connect(space.address());
             }
             attempts.incrementAndGet();
@@ -259,6 +261,45 @@ class GridApiTest {
                             .problems())
                     .anyMatch(problem -> problem.says().contains("attic"));
             assertThat(directory.attempts).hasValue(1);
+        }
+    }
+
+    @Test
+    void firstAnswer_ofASlowSpace_isAwaited() {
+        try (var directory = new WithHangingSpace();
+                var monitor = new GridMonitor(directory, JobAdvisor.NONE)) {
+            directory.released.complete(null);
+            directory.farmReady = new CompletableFuture<>().completeOnTimeout(null, 2_300, TimeUnit.MILLISECONDS);
+
+            assertThat(monitor.view().jobs()).extracting(JobSummary::name).containsExactly("render");
+        }
+    }
+
+    @Test
+    void jobs_whileASpaceIsLoading_areUnavailableInsteadOfMissing() {
+        for (List<String> path : List.of(List.of("jobs"), List.of("jobs", "unknown"))) {
+            try (var directory = new WithHangingSpace();
+                    var monitor = new GridMonitor(directory, JobAdvisor.NONE, PATIENCE)) {
+                directory.released.complete(null);
+                var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
+
+                assertThatThrownBy(() -> api.get(path, Map.of(), null))
+                        .isInstanceOfSatisfying(
+                                HttpStatusException.class,
+                                e -> assertThat(e.status().code()).isEqualTo(503));
+            }
+        }
+    }
+
+    @Test
+    void firstAnswer_aboutASpace_isNotThatOfAnOldViewOfTheGrid() throws Exception {
+        try (var console = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(space), Identity.ANONYMOUS)) {
+            long viewed = get(console, "/api/grid").path("now").asLong();
+            master.write(QueuedTaskEntry.template(job, 1), HOUR).get(30, TimeUnit.SECONDS);
+            await().until(() -> System.currentTimeMillis() > viewed + 1_000); // the lifetime of a poll
+
+            assertThat(get(console, "/api/spaces/farm").at("/figures/entries").asInt())
+                    .isEqualTo(4);
         }
     }
 }
