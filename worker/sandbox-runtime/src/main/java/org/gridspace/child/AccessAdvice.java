@@ -34,6 +34,11 @@ final class AccessAdvice {
                 + remedy(folder, isFolder, "write", isFolder ? "read,write,delete" : "read,write");
     }
 
+    static String readOnlyInput() {
+        return START + "does not let tasks change an input or the path() of a GridFile, and no option allows it."
+                + " Work on a copy, such as file.saveIn(GridFile.tempFolder()), and return it with GridFile.of(copy)";
+    }
+
     private static String remedy(Path path, boolean isFolder, String option, String actions) {
         return " Allow it with LocalOptions.builder()." + option + "(...) or gridspace run --" + option + " " + path
                 + ", or in a worker's policy with: permission java.io.FilePermission \"" + path

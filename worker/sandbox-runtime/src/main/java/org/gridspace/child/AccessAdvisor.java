@@ -53,6 +53,12 @@ final class AccessAdvisor {
 
     private static final String NEVER_GRANTED = "(/dev/shm|/run|/var/run)(/.*)?";
 
+    /** The paths in a worker's folder for inputs, with and without isolation. */
+    private static final String INPUT = "(.*/gridspace-(sandbox|cache)-[^/]+)?/inputs/.+";
+
+    /** The paths in a task's temporary folders, which hold the read-only copies of small files. */
+    private static final String COPY = ".*/files\\d{6,}/.+";
+
     /** The current directory of an isolated process whose tasks have no working directory. */
     private static final String RUNTIME_FOLDER = "/gridspace";
 
@@ -306,13 +312,29 @@ final class AccessAdvisor {
         Use use = message.contains(READ_ONLY) || isOfWriting(cause) ? Use.WRITE : Use.READ;
         if (cause instanceof AccessDeniedException
                 || message.endsWith("(Permission denied)")) { // as for the tasks of root
-            return isIsolated && isGranted(path, use) ? null : denied(path, use);
+            return adviceForMode(path, use);
         }
         return cause instanceof NoSuchFileException
                         || cause instanceof FileNotFoundException
                         || message.contains(READ_ONLY)
                 ? adviceFor(path, use)
                 : null;
+    }
+
+    /** Returns advice for a use that the mode of a file forbids. */
+    private @Nullable String adviceForMode(Path path, Use use) {
+        if ((isInput(path) || matches(path, COPY)) && Files.isReadable(path)) {
+            return AccessAdvice.readOnlyInput();
+        }
+        return isIsolated && isGranted(path, use) ? null : denied(path, use);
+    }
+
+    private boolean isInput(Path path) {
+        return matches(path, INPUT) && isGranted(path, Use.READ);
+    }
+
+    private static boolean matches(Path path, String pattern) {
+        return path.toString().replace(File.separatorChar, '/').matches(pattern);
     }
 
     private static boolean isOfWriting(Throwable failure) {
@@ -327,7 +349,7 @@ final class AccessAdvisor {
         return false;
     }
 
-    private static @Nullable String adviceFor(@Nullable Permission missing) {
+    private @Nullable String adviceFor(@Nullable Permission missing) {
         if (missing instanceof SocketPermission && !missing.getActions().matches(".*(listen|accept).*")) {
             return AccessAdvice.closedAddress(
                     missing.getName().contains(":") ? missing.getName() : missing.getName() + ":PORT");
@@ -369,9 +391,11 @@ final class AccessAdvisor {
                 : AccessAdvice.hidden(folder, true);
     }
 
-    private static String denied(Path path, Use use) {
+    private String denied(Path path, Use use) {
         Path parent = path.getParent();
-        if (path.startsWith(RUNTIME_FOLDER)) {
+        if (use == Use.WRITE && isInput(path)) {
+            return AccessAdvice.readOnlyInput();
+        } else if (path.startsWith(RUNTIME_FOLDER)) {
             return AccessAdvice.withoutWorkingDirectory();
         } else if (path.toString().matches(NEVER_GRANTED)) {
             return AccessAdvice.neverShown(Path.of(path.toString().replaceFirst(NEVER_GRANTED, "$1")));

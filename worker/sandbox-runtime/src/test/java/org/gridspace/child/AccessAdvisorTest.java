@@ -2,6 +2,10 @@ package org.gridspace.child;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.FilePermission;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Permissions;
 import java.util.ArrayList;
@@ -10,6 +14,9 @@ import java.util.UUID;
 import org.gridspace.child.AccessAdvisor.Use;
 import org.gridspace.travel.WarningReceiver;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the advice of a process without OS isolation, whose home folder is its own temporary folder. */
 class AccessAdvisorTest {
@@ -35,5 +42,30 @@ class AccessAdvisorTest {
         advisor.onTaskEnd();
 
         assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/inputs, tempFolder()",
+        "/var/cache/gridspace-cache-0/inputs, tempFolder()",
+        "/srv/inputs, --write /srv/inputs/a"
+    })
+    void write_toAReadOnlyFolder_getsTheAdviceThatHelps(String folder, String remedy) {
+        var permissions = new Permissions();
+        permissions.add(new FilePermission(folder + "/-", "read"));
+
+        new AccessAdvisor(WarningReceiver.showing(warnings::add), permissions)
+                .explain(new AccessDeniedException(folder + "/a/b.txt", null, "Read-only file system"));
+
+        assertThat(warnings).singleElement().asString().contains(remedy);
+    }
+
+    @Test
+    void write_toTheCopyOfASmallInput_isAdvisedToUseAnotherCopy(@TempDir Path scratch) throws IOException {
+        Path copy = Files.createFile(Files.createTempDirectory(scratch, "files").resolve("b.txt"));
+
+        advisor.explain(new AccessDeniedException(copy.toString()));
+
+        assertThat(warnings).singleElement().asString().contains("tempFolder()").doesNotContain("--write");
     }
 }
