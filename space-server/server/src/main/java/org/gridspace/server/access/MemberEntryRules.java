@@ -268,10 +268,15 @@ final class MemberEntryRules implements EntryRules {
         boolean isNeeded = kind == EntryKind.JOB
                 || fields.isOf(QueuedTaskEntry.class) && selectsLeasableTasks(fields)
                 || kind == EntryKind.KEY && fields.has("job") && fields.has("workerKey")
-                || kind == EntryKind.TASK_INPUT
-                        && !caller.heldTasksOfSameJob(fields).isEmpty();
+                || kind == EntryKind.TASK_INPUT && fields.has("job");
         if (!isNeeded || !caller.has(Right.RUN_JOBS)) {
             throw caller.lacks(Right.READ);
+        } else if (kind == EntryKind.TASK_INPUT
+                && caller.heldTasksOfSameJob(fields).isEmpty()) {
+            // Not logged as a denial, because an honest worker's read can arrive just after its lease has ended.
+            throw new AccessRefusedException(
+                    Refusal.DENIED,
+                    caller.member() + " may read the code and commands of a job only while it has leased a task of it");
         }
         return template;
     }

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -541,5 +543,23 @@ class LenderRightsTest extends JobScenario {
                 .asString()
                 .contains("lacks the right 'run-jobs'");
         assertDenied(lender.read(new JobEntry()));
+    }
+
+    @Test
+    void readOfCommands_afterTheLeaseHasEnded_isDeniedWithoutAWarning() throws Exception {
+        long lease = submitAndLease(lender, task(job, 0));
+        assertAccepted(lender.ask(n -> new Request.Abort(n, lease)));
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(SpaceAccessControl.class.getName());
+        log.setFilter(record -> warnings.add(record.getMessage()));
+        try {
+            assertDenied(lender.read(ControlEntry.cancelTask(job, 0)));
+            assertThat(warnings).isEmpty();
+
+            assertDenied(lender.read(tile(job)));
+            assertThat(warnings).singleElement().asString().contains("'read'");
+        } finally {
+            log.setFilter(null);
+        }
     }
 }
