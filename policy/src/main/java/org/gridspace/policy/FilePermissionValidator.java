@@ -179,6 +179,9 @@ final class FilePermissionValidator {
             throw problem(entry, "'" + path + "' is refused: it belongs to a sandbox; grant another path");
         }
         checkHome(entry, path);
+        if (isFromFile()) {
+            checkNotOwnFolders(entry, path);
+        }
         if (writable) {
             checkNotWorkerFiles(entry, path);
             for (String never : READ_ONLY) {
@@ -197,6 +200,56 @@ final class FilePermissionValidator {
     }
 
     /**
+     * Returns false for a generated policy, which has only a name. Such a policy serves only the tasks of the program
+     * that has generated it, whose working directory may well contain Gridspace's folders.
+     */
+    private boolean isFromFile() {
+        try {
+            return new File(file).exists();
+        } catch (SecurityException e) {
+            return false; // this process cannot have read such a file
+        }
+    }
+
+    /** Rejects all access to the folders with credentials, the owner's secret and the data of other jobs. */
+    private void checkNotOwnFolders(ParsedPermission entry, Path path) throws PolicyProblem {
+        List<Path> own = new ArrayList<>(List.of(
+                UserFolder.gridspaceDirectory(),
+                UserFolder.base().resolve(".gridspace"),
+                UserFolder.systemDirectory(),
+                UserFolder.cache()));
+        String keys = System.getProperty("gridspace.keys", System.getenv("GRIDSPACE_KEYS"));
+        if (keys != null && !keys.isEmpty() && !keys.equals("none")) {
+            own.add(Path.of(keys));
+        }
+        for (Path folder : own) {
+            if (overlaps(path, folder)) {
+                throw problem(
+                        entry,
+                        "'" + path + "' is refused: it overlaps with " + folder
+                                + ", where Gridspace keeps credentials or the data of jobs; grant a separate directory");
+            }
+        }
+    }
+
+    /**
+     * Returns whether a path is in or above a place, which need not exist. For a policy file, the links on the way to
+     * the place count too, as do their targets.
+     */
+    private boolean overlaps(Path path, Path place) {
+        Path named = place.toAbsolutePath();
+        List<Path> names = new ArrayList<>(List.of(named));
+        for (Path each = isFromFile() ? named : null; each != null; each = each.getParent()) {
+            try {
+                names.add(each.toRealPath().resolve(each.relativize(named)));
+            } catch (IOException | SecurityException e) {
+                continue; // a parent may still be a link
+            }
+        }
+        return names.stream().map(Path::normalize).anyMatch(name -> name.startsWith(path) || path.startsWith(name));
+    }
+
+    /**
      * Rejects write access to the worker's own code and policy, with which a task could take over the worker at its
      * next start.
      */
@@ -205,13 +258,12 @@ final class FilePermissionValidator {
                 Arrays.asList(System.getProperty("java.class.path", "").split(File.pathSeparator, -1)));
         own.add(System.getProperty("java.home"));
         own.add(System.getProperty("gridspace.sandbox.image", ""));
-        own.add(new File(file).exists() ? file : ""); // a generated policy has only a name
+        own.add(isFromFile() ? file : "");
         own.add(UserFolder.cache().toString()); // runtime images and the code of other jobs
         own.add(UserFolder.systemCache().toString());
         for (String place : own) {
             try {
-                Path used = Path.of(place).toAbsolutePath().normalize();
-                if (!place.isEmpty() && (used.startsWith(path) || path.startsWith(used))) {
+                if (!place.isEmpty() && overlaps(path, Path.of(place))) {
                     throw problem(
                             entry,
                             "writing '" + path

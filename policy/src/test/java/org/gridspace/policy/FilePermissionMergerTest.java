@@ -8,6 +8,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junitpioneer.jupiter.RestoreSystemProperties;
 
 /** Tests how several file permissions are merged. */
 class FilePermissionMergerTest {
@@ -131,5 +134,46 @@ class FilePermissionMergerTest {
             many.append(grant(Files.createDirectory(root.resolve("d" + i)) + "/-", "read"));
         }
         assertRefused(many.toString(), "more than 256 paths");
+    }
+
+    private SandboxProfile readGranting(Path folder) throws Exception {
+        return SandboxProfile.read(
+                Files.writeString(root.resolve("own.policy"), "grant {" + grant(folder + "/-", "read") + "};"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gridspace.home", "gridspace.keys"})
+    @RestoreSystemProperties
+    void read_grantOfAMovedFolderOfGridspace_isRefused(String property) throws Exception {
+        System.setProperty(property, inner.toString());
+        Path link = Files.createSymbolicLink(root.resolve("link"), data);
+        for (Path folder : new Path[] {data, inner, link, Files.createDirectory(inner.resolve("results"))}) {
+            assertThatThrownBy(() -> readGranting(folder)).hasMessageContaining("overlaps with " + inner);
+        }
+        assertThat(readGranting(Files.createDirectory(data.resolve("other"))).paths())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"link", "link/not/yet"})
+    @RestoreSystemProperties
+    void read_grantOfWhereGridspacesFolderLeads_isRefused(String name) throws Exception {
+        Files.createSymbolicLink(root.resolve("link"), inner);
+        System.setProperty("gridspace.home", root.resolve(name).toString());
+        assertThatThrownBy(() -> readGranting(data)).hasMessageContaining("overlaps with " + root.resolve(name));
+    }
+
+    @Test
+    void read_throughALink_refusesWritingThePolicyItself() throws Exception {
+        Path policy = Files.writeString(data.resolve("own.policy"), "grant {" + grant(data + "/-", "write") + "};");
+        Path link = Files.createSymbolicLink(root.resolve("link"), policy);
+        assertThatThrownBy(() -> SandboxProfile.read(link)).hasMessageContaining("the worker's own code or policy");
+    }
+
+    @Test
+    @RestoreSystemProperties
+    void compile_generatedPolicy_mayGrantAFolderAboveGridspaces() throws Exception {
+        System.setProperty("gridspace.home", inner.toString());
+        assertThat(compile(grant(data + "/-", "read")).paths()).hasSize(1);
     }
 }
