@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -168,6 +169,25 @@ class InProcessGridTest {
     void jobSpace_subtasksOfSubtasks_giveTheWhole() throws Exception {
         try (GridExecutor pool = grid.executor("divided")) {
             assertThat(pool.submit(() -> sum(0, 500)).get()).isEqualTo(500 * 499 / 2);
+        }
+    }
+
+    private static final class Solver implements Serializable {
+        private static final long serialVersionUID = 1L;
+
+        transient int visited;
+    }
+
+    @Test
+    void subtask_thatCapturesATransientField_findsItReset() throws Exception {
+        try (GridExecutor pool = grid.executor("transient")) {
+            GridFuture<Integer> visited = pool.submit(() -> {
+                var solver = new Solver();
+                solver.visited = 5;
+                return JobSpace.current().submit(() -> solver.visited).get();
+            });
+
+            assertThat(visited.get()).isZero();
         }
     }
 
