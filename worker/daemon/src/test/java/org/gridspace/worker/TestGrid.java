@@ -174,10 +174,10 @@ final class TestGrid implements AutoCloseable {
      * remove when they notice the end of the job.
      */
     long jobEntries() throws IOException {
-        return countJobEntries(type -> !type.equals(ChunkHolderEntry.class.getName()));
+        return countJobEntries(client(), type -> !type.equals(ChunkHolderEntry.class.getName()));
     }
 
-    private long countJobEntries(Predicate<String> isCounted) throws IOException {
+    static long countJobEntries(SpaceClient client, Predicate<String> isCounted) throws IOException {
         Set<String> keptForUsers = Set.of(
                 StatusEntry.class.getName(),
                 LogEntry.class.getName(),
@@ -185,7 +185,7 @@ final class TestGrid implements AutoCloseable {
                 ElementCountEntry.class.getName(),
                 TimingEntry.class.getName());
         try {
-            return client().census().get(PATIENCE.toSeconds(), TimeUnit.SECONDS).stream()
+            return client.census().get(PATIENCE.toSeconds(), TimeUnit.SECONDS).stream()
                     .filter(line -> line.type().className().startsWith("org.gridspace.job."))
                     .filter(line -> !keptForUsers.contains(line.type().className()))
                     .filter(line -> isCounted.test(line.type().className()))
@@ -198,7 +198,7 @@ final class TestGrid implements AutoCloseable {
 
     /** Waits until only the entries that are kept for users remain. */
     void awaitEmpty() {
-        await().atMost(PATIENCE).until(() -> countJobEntries(type -> true) == 0);
+        await().atMost(PATIENCE).until(() -> countJobEntries(client(), type -> true) == 0);
     }
 
     @Override

@@ -52,11 +52,11 @@ final class QueueDispatch implements TaskDispatch {
     /** The current attempt of each task, by task number. */
     private final Map<Integer, QueuedAttempt> attempts = new ConcurrentHashMap<>();
 
-    private final Set<QueuedAttempt> avoiding = ConcurrentHashMap.newKeySet();
-    private final Set<QueuedAttempt> batches = ConcurrentHashMap.newKeySet();
+    /** The current attempts that are not {@link Kind#SINGLE}, so that periodic checks need not visit all. */
+    private final Set<QueuedAttempt> watched = ConcurrentHashMap.newKeySet();
 
-    /** The tasks that were running when their batch was split, and that only their worker can lease. */
-    private final Set<QueuedAttempt> continued = ConcurrentHashMap.newKeySet();
+    /** The tasks that have not been withdrawn, by number, including those between two attempts. */
+    private final Map<Integer, DispatchedTask> tasksByNumber = new ConcurrentHashMap<>();
 
     /** For each queue, the time of the last result of a retry that avoided a worker. */
     private final Map<String, Long> answeredAtMillis = new ConcurrentHashMap<>();
@@ -86,17 +86,32 @@ final class QueueDispatch implements TaskDispatch {
         this.checkedAtMillis = clock.getAsLong();
     }
 
+    private enum Kind {
+        SINGLE,
+        BATCH,
+        /** A retry that avoids a worker. */
+        AVOIDING,
+        /** The task that was running when its batch was split, and that only its worker can lease. */
+        CONTINUED
+    }
+
+    private Stream<QueuedAttempt> watched(Kind kind) {
+        return watched.stream().filter(attempt -> attempt.kind == kind);
+    }
+
     /** One entry in the queue. */
     private final class QueuedAttempt implements TaskChannel.Listener {
         /** The only task, or the tasks of a batch. */
         final List<TaskRunRequest> orders;
 
+        final Kind kind;
         final TaskRunRequest first;
         final QueuedTaskEntry entry;
         final TaskChannel.Attempt sent;
         final long sinceMillis = clock.getAsLong();
 
-        QueuedAttempt(List<TaskRunRequest> orders, QueuedTaskEntry entry) {
+        QueuedAttempt(Kind kind, List<TaskRunRequest> orders, QueuedTaskEntry entry) {
+            this.kind = kind;
             this.orders = orders;
             this.first = orders.get(0);
             this.entry = entry;
@@ -107,17 +122,13 @@ final class QueueDispatch implements TaskDispatch {
             return String.valueOf(entry.queue);
         }
 
-        boolean isBatch() {
-            return orders.size() > 1;
-        }
-
         /** Makes this the current attempt of its tasks. The first task goes last, because {@link #end} checks it. */
         void begin() {
+            if (kind != Kind.SINGLE) {
+                watched.add(this);
+            }
             for (int i = orders.size() - 1; i >= 0; i--) {
                 attempts.put(orders.get(i).number(), this);
-            }
-            if (isBatch()) {
-                batches.add(this);
             }
         }
 
@@ -126,9 +137,7 @@ final class QueueDispatch implements TaskDispatch {
             boolean wasCurrent = attempts.remove(first.number(), this);
             if (wasCurrent) {
                 orders.forEach(order -> attempts.remove(order.number(), this));
-                avoiding.remove(this);
-                batches.remove(this);
-                continued.remove(this);
+                watched.remove(this);
                 sent.close();
             }
             return wasCurrent;
@@ -143,7 +152,11 @@ final class QueueDispatch implements TaskDispatch {
 
         @Override
         public void onDropped() {
-            recalled(this, true);
+            if (kind != Kind.CONTINUED) {
+                recalled(this, true);
+            } else if (end()) { // its worker may still be waiting for the entry
+                threads.execute(() -> continueAlone(queue(), first));
+            }
         }
 
         @Override
@@ -156,6 +169,7 @@ final class QueueDispatch implements TaskDispatch {
 
     @Override
     public void submit(TaskRunRequest order) {
+        tasksByNumber.put(order.number(), order.task());
         if (order.isFirst()) {
             batcher.add(order);
             return;
@@ -179,26 +193,25 @@ final class QueueDispatch implements TaskDispatch {
     }
 
     private void send(TaskRunRequest order) {
-        send(new QueuedAttempt(List.of(order), order.task().newAttempt(queueFor(order), "")));
+        send(new QueuedAttempt(Kind.SINGLE, List.of(order), order.task().newAttempt(queueFor(order), "")));
     }
 
     private void sendAvoiding(TaskRunRequest order, String queue) {
-        var attempt = new QueuedAttempt(List.of(order), order.task().newAttempt(queue, order.failedAt()));
-        avoiding.add(attempt);
-        send(attempt);
+        send(new QueuedAttempt(Kind.AVOIDING, List.of(order), order.task().newAttempt(queue, order.failedAt())));
     }
 
     private void send(List<TaskRunRequest> orders) {
         TaskRunRequest first = orders.get(0);
-        if (orders.size() == 1) {
-            send(first);
-            return;
-        }
         List<byte[]> tasks = new ArrayList<>(orders.size());
         for (TaskRunRequest order : orders) {
-            tasks.add(Objects.requireNonNull(Objects.requireNonNull(order.task().batchableEntry()).task));
+            QueuedTaskEntry entry = order.task().batchableEntry(); // a crash report may have just ruled out batches
+            if (entry == null || orders.size() == 1) {
+                orders.forEach(this::send);
+                return;
+            }
+            tasks.add(Objects.requireNonNull(entry.task));
         }
-        send(new QueuedAttempt(orders, first.task().newBatchAttempt(queueFor(first), tasks)));
+        send(new QueuedAttempt(Kind.BATCH, orders, first.task().newBatchAttempt(queueFor(first), tasks)));
     }
 
     private void send(QueuedAttempt attempt) {
@@ -215,6 +228,7 @@ final class QueueDispatch implements TaskDispatch {
         List<TaskRunRequest> firstAttempts = new ArrayList<>();
         for (TaskRunRequest order : orders) {
             if (order.task().isDone()) {
+                tasksByNumber.remove(order.number()); // it may have been withdrawn before it was submitted
                 order.task().withdrawn();
             } else if (order.isFirst()) {
                 firstAttempts.add(order);
@@ -227,11 +241,11 @@ final class QueueDispatch implements TaskDispatch {
 
     @Override
     public void tick() {
-        continued.forEach(this::resendWhenReturned); // in case the connection was lost
+        watched(Kind.CONTINUED).forEach(this::resendWhenReturned); // in case the connection was lost
         long now = clock.getAsLong();
-        if (now - checkedAtMillis >= CHECK_MILLIS && !avoiding.isEmpty()) {
+        if (now - checkedAtMillis >= CHECK_MILLIS && watched(Kind.AVOIDING).findAny().isPresent()) {
             checkedAtMillis = now;
-            threads.execute(() -> avoiding.forEach(attempt -> reconsider(attempt, now)));
+            threads.execute(() -> watched(Kind.AVOIDING).forEach(attempt -> reconsider(attempt, now)));
         }
     }
 
@@ -255,6 +269,7 @@ final class QueueDispatch implements TaskDispatch {
     /** A running task stays unfinished until its result arrives, or until its worker dies and it can be taken back. */
     @Override
     public void withdraw(DispatchedTask task, boolean stops) {
+        tasksByNumber.remove(task.number());
         if (stops) {
             task.requestStop(); // before the lookup, because a task has no attempt while its batch is being split
         }
@@ -267,7 +282,7 @@ final class QueueDispatch implements TaskDispatch {
                 return;
             }
             resendWhenReturned(attempt);
-            if (stops && !attempt.isBatch()) {
+            if (stops && attempt.kind != Kind.BATCH) {
                 attempt.sent.stop();
             }
         });
@@ -275,10 +290,7 @@ final class QueueDispatch implements TaskDispatch {
 
     @Override
     public @Nullable DispatchedTask find(int number) {
-        QueuedAttempt attempt = attempts.get(number);
-        return attempt == null
-                ? null
-                : attempt.orders.get(number - attempt.first.number()).task();
+        return tasksByNumber.get(number);
     }
 
     @Override
@@ -315,7 +327,7 @@ final class QueueDispatch implements TaskDispatch {
         List<TaskRunRequest> unstarted = batcher.drain();
         unstarted.addAll(recall(attempts.values().stream()
                 .distinct()
-                .filter(attempt -> attempt.first.isFirst() && !continued.contains(attempt))
+                .filter(attempt -> attempt.first.isFirst() && attempt.kind != Kind.CONTINUED)
                 .filter(attempt -> attempt.orders.stream().anyMatch(order -> isChosen.test(order.number())))));
         resend(unstarted.stream()
                 .filter(order -> !isChosen.test(order.number()))
@@ -343,7 +355,7 @@ final class QueueDispatch implements TaskDispatch {
     @Override
     public Runnable onResult(TaskResultEntry result) {
         QueuedAttempt attempt = result.number == null ? null : attempts.get(result.number);
-        if (attempt != null && avoiding.contains(attempt)) {
+        if (attempt != null && attempt.kind == Kind.AVOIDING) {
             answeredAtMillis.put(attempt.queue(), clock.getAsLong());
         }
         if (attempt == null
@@ -353,7 +365,7 @@ final class QueueDispatch implements TaskDispatch {
             return () -> context.discard(result);
         }
         long now = System.nanoTime();
-        if (attempt.isBatch()) {
+        if (attempt.kind == Kind.BATCH) {
             BatchResult parts = BatchResult.of(result, attempt.orders.size());
             return parts == null ? () -> sendEachAlone(attempt, result) : onBatchResult(attempt, result, parts, now);
         }
@@ -378,7 +390,7 @@ final class QueueDispatch implements TaskDispatch {
         return () -> {
             List<TaskRunRequest> rest = batch.orders.subList(results.size(), batch.orders.size());
             if (parts.isSplit()) {
-                continueAlone(batch, rest.get(0));
+                continueAlone(TaskBatch.continuationQueue(batch.entry), rest.get(0));
                 int alone = Math.min(rest.size(), 1 + ALONE_AFTER_SPLIT);
                 rest.subList(1, alone).forEach(this::send);
                 resend(rest.subList(alone, rest.size()));
@@ -396,10 +408,9 @@ final class QueueDispatch implements TaskDispatch {
      * Gives the running task of a split batch an entry of its own. The worker's take is already waiting for it, so the
      * master's take gets the entry only if that worker is gone.
      */
-    private void continueAlone(QueuedAttempt batch, TaskRunRequest order) {
-        QueuedTaskEntry entry = order.task().newAttempt(TaskBatch.continuationQueue(batch.entry), "");
-        var attempt = new QueuedAttempt(List.of(order), entry);
-        continued.add(attempt);
+    private void continueAlone(String queue, TaskRunRequest order) {
+        QueuedTaskEntry entry = order.task().newAttempt(queue, "");
+        var attempt = new QueuedAttempt(Kind.CONTINUED, List.of(order), entry);
         attempt.begin();
         attempt.sent.send(attempt);
         resendWhenReturned(attempt);
@@ -412,7 +423,7 @@ final class QueueDispatch implements TaskDispatch {
     private void record(int tasks, long nanos, boolean isCutShort) {
         int before = batcher.limit();
         batcher.record(tasks, nanos, isCutShort);
-        if (batcher.limit() < before && !batches.isEmpty() && !isDividing.getAndSet(true)) {
+        if (batcher.limit() < before && !watched.isEmpty() && !isDividing.getAndSet(true)) {
             threads.execute(() -> {
                 List<TaskRunRequest> orders = recall(oversized());
                 isDividing.set(false);
@@ -423,7 +434,7 @@ final class QueueDispatch implements TaskDispatch {
 
     private Stream<QueuedAttempt> oversized() {
         int most = OVERSIZE_FACTOR * batcher.limit();
-        return batches.stream().filter(batch -> batch.orders.size() > most);
+        return watched(Kind.BATCH).filter(batch -> batch.orders.size() > most);
     }
 
     private void read(TaskRunRequest order, TaskResultEntry result, boolean isTrusted, long arrivedNanos) {

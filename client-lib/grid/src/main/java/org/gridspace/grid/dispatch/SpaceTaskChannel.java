@@ -15,6 +15,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskLease;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.vocabulary.DualClockTime;
@@ -94,9 +95,43 @@ final class SpaceTaskChannel implements TaskChannel {
         open.forEach(WrittenAttempt::remove);
     }
 
+    /** The master's knowledge of an attempt's entry. */
+    private enum State {
+        NEW,
+        /** The space has not confirmed the write. */
+        SENT,
+        /** The entry is queued or with a worker, and its lease is renewed. */
+        STORED,
+        /** A renewal has not found the entry, so the master looks for its result. */
+        MISSING,
+        /** The space cannot have the entry, because of an outage. The attempt is dropped afterwards. */
+        ABSENT,
+        CLOSED;
+
+        boolean mayFollow(State previous) {
+            return switch (this) {
+                case NEW -> false;
+                case SENT -> previous == NEW;
+                case STORED -> previous == SENT;
+                case MISSING -> previous == STORED || previous == MISSING;
+                case ABSENT, CLOSED -> previous != CLOSED;
+            };
+        }
+    }
+
+    private static boolean isPending(@Nullable PendingMatch<?> take) {
+        return take != null && !take.future().isDone();
+    }
+
     private final class WrittenAttempt implements Attempt {
         private final QueuedTaskEntry entry;
         private final int number;
+
+        /** Undoes the attempt's requests when it completes, outside the lock. */
+        private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
+
+        @GuardedBy("this")
+        private State state = State.NEW;
 
         @GuardedBy("this")
         private @Nullable Listener listener;
@@ -104,14 +139,9 @@ final class SpaceTaskChannel implements TaskChannel {
         @GuardedBy("this")
         private @Nullable SpaceLease lease;
 
+        /** The time of the next renewal, or of the next search for the result. */
         @GuardedBy("this")
-        private @Nullable DualClockTime leasedAt;
-
-        @GuardedBy("this")
-        private long renewalNanos;
-
-        @GuardedBy("this")
-        private @Nullable DualClockTime missingSince;
+        private @Nullable DualClockTime dueAt;
 
         @GuardedBy("this")
         private @Nullable PendingMatch<?> pendingRecall;
@@ -119,10 +149,6 @@ final class SpaceTaskChannel implements TaskChannel {
         @GuardedBy("this")
         private @Nullable CompletableFuture<SpaceLease> stopRequest;
 
-        @GuardedBy("this")
-        private boolean isClosed;
-
-        /** The client through which the entry was sent; null if it has certainly not reached a space. */
         @GuardedBy("this")
         private @Nullable SpaceClient sentThrough;
 
@@ -149,16 +175,23 @@ final class SpaceTaskChannel implements TaskChannel {
             this.number = Objects.requireNonNull(entry.number);
         }
 
+        /** Changes the state if that is allowed. A late answer of the space thus has no effect. */
+        private synchronized boolean enter(State next) {
+            boolean isAllowed = next.mayFollow(state);
+            state = isAllowed ? next : state;
+            return isAllowed;
+        }
+
         @Override
         public void send(Listener to) {
             SpaceLink link = links.get();
             synchronized (this) {
                 listener = to;
                 examinedOn = link;
-                sentThrough = link == null ? null : link.client();
-            }
-            if (link == null) {
-                return;
+                if (!enter(link == null ? State.ABSENT : State.SENT) || link == null) {
+                    return;
+                }
+                sentThrough = link.client();
             }
             QueuedTaskEntry sent = localTasks.store(entry, to::onDropped);
             if (!open.contains(this)) { // it was closed before it had a file
@@ -179,13 +212,15 @@ final class SpaceTaskChannel implements TaskChannel {
         }
 
         private synchronized void notWritten(Throwable failure) {
-            sentThrough = SpaceLink.wasNeverSent(failure) ? null : sentThrough;
+            if (SpaceLink.wasNeverSent(failure)) {
+                enter(State.ABSENT);
+            }
             doubt();
         }
 
         /** Makes the next {@link #recover} find out whether the entry is in the space. */
         synchronized void doubt() {
-            if (listener != null) {
+            if (state != State.NEW) {
                 needsReclaim = true;
                 examinedOn = null;
             }
@@ -197,13 +232,12 @@ final class SpaceTaskChannel implements TaskChannel {
             boolean isAbsent;
             synchronized (this) {
                 waiting = listener;
-                if (waiting == null || isClosed || examinedOn == link || links.get() != link) {
+                if (waiting == null || state == State.CLOSED || examinedOn == link || links.get() != link) {
                     return;
                 }
                 examinedOn = link;
                 mayBeDropped = true;
-                isAbsent = sentThrough != link.client();
-                lease = isAbsent ? null : lease;
+                isAbsent = isAbsent(link) && enter(State.ABSENT);
             }
             if (isAbsent) {
                 waiting.onDropped();
@@ -217,14 +251,13 @@ final class SpaceTaskChannel implements TaskChannel {
         private void reclaim(SpaceLink link, Listener waiting) {
             PendingMatch<QueuedTaskEntry> take;
             synchronized (this) {
-                if (isClosed || !needsReclaim || pendingReclaim != null) {
+                if (state == State.CLOSED || !needsReclaim || isPending(pendingReclaim)) {
                     return;
                 }
-                take = link.client().takeIfExists(template(), Long.MAX_VALUE);
+                take = untilClosed(link.client().takeIfExists(template(), Long.MAX_VALUE));
                 pendingReclaim = take;
             }
             take.future().whenComplete((found, failure) -> {
-                reclaimEnded();
                 if (failure != null) {
                     doubt();
                 } else if (found.isPresent()) {
@@ -238,42 +271,47 @@ final class SpaceTaskChannel implements TaskChannel {
             });
         }
 
-        private synchronized void reclaimEnded() {
-            pendingReclaim = null;
+        private <T> PendingMatch<T> untilClosed(PendingMatch<T> take) {
+            closed.thenCompose(done -> isPending(take) ? take.withdraw() : take.future());
+            return take;
         }
 
         private synchronized void written(SpaceLease granted, DualClockTime at, long millis) {
-            lease = granted;
-            leased(at, millis);
+            if (enter(State.STORED)) {
+                lease = granted;
+                scheduleCheck(at, millis);
+            }
         }
 
-        /** The next renewal is due after a quarter to a half of the lease, which spreads out those of a burst of tasks. */
-        private synchronized void leased(DualClockTime at, long millis) {
-            leasedAt = at;
-            renewalNanos = (long) (millis * 1e6 * (0.25 + 0.25 * ((number * GOLDEN_RATIO_FRACTION) % 1)));
+        /** A renewal is due after a quarter to a half of the lease, which spreads out those of a burst of tasks. */
+        private synchronized void scheduleCheck(DualClockTime from, long leaseMillis) {
+            double millis = state == State.MISSING
+                    ? 2.0 * tickMillis()
+                    : leaseMillis * (0.25 + 0.25 * ((number * GOLDEN_RATIO_FRACTION) % 1));
+            dueAt = from.minus((long) (-millis * 1e6));
         }
 
         void check(SpaceLink link, DualClockTime now) {
             SpaceLease due;
             Listener waiting;
+            long millis;
             synchronized (this) {
-                boolean isDue = missingSince == null && leasedAt != null && now.nanosSince(leasedAt) >= renewalNanos;
-                boolean isOverdue =
-                        missingSince != null && now.nanosSince(missingSince) >= 2 * tickMillis() * 1_000_000;
-                due = isDue ? lease : null;
-                waiting = isOverdue ? listener : null;
-                missingSince = isOverdue ? now : missingSince;
+                if (dueAt == null || now.nanosSince(dueAt) < 0) {
+                    return;
+                }
+                due = state == State.STORED ? lease : null;
+                waiting = state == State.MISSING ? listener : null;
+                millis = leaseMillis();
+                scheduleCheck(now, millis);
             }
             if (due != null) {
-                renew(due, now);
+                renew(due, now, millis);
             } else if (waiting != null) {
                 lookForResult(link, waiting);
             }
         }
 
-        private void renew(SpaceLease due, DualClockTime now) {
-            long millis = leaseMillis();
-            leased(now, millis);
+        private void renew(SpaceLease due, DualClockTime now, long millis) {
             renewalsInFlight.incrementAndGet();
             due.renewAsync(millis).whenComplete((done, failure) -> {
                 renewalsInFlight.decrementAndGet();
@@ -285,11 +323,11 @@ final class SpaceTaskChannel implements TaskChannel {
 
         /** Any failure other than a missing entry is retried at once, since the space may return just in time. */
         private synchronized void notRenewed(SpaceLease due, Throwable failure, DualClockTime at) {
-            renewalNanos = 0;
             if (failure instanceof UnknownLeaseException || failure.getCause() instanceof UnknownLeaseException) {
-                missingSince = at;
+                enter(State.MISSING);
                 mayBeDropped |= due.getExpiration() <= System.currentTimeMillis(); // this process was paused
             }
+            scheduleCheck(at, 0);
         }
 
         /** The entry is gone. Usually its result has just been written, and the master has not taken it yet. */
@@ -315,7 +353,12 @@ final class SpaceTaskChannel implements TaskChannel {
 
         /** Returns whether the attempt has been sent, but the space behind the given link cannot have it. */
         private synchronized boolean isAbsent(@Nullable SpaceLink link) {
-            return listener != null && (sentThrough == null || link != null && sentThrough != link.client());
+            return state == State.ABSENT || sentThrough != null && link != null && sentThrough != link.client();
+        }
+
+        /** The task of a split batch is running even while its entry is absent. */
+        private boolean isRecalledAtOnce(@Nullable SpaceLink link) {
+            return isAbsent(link) && !TaskBatch.isContinuationQueue(String.valueOf(entry.queue));
         }
 
         private QueuedTaskEntry template() {
@@ -327,7 +370,7 @@ final class SpaceTaskChannel implements TaskChannel {
         @Override
         public CompletableFuture<Boolean> recall() {
             SpaceLink link = links.get();
-            boolean isAbsent = isAbsent(link);
+            boolean isAbsent = isRecalledAtOnce(link);
             if (isAbsent || link == null) {
                 return CompletableFuture.completedFuture(isAbsent);
             }
@@ -342,26 +385,15 @@ final class SpaceTaskChannel implements TaskChannel {
         }
 
         @Override
-        public CompletableFuture<Boolean> recallWhenReturned() {
+        public synchronized CompletableFuture<Boolean> recallWhenReturned() {
             SpaceLink link = links.get();
-            PendingMatch<?> take;
-            synchronized (this) {
-                needsReclaim = true;
-                boolean isAbsent = !isClosed && isAbsent(link);
-                if (isClosed || isAbsent || link == null || pendingRecall != null) {
-                    return CompletableFuture.completedFuture(isAbsent);
-                }
-                take = link.client().take(template(), Long.MAX_VALUE);
-                pendingRecall = take;
+            needsReclaim = true;
+            boolean isAbsent = state != State.CLOSED && isRecalledAtOnce(link);
+            if (state == State.CLOSED || isAbsent || link == null || isPending(pendingRecall)) {
+                return CompletableFuture.completedFuture(isAbsent);
             }
-            return take.future().handle((found, failure) -> {
-                recallEnded();
-                return failure == null && found.isPresent();
-            });
-        }
-
-        private synchronized void recallEnded() {
-            pendingRecall = null;
+            pendingRecall = untilClosed(link.client().take(template(), Long.MAX_VALUE));
+            return pendingRecall.future().handle((found, failure) -> failure == null && found.isPresent());
         }
 
         @Override
@@ -374,16 +406,17 @@ final class SpaceTaskChannel implements TaskChannel {
         }
 
         private synchronized void requestStop(SpaceLink link) {
-            if (needsStop && !isClosed && (stopRequest == null || stopRequest.isCompletedExceptionally())) {
+            if (needsStop && state != State.CLOSED && (stopRequest == null || stopRequest.isCompletedExceptionally())) {
                 stopRequest =
                         link.client().write(ControlEntry.cancelTask(job, number), CONTROL_LEASES * jobLeaseMillis);
+                stopRequest.thenAcceptBoth(closed, (request, done) -> request.cancelAsync());
             }
         }
 
         void remove() {
             SpaceLease granted;
             synchronized (this) {
-                granted = lease;
+                granted = state == State.STORED ? lease : null;
             }
             close();
             if (granted != null) {
@@ -395,25 +428,8 @@ final class SpaceTaskChannel implements TaskChannel {
         public void close() {
             open.remove(this);
             localTasks.delete(entry);
-            PendingMatch<?> take;
-            PendingMatch<?> reclaim;
-            CompletableFuture<SpaceLease> request;
-            synchronized (this) {
-                isClosed = true;
-                take = pendingRecall;
-                reclaim = pendingReclaim;
-                request = stopRequest;
-                stopRequest = null;
-            }
-            if (take != null) {
-                take.withdraw();
-            }
-            if (reclaim != null) {
-                reclaim.withdraw();
-            }
-            if (request != null) {
-                request.thenAccept(SpaceLease::cancelAsync);
-            }
+            enter(State.CLOSED);
+            closed.complete(null);
         }
     }
 }

@@ -37,7 +37,7 @@ interface TaskDispatch {
     @Nullable
     Runnable onResult(TaskResultEntry result);
 
-    /** Returns the task with the given number, or null if it is not being dispatched at the moment. */
+    /** Returns the task with the given number, even between two attempts, or null if it has ended. */
     @Nullable
     DispatchedTask find(int number);
 

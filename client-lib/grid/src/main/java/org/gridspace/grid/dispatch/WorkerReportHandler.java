@@ -88,24 +88,13 @@ final class WorkerReportHandler {
         } else if (context.isTrusted(report)) {
             int count = Math.min(TaskBatch.MAX_TASKS, Objects.requireNonNullElse(report.count, 1));
             for (int i = 0; i < count; i++) {
-                DispatchedTask task = count > 1 ? dispatch.find(number + i) : findCrashed(number);
+                DispatchedTask task = dispatch.find(number + i);
                 if (task != null && (count > 1 || survives(task, report))) {
+                    task.avoidBatches(); // even if it has no attempt at the moment
                     dispatch.requeueUnbatched(task.number(), null);
                 }
             }
         }
-    }
-
-    /** Reports arrive in quick succession, and the dispatch does not know a task while the previous report requeues it. */
-    @GuardedBy("this")
-    private @Nullable DispatchedTask findCrashed(int number) {
-        DispatchedTask dispatched = dispatch.find(number);
-        return dispatched != null
-                ? dispatched
-                : crashes.keySet().stream()
-                        .filter(task -> task.number() == number && !task.isDone())
-                        .findAny()
-                        .orElse(null);
     }
 
     /** Records a crash during a task, and returns false if the task has failed because of it. */

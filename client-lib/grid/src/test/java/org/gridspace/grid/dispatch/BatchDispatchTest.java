@@ -204,6 +204,17 @@ class BatchDispatchTest {
     }
 
     @Test
+    void splitBatch_duringAnOutage_stillLeavesItsRunningTaskToItsWorker() {
+        Sent batch = firstBatch();
+        job.isLeasedAtOnce = entry -> true;
+        answer(batch, TaskBatch.SPLIT, 3);
+
+        job.sent.get(FIRST + 1).listener.onDropped();
+
+        assertThat(job.last()).hasToString((FIRST + 3) + " " + TaskBatch.continuationQueue(batch.entry));
+    }
+
+    @Test
     void jobWithRetriesAndADeadline_isBatched_andBothApplyToSingleTasks() {
         var scheduling = new Scheduling(0, JobNeeds.NONE, null, false, 1, Duration.ofSeconds(1), false, false);
         assertThat(scheduling.isGranted()).isFalse();

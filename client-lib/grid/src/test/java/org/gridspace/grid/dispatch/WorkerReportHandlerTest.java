@@ -81,6 +81,18 @@ class WorkerReportHandlerTest {
     }
 
     @Test
+    void crash_firstWhileTheTaskIsBetweenTwoAttempts_stillCounts() {
+        var task = new Task(0, supervisor);
+        threads = neverRuns -> {};
+        giveBack("t0", job.last());
+
+        List.of("t1", "t2", "t3").forEach(worker -> crash(worker, 0, 1, true));
+
+        assertThat(task.state()).contains("WorkerLost", "host-t1");
+        assertThat(supervisor.dispatch().find(0)).isNull();
+    }
+
+    @Test
     void crash_duringSubtasks_countsAgainstEachSeparately() {
         var task = new Task(0, supervisor);
         long[] subtasks = {1, 2, 3, 4, 4, 4};
