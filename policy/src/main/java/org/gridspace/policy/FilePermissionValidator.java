@@ -232,11 +232,13 @@ final class FilePermissionValidator {
         }
     }
 
-    /**
-     * Returns whether a path is in or above a place, which need not exist. For a policy file, the links on the way to
-     * the place count too, as do their targets.
-     */
+    /** Returns whether a path is in or above a place. */
     private boolean overlaps(Path path, Path place) {
+        return namesOf(place).stream().anyMatch(name -> name.startsWith(path) || path.startsWith(name));
+    }
+
+    /** Returns the paths of a place, which need not exist. For a policy file, each link on the way to it adds one. */
+    private List<Path> namesOf(Path place) {
         Path named = place.toAbsolutePath();
         List<Path> names = new ArrayList<>(List.of(named));
         for (Path each = isFromFile() ? named : null; each != null; each = each.getParent()) {
@@ -246,7 +248,7 @@ final class FilePermissionValidator {
                 continue; // a parent may still be a link
             }
         }
-        return names.stream().map(Path::normalize).anyMatch(name -> name.startsWith(path) || path.startsWith(name));
+        return names.stream().map(Path::normalize).toList();
     }
 
     /**
@@ -280,13 +282,11 @@ final class FilePermissionValidator {
      * granted.
      */
     private void checkHome(ParsedPermission entry, Path path) throws PolicyProblem {
-        checkHome(
-                entry,
-                path,
-                Path.of(System.getProperty("user.home", "/root"))
-                        .toAbsolutePath()
-                        .normalize());
-        checkHome(entry, path, UserFolder.base().normalize());
+        for (Path home : List.of(Path.of(System.getProperty("user.home", "/root")), UserFolder.base())) {
+            for (Path name : namesOf(home)) {
+                checkHome(entry, path, name);
+            }
+        }
     }
 
     private void checkHome(ParsedPermission entry, Path path, Path own) throws PolicyProblem {

@@ -176,4 +176,13 @@ class FilePermissionMergerTest {
         System.setProperty("gridspace.home", inner.toString());
         assertThat(compile(grant(data + "/-", "read")).paths()).hasSize(1);
     }
+
+    @Test
+    @RestoreSystemProperties
+    void read_whenTheHomeDirectoryIsALink_refusesItsHiddenFiles() throws Exception {
+        System.setProperty("user.home", Files.createSymbolicLink(root.resolve("home"), data).toString());
+        Path hidden = Files.createDirectory(data.resolve(".ssh"));
+        assertThatThrownBy(() -> readGranting(hidden)).hasMessageContaining("hidden files in a home directory");
+        assertThat(readGranting(inner).paths()).hasSize(1);
+    }
 }
