@@ -19,7 +19,7 @@ rm -rf "$out/classes.jsa" "$out/class-archives"
 if XDG_CACHE_HOME=$stage/cache "$java" -XX:+UseSerialGC -XX:-UsePerfData -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m -Xlog:disable "$@" \
   "-XX:ErrorFile=$stage/crash" "-XX:ArchiveClassesAtExit=$stage/classes.jsa" \
   "-Dgridspace.home=$stage" "-Dgridspace.keys=$stage/keys" "-Dgridspace.sandbox.image=$dist/runtime-image" \
-  -cp "$dist/lib/*" org.gridspace.console.ClassArchiveTraining "$stage/data" > "$stage/log" 2>&1 && [ -f "$stage/classes.jsa" ]; then
+  -cp "$dist/lib/*" org.gridspace.cli.ClassArchiveTraining "$stage/data" > "$stage/log" 2>&1 && [ -f "$stage/classes.jsa" ]; then
   mv "$stage/classes.jsa" "$out/classes.part" && mv "$out/classes.part" "$out/classes.jsa" # only the second move is atomic
   [ "$out" != "$dist" ] || [ ! -d "$stage/cache/gridspace/class-archives" ] || mv "$stage/cache/gridspace/class-archives" "$dist/"
   grep '^The class archive' "$stage/log" >&2

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.console.program.maven.MavenLibraries;
+import org.gridspace.cli.program.maven.MavenLibraries;
 
 /** A JVM language other than Java, with a test program that is written in it. */
 enum Language {

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
-import org.gridspace.console.program.maven.MavenLibraries;
+import org.gridspace.cli.program.maven.MavenLibraries;
 
 /** A test program with the class path that a user's program would have. Each run starts a new JVM. Immutable. */
 final class Program {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class OwnFrames {
     private static final String AT = "\\s+at (?:app//)?";
     private static final Pattern CALLER = Pattern.compile(AT
-            + "org\\.gridspace\\.(?:travel\\.batch|child|console\\.replay)\\..*|" + AT + ".*\\.ThreadTaskRunner\\..*");
+            + "org\\.gridspace\\.(?:travel\\.batch|child|cli\\.replay)\\..*|" + AT + ".*\\.ThreadTaskRunner\\..*");
     private static final Pattern BELOW = Pattern.compile(AT + "(?:org\\.gridspace\\.|java\\.base[/@]).*");
 
     private OwnFrames() {}

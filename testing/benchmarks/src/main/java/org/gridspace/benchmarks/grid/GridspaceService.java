@@ -18,9 +18,9 @@ import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.server.host.SpaceNameTakenException;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
-import org.gridspace.viewer.GridSpaceDirectory;
-import org.gridspace.viewer.http.ConsoleServer;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.webui.GridSpaceDirectory;
+import org.gridspace.webui.http.ConsoleServer;
 import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
 

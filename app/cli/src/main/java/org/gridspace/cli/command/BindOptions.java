@@ -1,0 +1,74 @@
+package org.gridspace.cli.command;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.keys.Identity;
+import picocli.CommandLine.Option;
+
+/** Declares the options that select the bind address and the discovery groups. */
+class BindOptions {
+    @Option(
+            names = "--groups",
+            paramLabel = "GROUP",
+            split = ",",
+            description = "Discovery groups, separated by commas. Default: the public group.")
+    private List<String> groups = new ArrayList<>();
+
+    @Option(
+            names = "--host",
+            paramLabel = "ADDRESS",
+            description = "Local address to bind to and to advertise to other members. Default: 127.0.0.1 (loopback).")
+    private String host = GridNetwork.LOOPBACK;
+
+    @Option(
+            names = "--insecure-network",
+            description = "Allow a non-loopback address without credentials. Anyone who can"
+                    + " reach the port then has full access. Default: off.")
+    private boolean insecureNetwork;
+
+    /** Returns the discovery groups. The empty name stands for the public group. */
+    final List<String> groups() {
+        return groups.isEmpty() ? List.of("") : List.copyOf(groups);
+    }
+
+    /** Warns the operator of a service if {@code --insecure-network} is set. */
+    final void warnIfInsecure(PrintWriter err) {
+        warnIf(insecureNetwork, err);
+    }
+
+    /** Says who can reach a tracker or a space that has started on the loopback interface without credentials. */
+    final void warnIfOpen(String service, Identity identity, PrintWriter err) {
+        if (!insecureNetwork && !identity.isMember()) {
+            warnOfLocalUsers(service, err);
+        }
+    }
+
+    /** Says who can reach a service that listens on the loopback interface without credentials. */
+    static void warnOfLocalUsers(String service, PrintWriter err) {
+        err.println(
+                "gridspace: this " + service
+                        + " has no credentials, so every user of this machine has full access to it; to secure the grid, run `gridspace keys init`");
+        err.flush();
+    }
+
+    /** Prints the same warning for a service that does not use these options. */
+    static void warnIf(boolean isInsecure, PrintWriter err) {
+        if (isInsecure) {
+            err.println("gridspace: --insecure-network: traffic is not encrypted, and anyone who can reach"
+                    + " a port has full access; to secure the grid, run `gridspace keys init`");
+            err.flush();
+        }
+    }
+
+    /** Returns the address to bind to. */
+    final String host() {
+        return host;
+    }
+
+    /** Returns whether a non-loopback address is allowed without credentials. */
+    final boolean insecureNetwork() {
+        return insecureNetwork;
+    }
+}

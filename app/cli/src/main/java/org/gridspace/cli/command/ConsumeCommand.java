@@ -1,0 +1,319 @@
+package org.gridspace.cli.command;
+
+import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.outcome.FailureReport;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.PackedTemplate;
+import org.gridspace.client.Query;
+import org.gridspace.client.ResultOptions;
+import org.gridspace.client.Retry;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.console.each.PipedCommand;
+import org.gridspace.disk.ControlGroup;
+import org.gridspace.disk.ProcessTree;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.failure.EntryUnusable;
+import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.LocalOptions;
+import org.gridspace.policy.PolicyFile;
+import org.gridspace.policy.SandboxProfile;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code gridspace consume}, a consumer whose handler is a command. */
+@Command(
+        name = ConsumeCommand.NAME,
+        mixinStandardHelpOptions = true,
+        header = "Run a command for each matching entry.",
+        customSynopsis = "gridspace consume [OPTIONS] SPACE CLASS [CONDITION...] -- COMMAND...",
+        description = {
+            "Claim each matching entry, and run COMMAND with it as one line of JSON on standard input. If the exit code is 0,"
+                    + " replace the entry by those that COMMAND has printed in the same form. Any other code is a failed attempt,"
+                    + " with the end of standard error as its reason. Press Ctrl-C to stop.",
+            "COMMAND runs on this machine with your rights and without a sandbox, unless --policy is given."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class ConsumeCommand extends BaseCommand {
+    /** The name of the command. */
+    public static final String NAME = "consume";
+
+    private static final int MAX_JOBS = 1_000;
+    private static final int MAX_NEW_CLASSES = 32;
+    private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(5);
+
+    /** The time within which a signal that has ended a command also reaches this process. */
+    private static final long SIGNAL_MILLIS = 100;
+
+    /** Programs that report a missing script with an ordinary exit code, unlike a shell. */
+    private static final Pattern INTERPRETER =
+            Pattern.compile("(.*/)?(python|node|ruby|perl|php|lua|julia|Rscript|sh|dash)[\\d.]*");
+
+    private final CountDownLatch exiting = new CountDownLatch(1);
+    private final CompletableFuture<EntryConsumer> started = new CompletableFuture<>();
+    private volatile boolean hasSucceeded;
+    private volatile @Nullable String startFailure;
+
+    @Mixin
+    private LookupOptions network;
+
+    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
+    private String space;
+
+    @Parameters(index = "1", paramLabel = "CLASS", description = "Entry class or one of its superclasses.")
+    private String className;
+
+    @Parameters(
+            index = "2..*",
+            paramLabel = "CONDITION",
+            description = {ConditionArguments.SYNTAX, FieldArgument.TYPES})
+    private List<String> words = new ArrayList<>();
+
+    @Option(
+            names = "--attempts",
+            paramLabel = "N",
+            description = "Number of attempts after which an entry is dead. Default: 5.")
+    private int attempts = 5;
+
+    @Option(
+            names = "--backoff",
+            paramLabel = "TIME",
+            converter = SecondsConverter.class,
+            description =
+                    "Delay before the second attempt, in seconds or as a time such as 200ms. It doubles up to 5m. Default: 1s.")
+    private Duration backoff = Duration.ofSeconds(1);
+
+    @Option(
+            names = {"-j", "--jobs"},
+            paramLabel = "N",
+            description = "Number of commands that run at once. Default: one per core.")
+    private int jobs = ControlGroup.availableProcessors();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description =
+                    "Kill a command after this many seconds, or a time such as 5m, as a failed attempt. Default: never.")
+    private String timeout = "0";
+
+    @Option(
+            names = "--lease",
+            paramLabel = "TIME",
+            converter = MillisecondsConverter.class,
+            description =
+                    "Duration after which the new entries expire, such as 90s or 5m; a bare number means milliseconds."
+                            + " Default: they stay until they are taken.")
+    private @Nullable Long leaseMillis;
+
+    @Option(
+            names = "--policy",
+            paramLabel = "FILE",
+            description =
+                    "Run each command in a sandbox under this policy file, which must allow programs. Default: no sandbox.")
+    private @Nullable Path policy;
+
+    @Override
+    public Integer call() throws Exception {
+        List<String> all = spec().commandLine().getParseResult().originalArgs();
+        List<String> command = all.contains("--") ? all.subList(all.indexOf("--") + 1, all.size()) : List.of();
+        if (command.isEmpty() || command.size() > words.size()) {
+            throw UsageErrors.of("name the space and the class, and then the command after --,"
+                    + " as in `gridspace consume shop Order -- python3 ship.py`");
+        } else if (jobs < 1 || jobs > MAX_JOBS || attempts < 1) {
+            throw UsageErrors.of("--jobs requires a number from 1 to " + MAX_JOBS + ", and --attempts one from 1");
+        } else if (leaseMillis != null && leaseMillis < 1 || backoff.isNegative()) {
+            throw UsageErrors.of("--lease must be at least 1 ms, and --backoff must not be negative");
+        } else if (className.equals(EntryType.ANY.className())) {
+            throw UsageErrors.of(className + " would match the command's own results; name an entry class");
+        }
+        ConditionArguments wanted = ConditionArguments.parse(words.subList(0, words.size() - command.size()))
+                .forTemplate();
+        ClientNameProperty.setFromProgram(
+                NAME,
+                command.stream()
+                        .filter(word -> new File(word).isFile())
+                        .reduce((first, last) -> last)
+                        .orElse(command.get(0)));
+        var handler = PipedCommand.of(
+                command,
+                ChildProcesses.millis("--timeout", timeout),
+                policy == null ? ChildProcesses.originalLocale() : Map.of());
+        if (policy == null) {
+            ChildProcesses.useVfork();
+            requireProgram(command, check -> check.handle(new byte[0]));
+            consume(
+                    wanted,
+                    (typed, query, retry, results) ->
+                            typed.consume(query, retry, results, jobs, entry -> runHere(handler, entry)));
+        } else {
+            SandboxProfile.compile(PolicyFile.read(policy)); // names the place of a mistake
+            try (Grid grid = Grid.local(
+                            LocalOptions.builder().workers(jobs).policy(policy).build());
+                    GridExecutor pool = grid.executor(NAME)) {
+                requireInSandbox(command, pool);
+                consume(wanted, (typed, query, retry, results) -> pool.consume(typed, query, retry, results, handler));
+            }
+        }
+        return ExitCode.DONE.number();
+    }
+
+    private interface Starter {
+        EntryConsumer start(TypedSpace space, Query<byte[]> query, Retry retry, ResultOptions results);
+    }
+
+    private void consume(ConditionArguments wanted, Starter starter) throws Exception {
+        try (GridLookup lookup = network.lookup(space, this);
+                Grid grid = lookup instanceof TrackerLookup found ? Grid.connect(found.network(), space) : null) {
+            PackedTemplate template;
+            try (SpaceClient client = lookup.connect(space)) {
+                KnownEntryTypes known = KnownEntryTypes.awaitNamed(client, className, Long.MAX_VALUE, err());
+                template = wanted.template(known, className, client.version());
+            }
+            var assembler = new EntryAssembler(() -> lookup.connect(space), this::warn, MAX_NEW_CLASSES);
+            ResultOptions results = SpaceClients.encoding(
+                    leaseMillis == null
+                            ? ResultOptions.DEFAULT
+                            : ResultOptions.DEFAULT.lease(Duration.ofMillis(leaseMillis)),
+                    returned -> entriesOf(outputOf(returned), assembler));
+            TypedSpace typed = grid == null ? lookup.awaitSpace(space).proxy().typed() : grid.typedSpace();
+            EntryConsumer consumer = UsageErrors.validate(() -> starter.start(
+                    typed,
+                    SpaceClients.query(template, byte[].class, entry -> EntryJson.line(entry, false)),
+                    Retry.attempts(attempts).backoff(backoff, Collections.max(List.of(backoff, LONGEST_BACKOFF))),
+                    results));
+            started.complete(consumer);
+            Runtime.getRuntime().addShutdownHook(new Thread(this::atExit));
+            err().println("Consuming " + className + "; press Ctrl-C to stop.");
+            consumer.await();
+        }
+        if (startFailure != null) {
+            throw UsageErrors.of("the command cannot start: " + startFailure
+                    + "; check the names of its programs, and a script's #! line and line ends");
+        }
+    }
+
+    /**
+     * A terminal sends Ctrl-C to the commands too, and they may then exit with any code. Such an outcome is dropped, so the entry
+     * returns with the session, and no attempt counts.
+     */
+    private List<Object> runHere(PipedCommand handler, byte[] entry) throws Exception {
+        List<Object> result = handler.handle(entry);
+        if (exiting.await(result.get(0) instanceof String ? SIGNAL_MILLIS : 0, TimeUnit.MILLISECONDS)) {
+            new CountDownLatch(1).await();
+        }
+        return result;
+    }
+
+    private void atExit() {
+        exiting.countDown();
+        ProcessTree.stopAll();
+    }
+
+    /** Stops the consumer if the command cannot start. Once it has succeeded, the entry is the likelier cause. */
+    private byte[] outputOf(Collection<?> returned) {
+        Object result = returned.iterator().next();
+        if (result instanceof byte[] output) {
+            hasSucceeded = true;
+            return output;
+        } else if (hasSucceeded || !PipedCommand.isStartFailure(result.toString())) {
+            throw new EntryUnusable(result.toString(), null);
+        }
+        startFailure = result.toString();
+        started.join().close(); // does not wait, because this thread is the consumer's
+        throw new GridUnavailable("the command cannot start", null); // postpones the entry
+    }
+
+    @SuppressWarnings("checkstyle:IllegalCatch") // what is not the output's fault postpones the entry
+    private static List<PackedEntry> entriesOf(byte[] output, EntryAssembler assembler) {
+        List<PackedEntry> entries = new ArrayList<>();
+        JsonLines lines = null;
+        try {
+            lines = new JsonLines(new ByteArrayInputStream(output));
+            for (Map<?, ?> object = lines.next(); object != null; object = lines.next()) {
+                entries.add(assembler.assemble(JsonEntry.of(object, null)));
+            }
+            return entries;
+        } catch (IllegalArgumentException | CharConversionException e) {
+            throw new EntryUnusable(
+                    "line " + (lines == null ? 1 : lines.line()) + " of the command's output: " + e.getMessage(), e);
+        } catch (Exception e) {
+            throw new GridUnavailable(
+                    "cannot look up the classes of the command's output: "
+                            + FailureReport.of(e).line(),
+                    e);
+        }
+    }
+
+    private interface Runner {
+        List<Object> run(PipedCommand check) throws Exception;
+    }
+
+    private static boolean succeeds(Runner runner, String script, String argument) throws Exception {
+        return runner.run(PipedCommand.of(List.of("bash", "-c", script, "bash", argument), 0, Map.of()))
+                        .get(0)
+                instanceof byte[];
+    }
+
+    /** A command that cannot start would use up the attempts of all entries. */
+    private void requireProgram(List<String> command, Runner runner) throws Exception {
+        String program = command.get(0);
+        String place = policy == null ? "" : " in the sandbox";
+        if (!succeeds(runner, "test -x \"$(type -P -- \"$1\")\"", program)) {
+            throw UsageErrors.of("there is no executable program '" + program + "'" + place
+                    + "; for a line of shell syntax, write -- bash -euo pipefail -c 'LINE'");
+        } else if (INTERPRETER.matcher(program).matches()
+                && command.size() > 1
+                && command.get(1).matches("[^-].*\\.\\w+")
+                && !succeeds(runner, "test -r \"$1\"", command.get(1))) {
+            throw UsageErrors.of("there is no readable script '" + command.get(1) + "'" + place + "; check the path");
+        }
+    }
+
+    private void requireInSandbox(List<String> command, GridExecutor pool) throws Exception {
+        Runner runner = check -> {
+            try {
+                return pool.submit(new PipedCommand.Once(check)).get();
+            } catch (ExecutionException e) {
+                throw new CommandFailedException(
+                        ExitCode.POLICY,
+                        "cannot start a program in the sandbox; the bundled policy/programs.policy shows how to allow it: "
+                                + FailureReport.of(e).line());
+            }
+        };
+        for (String word : command) {
+            if (new File(word).isFile() && !succeeds(runner, "test -r \"$1\"", word)) {
+                Path folder = Path.of("").toAbsolutePath();
+                throw new CommandFailedException(
+                        ExitCode.POLICY,
+                        "the sandbox has no file " + word + ". To offer this folder, add to " + policy
+                                + ": permission java.io.FilePermission \"" + folder + "/-\", \"read\";"
+                                + " permission org.gridspace.policy.SandboxPermission \"workingDirectory\", \"" + folder
+                                + "\";");
+            }
+        }
+        requireProgram(command, runner);
+    }
+}

@@ -1,0 +1,198 @@
+package org.gridspace.cli.command;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.output.Json;
+import org.gridspace.cli.output.Table;
+import org.gridspace.client.Onlooker;
+import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Filter;
+import org.gridspace.webui.diagnosis.QuantityFormat;
+import org.gridspace.webui.model.EntryBrowser;
+import org.gridspace.webui.model.SpacePoller;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code gridspace dead}, which lists, revives or removes the dead entries of a space. */
+@Command(
+        name = "dead",
+        mixinStandardHelpOptions = true,
+        header = "List dead entries, or retry or remove them.",
+        description = {
+            "List the entries in SPACE that have used up their attempts or were rejected, oldest first, each with the"
+                    + " reason. The options --retry and --remove change the entries that the command would list."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class DeadCommand extends EntriesCommand {
+    private static final long POLL_MILLIS = 250;
+    private static final int ROWS_PER_TABLE = 1000;
+    private static final int MAX_FIELDS_CHARS = 100;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "CLASS",
+            description = "Entry class or one of its superclasses, in any version. Default: all classes.")
+    private @Nullable String className;
+
+    @Option(names = "--retry", description = "Make the entries available again, with all their attempts. Default: off.")
+    private boolean retry;
+
+    @Option(names = "--remove", description = "Delete the entries. Default: off.")
+    private boolean remove;
+
+    @Option(
+            names = "--export",
+            description = "Print the entries as JSON Lines that `write --stdin` accepts. Default: off.")
+    private boolean export;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = MillisecondsConverter.class,
+            defaultValue = "0",
+            description = "Duration to wait for a matching dead entry, such as 500ms or 90s; a bare number means"
+                    + " milliseconds. The exit code is 1 if the wait times out."
+                    + " Default: ${DEFAULT-VALUE} (do not wait).")
+    private long timeoutMillis;
+
+    private long startNanos;
+
+    @Override
+    public Integer call() throws Exception {
+        if (retry && remove) {
+            throw UsageErrors.of("--retry and --remove exclude each other; specify one of them");
+        } else if (export && (retry || remove)) {
+            throw UsageErrors.of("--export changes nothing; run the command again with --retry or --remove");
+        } else if (timeoutMillis < 0) {
+            throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
+        }
+        ConditionArguments wanted = conditions();
+        try (GridLookup grid = network.lookup(space, this);
+                var sight = new SpacePoller(space, grid.consoleSpaces())) {
+            grid.awaitSpace(space);
+            startNanos = System.nanoTime();
+            Supplier<DeadEntryScan> scans = scans(sight, wanted);
+            if (timeoutMillis > 0) {
+                awaitMatch(scans);
+            }
+            if (retry || remove) {
+                change(scans.get(), sight.space().onlooker());
+            } else if (export) {
+                export(scans.get());
+            } else if (output.json()) {
+                printJson(scans.get());
+            } else {
+                printTables(scans.get());
+            }
+        }
+        return ExitCode.DONE.number();
+    }
+
+    /** Checks the class and the conditions, and returns a source of scans for them. */
+    private Supplier<DeadEntryScan> scans(SpacePoller sight, ConditionArguments wanted) throws Exception {
+        String name = className == null ? Filter.ALL.className() : className;
+        KnownEntryTypes types = KnownEntryTypes.awaitNamed(sight.space(), name, timeoutMillis);
+        List<EntryType> versions = types.named(name);
+        if (versions.isEmpty()) {
+            throw new CommandFailedException(ExitCode.FAILED, "the space has no class " + name + types.hint(name));
+        }
+        types.requireFields(
+                name,
+                wanted.conditions().stream()
+                        .map(EntryBrowser.FieldCondition::field)
+                        .toList());
+        Filter filter = wanted.filter(sight, name);
+        // While the command waits, a program may define another version.
+        EntryType root = versions.size() == 1 && timeoutMillis == 0 ? versions.get(0) : EntryType.ANY;
+        Onlooker onlooker = sight.space().onlooker();
+        return () -> new DeadEntryScan(onlooker, root, filter);
+    }
+
+    private void awaitMatch(Supplier<DeadEntryScan> scans) throws Exception {
+        while (scans.get().next().isEmpty()) {
+            long left = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            if (left <= 0) {
+                throw new CommandFailedException(ExitCode.FAILED, "nothing matched within " + timeoutMillis + " ms");
+            }
+            new CompletableFuture<Boolean>()
+                    .completeOnTimeout(true, Math.min(left, POLL_MILLIS), TimeUnit.MILLISECONDS)
+                    .get();
+        }
+    }
+
+    /** Sends one request per entry, because a range of numbers could include an entry that has only just died. */
+    private void change(DeadEntryScan scan, Onlooker onlooker) throws Exception {
+        long count = 0;
+        for (var page = scan.next(); !page.isEmpty(); page = scan.next()) {
+            List<CompletableFuture<Boolean>> changes = page.stream()
+                    .map(each -> onlooker.revive(each.number(), remove))
+                    .toList();
+            for (CompletableFuture<Boolean> changed : changes) {
+                count += FutureAwaiter.await(changed) ? 1 : 0;
+            }
+        }
+        String done = remove ? "removed" : "revived";
+        out().println(
+                        output.json()
+                                ? Json.text(Json.object(done, count))
+                                : QuantityFormat.count(count, "dead entry was ", "dead entries were ") + done);
+        out().flush();
+    }
+
+    private void export(DeadEntryScan scan) throws Exception {
+        var export = new EntryExport(this);
+        for (var page = scan.next(); !page.isEmpty() && !out().checkError(); page = scan.next()) {
+            page.forEach(each -> export.print(each.entry()));
+        }
+        export.finish();
+    }
+
+    private void printJson(DeadEntryScan scan) throws Exception {
+        for (var page = scan.next(); !page.isEmpty() && !out().checkError(); page = scan.next()) {
+            for (DeadEntryScan.Found each : page) {
+                Json.print(
+                        out(),
+                        Json.object(
+                                "number", each.number(),
+                                "class", each.entry().type().className(),
+                                "fields", FieldValueTextConverter.describe(each.entry()),
+                                "attempts", each.attempts(),
+                                "reason", each.reason()));
+            }
+        }
+    }
+
+    /** Prints a long listing as several tables, because a table keeps its rows in memory to align them. */
+    private void printTables(DeadEntryScan scan) throws Exception {
+        List<DeadEntryScan.Found> page = scan.next();
+        if (page.isEmpty()) {
+            out().println(className == null ? "There are no dead entries." : "No dead entry matches.");
+        }
+        while (!out().checkError() && !page.isEmpty()) {
+            var table = new Table("NUMBER", "CLASS", "FIELDS", "ATTEMPTS", "REASON");
+            for (int rows = 0; rows < ROWS_PER_TABLE && !page.isEmpty(); page = scan.next()) {
+                page.forEach(each -> table.add(
+                        Long.toString(each.number()),
+                        each.entry().type().className(),
+                        fields(each),
+                        Integer.toString(each.attempts()),
+                        each.reason()));
+                rows += page.size();
+            }
+            table.print(out());
+        }
+    }
+
+    private static String fields(DeadEntryScan.Found dead) {
+        String text = String.join(" ", new EntryPrinter(dead.entry()).fields());
+        return text.length() > MAX_FIELDS_CHARS ? text.substring(0, MAX_FIELDS_CHARS - 1) + "…" : text;
+    }
+}

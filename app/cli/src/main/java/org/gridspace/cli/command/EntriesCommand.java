@@ -1,0 +1,37 @@
+package org.gridspace.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Base class of the commands that select entries with {@code SPACE CLASS [CONDITION...]}. Each declares its own CLASS. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+abstract class EntriesCommand extends BaseCommand {
+    @Mixin
+    LookupOptions network;
+
+    @Mixin
+    OutputOptions output;
+
+    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
+    String space;
+
+    @Parameters(
+            index = "2..*",
+            paramLabel = "CONDITION",
+            description = {ConditionArguments.SYNTAX, FieldArgument.TYPES})
+    private List<String> conditions = new ArrayList<>();
+
+    /** Parses the conditions. A malformed one fails the command with exit code 2. */
+    final ConditionArguments conditions() {
+        return ConditionArguments.parse(conditions);
+    }
+
+    /** Parses the conditions, and reads {@code field==x} as a comparison with the text {@code =x}. */
+    final ConditionArguments lenientConditions() {
+        return ConditionArguments.parse(conditions.stream()
+                .map(each -> each.replaceFirst("^([^=!<>]+)==", "$1=string:="))
+                .toList());
+    }
+}

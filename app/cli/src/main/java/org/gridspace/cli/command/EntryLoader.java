@@ -1,0 +1,111 @@
+package org.gridspace.cli.command;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.outcome.FailureReport;
+import org.gridspace.client.RequestRefused;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.failure.GridException;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the entries of a JSON stream to a space, in order and in batches. Confined to one thread. */
+final class EntryLoader {
+    private static final int BATCH_ENTRIES = 1_000;
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private final SpaceClient space;
+    private final EntryAssembler assembler;
+    private final long leaseMillis;
+    private final List<PackedEntry> batch = new ArrayList<>();
+    private long batchBytes;
+    private int firstLine;
+    private int lastLine;
+    private long ofLastLine;
+    private long written;
+
+    EntryLoader(SpaceClient space, EntryAssembler assembler, long leaseMillis) {
+        this.space = space;
+        this.assembler = assembler;
+        this.leaseMillis = leaseMillis;
+    }
+
+    /**
+     * Returns the number of entries. After a bad line, exactly the entries before it have been written.
+     *
+     * @param usualClass the class of the lines that have only fields, or null
+     */
+    long load(InputStream in, @Nullable String usualClass) throws Exception {
+        var lines = new JsonLines(new FilterInputStream(in) {
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                if (available() == 0) { // the next line may be a long time away
+                    flush();
+                }
+                return super.read(bytes, offset, length);
+            }
+        });
+        try {
+            for (Map<?, ?> object = lines.next(); object != null; object = lines.next()) {
+                add(assembler.assemble(JsonEntry.of(object, usualClass)), lines.line());
+            }
+        } catch (IllegalArgumentException | IOException | ExecutionException | GridException e) {
+            flush();
+            throw failure(
+                    e instanceof IllegalArgumentException
+                            ? new FailureReport(ExitCode.FAILED, String.valueOf(e.getMessage()))
+                            : FailureReport.of(e),
+                    lines.line(),
+                    lines.line() == lastLine ? ", including " + ofLastLine + " from this line" : "");
+        }
+        flush();
+        return written;
+    }
+
+    private void add(PackedEntry entry, int line) {
+        firstLine = batch.isEmpty() ? line : firstLine;
+        batch.add(entry);
+        ofLastLine = line == lastLine ? ofLastLine + 1 : 1;
+        lastLine = line;
+        batchBytes += entry.fields().length;
+        if (batch.size() == BATCH_ENTRIES || batchBytes >= BATCH_BYTES) {
+            flush();
+        }
+    }
+
+    private void flush() {
+        if (batch.isEmpty()) {
+            return;
+        }
+        try {
+            space.writeAllPacked(batch, Collections.nCopies(batch.size(), leaseMillis), 0)
+                    .join();
+        } catch (CompletionException e) {
+            FailureReport report = FailureReport.of(e);
+            boolean isRefusal = e.getCause() instanceof RequestRefused || report.exitCode() == ExitCode.DENIED;
+            throw failure(report, firstLine, isRefusal ? "" : ", and perhaps the next " + batch.size());
+        }
+        written += batch.size();
+        batch.clear();
+        batchBytes = 0;
+    }
+
+    private CommandFailedException failure(FailureReport report, int line, String doubt) {
+        return new CommandFailedException(
+                report.exitCode(),
+                "line " + line + ": " + report.line() + ". " + summary(written) + " before the error" + doubt);
+    }
+
+    static String summary(long written) {
+        return written + (written == 1 ? " entry was written" : " entries were written");
+    }
+}

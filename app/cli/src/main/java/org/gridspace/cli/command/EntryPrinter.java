@@ -1,0 +1,50 @@
+package org.gridspace.cli.command;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+import org.gridspace.cli.output.Json;
+import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.codec.ValueDescription;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
+import org.gridspace.webui.diagnosis.FieldValueFormat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prints an entry as JSON or as text. The text consists of the class name and one line per field.
+ *
+ * @param entry the entry to print
+ */
+record EntryPrinter(PackedEntry entry) {
+    void print(PrintWriter out, boolean json) {
+        if (json) {
+            Json.print(
+                    out,
+                    Json.object("class", entry.type().className(), "fields", FieldValueTextConverter.describe(entry)));
+            return;
+        }
+        var lines = new StringJoiner(System.lineSeparator(), "", System.lineSeparator());
+        lines.add(entry.type().className());
+        fields().forEach(field -> lines.add("  " + field));
+        out.print(lines); // in one write, so that a reader of the first line cannot make the rest fail
+        out.flush();
+    }
+
+    /** Returns each field as {@code name=value}. A value is JSON, except that an enum constant is its name. */
+    List<String> fields() {
+        List<EntryType.Field> declared = entry.type().fields();
+        byte[] @Nullable [] values = PackedFields.unpack(entry.fields(), declared.size());
+        List<String> names = declared.stream().map(EntryType.Field::name).toList();
+        return FieldValueTextConverter.describe(entry).entrySet().stream()
+                .map(field -> field.getKey() + "="
+                        + Optional.ofNullable(values[names.lastIndexOf(field.getKey())])
+                                .flatMap(FieldValueFormat::constant)
+                                .map(ValueDescription.Constant::name)
+                                .filter(name -> name.matches("[\\p{L}\\p{N}_$]+"))
+                                .orElseGet(() -> Json.text(field.getValue())))
+                .toList();
+    }
+}

@@ -1,0 +1,146 @@
+package org.gridspace.cli.command;
+
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.gridspace.cli.output.Json;
+import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Cell;
+import org.gridspace.insight.Story;
+import org.gridspace.webui.diagnosis.FieldValueFormat;
+import org.gridspace.webui.model.EntryHistory;
+import org.gridspace.webui.model.StoryTeller;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the histories of entries as text or JSON, oldest entry first. */
+final class HistoryPrinter {
+    private static final int MAX_HEADING_CHARS = 160;
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+
+    private final List<Found> entries = new ArrayList<>();
+    private final Answer.History last;
+    private final boolean hasOlder;
+
+    private record Found(EntryHistory page, Story story) {}
+
+    /** @param pages the pages as the space has returned them, newest entry first */
+    HistoryPrinter(List<EntryHistory> pages, int limit) {
+        List<Found> all = pages.stream()
+                .flatMap(page -> page.answer().stories().stream().map(story -> new Found(page, story)))
+                .toList();
+        for (int i = Math.min(limit, all.size()) - 1; i >= 0; i--) {
+            entries.add(all.get(i));
+        }
+        last = pages.get(pages.size() - 1).answer();
+        hasOlder = last.hasOlder() || all.size() > limit;
+    }
+
+    void print(PrintWriter out, boolean json) {
+        if (json) {
+            Json.print(
+                    out,
+                    Json.object(
+                            "entries",
+                                    entries.stream().map(HistoryPrinter::json).toList(),
+                            "hasOlder", hasOlder,
+                            "since", instant(last.sinceMillis()),
+                            "showsRemovedValues", last.showsRemoved()));
+            return;
+        }
+        entries.forEach(entry -> printStory(out, entry));
+        if (entries.isEmpty()) {
+            out.println("No entry matches.");
+        } else if (hasOlder) {
+            out.println("Older entries match too; add a condition, or raise --limit.");
+        }
+        if (!last.showsRemoved()) {
+            out.println(EntryHistory.WITHHELD);
+        }
+        out.println("The history reaches back to "
+                + (last.sinceMillis() == 0 ? "the creation of the space." : time(last.sinceMillis()) + "."));
+        out.flush();
+    }
+
+    private static void printStory(PrintWriter out, Found entry) {
+        Story story = entry.story();
+        var heading = new StringBuilder(entry.page().label(story.entry(), story.type()));
+        heading.append(story.isGone() ? " (gone)" : "");
+        fields(entry).forEach((name, value) -> heading.append(" " + name + "=" + Json.text(value)));
+        out.println(DeathCertificate.cleaned(heading.toString(), MAX_HEADING_CHARS)
+                + (heading.length() > MAX_HEADING_CHARS ? "…" : ""));
+        for (StoryTeller.Line line : entry.page().lines(story)) {
+            out.println((line.at() == 0 ? "--:--:--" : time(line.at())) + "  "
+                    + DeathCertificate.cleaned(line.says(), line.says().length()));
+        }
+        out.println();
+    }
+
+    private static Map<String, @Nullable Object> json(Found entry) {
+        Story story = entry.story();
+        List<?> events = entry.page().lines(story).stream()
+                .map(line -> Json.object(
+                        "time", instant(line.at()),
+                        "until", instant(line.until()),
+                        "kind", line.kind(),
+                        "times", line.times(),
+                        "text", line.says(),
+                        "client", line.client(),
+                        "reason", line.reason(),
+                        "links",
+                                line.links().stream()
+                                        .map(StoryTeller.Link::entry)
+                                        .toList()))
+                .toList();
+        return Json.object(
+                "number", story.entry(),
+                "class", entry.page().type(story.type()).className(),
+                "gone", story.isGone(),
+                "fields", fields(entry),
+                "events", events);
+    }
+
+    /** Returns the values as {@code read} prints them, but only the beginning of a long one. */
+    private static Map<String, @Nullable Object> fields(Found entry) {
+        List<Cell> cells = entry.story().cells();
+        EntryType type = entry.page().type(entry.story().type());
+        var fields = new LinkedHashMap<String, @Nullable Object>();
+        if (!cells.isEmpty()) {
+            byte[] @Nullable [] values = new byte[cells.size()][];
+            for (int i = 0; i < values.length; i++) {
+                values[i] = cells.get(i).isWhole() ? cells.get(i).shown() : null;
+            }
+            fields.putAll(FieldValueTextConverter.describe(new PackedEntry(type, PackedFields.pack(values))));
+            for (int i = 0; i < values.length; i++) {
+                if (values[i] == null && cells.get(i).shown() != null) {
+                    fields.put(
+                            type.fields().get(i).name(),
+                            FieldValueFormat.of(cells.get(i)).text() + "…");
+                }
+            }
+        }
+        return fields;
+    }
+
+    private static @Nullable String instant(long millis) {
+        return millis == 0 ? null : Instant.ofEpochMilli(millis).toString();
+    }
+
+    private static String time(long millis) {
+        ZonedDateTime time = Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault());
+        boolean isToday = time.toLocalDate().equals(LocalDate.now(time.getZone()));
+        return (isToday ? "" : time.toLocalDate() + " ") + TIME.format(time);
+    }
+}

@@ -1,0 +1,138 @@
+package org.gridspace.cli.command;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.gridspace.codec.JsonValues;
+import org.gridspace.entry.EntryType;
+import org.gridspace.webui.model.FieldEncoder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members of an entry in JSON, after their form has been checked. The methods throw {@link IllegalArgumentException}.
+ *
+ * @param hierarchy the topmost superclass first and the class itself last, each with the names of its own fields; may be empty
+ * @param defines whether the entry describes its class even if the space knows another version
+ */
+record JsonEntry(
+        String className, Map<String, @Nullable Object> fields, JsonValues tables, List<?> hierarchy, boolean defines) {
+    private static final List<String> MEMBERS = List.of("class", "fields", "types", "ordinals", "hierarchy", "define");
+
+    /** @param usualClass the class of an object that has only the fields, or null if there are no such objects */
+    static JsonEntry of(Map<?, ?> object, @Nullable String usualClass) {
+        if (usualClass != null && !object.containsKey("class")) {
+            return of(Map.of("class", usualClass, "fields", object), null);
+        }
+        if (!(object.get("class") instanceof String className) || !(object.get("fields") instanceof Map<?, ?> given)) {
+            throw new IllegalArgumentException("an entry must have the form {\"class\":\"…\",\"fields\":{…}}");
+        }
+        object.keySet().stream()
+                .filter(name -> !MEMBERS.contains(name))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new IllegalArgumentException(
+                            "an entry has no member '" + name + "'; values belong into \"fields\"");
+                });
+        List<?> hierarchy = member(object, "hierarchy", List.class, List.of());
+        List<String> classes = hierarchy.stream().map(JsonEntry::classOf).toList();
+        if (usualClass != null && !className.equals(usualClass) && !classes.contains(usualClass)) {
+            throw new IllegalArgumentException("the entry's class is " + className + ", not " + usualClass);
+        }
+        boolean isOwn = classes.indexOf(className) == classes.size() - 1; // or else a command has changed the class
+        var fields = new LinkedHashMap<String, @Nullable Object>();
+        given.forEach((name, value) -> fields.put(name.toString(), value));
+        var tables = new JsonValues(new HashMap<>(), new HashMap<>());
+        member(object, "types", Map.class, Map.of())
+                .forEach((path, type) -> tables.types().put(path.toString(), require(type, String.class, "types")));
+        member(object, "ordinals", Map.class, Map.of()).forEach((constant, ordinal) -> {
+            String digits =
+                    require(ordinal, JsonValues.Numeral.class, "ordinals").text();
+            tables.ordinals()
+                    .put(
+                            constant.toString(),
+                            require(
+                                    digits.matches("\\d{1,4}") ? Integer.valueOf(digits) : null,
+                                    Integer.class,
+                                    "ordinals"));
+        });
+        return new JsonEntry(
+                className,
+                fields,
+                tables,
+                isOwn ? hierarchy : List.of(),
+                member(object, "define", Boolean.class, false));
+    }
+
+    private static String classOf(@Nullable Object level) {
+        return require(require(level, Map.class, "hierarchy").get("class"), String.class, "hierarchy");
+    }
+
+    @SuppressWarnings("unchecked") // only wildcards are added
+    private static <T> T member(Map<?, ?> object, String name, Class<?> type, T absent) {
+        return object.get(name) == null ? absent : (T) require(object.get(name), type, name);
+    }
+
+    private static <T> T require(@Nullable Object value, Class<T> type, String member) {
+        if (!type.isInstance(value)) {
+            throw new IllegalArgumentException(
+                    "\"" + member + "\" is malformed; `gridspace read --all` prints examples");
+        }
+        return type.cast(value);
+    }
+
+    /** Returns a field whose type is not stated, if there is one. */
+    Optional<String> untypedField() {
+        return fields.keySet().stream()
+                .filter(name -> !tables.types().containsKey(name))
+                .findFirst();
+    }
+
+    /** Returns the class that the entry itself describes. All fields must have types. */
+    EntryType statedType() {
+        var own = new TreeSet<>(fields.keySet());
+        List<EntryType.Level> levels = new ArrayList<>();
+        for (Object each : hierarchy.subList(0, Math.max(0, hierarchy.size() - 1))) {
+            List<?> names = require(require(each, Map.class, "hierarchy").get("fields"), List.class, "hierarchy");
+            List<String> inherited = own.stream().filter(names::contains).toList();
+            inherited.forEach(own::remove);
+            levels.add(level(classOf(each), inherited));
+        }
+        levels.add(level(className, own));
+        return new EntryType(levels);
+    }
+
+    private EntryType.Level level(String name, Collection<String> sortedFields) {
+        if (!(name + String.join("", sortedFields)).matches("[^\\p{C}\\s]*")) {
+            throw new IllegalArgumentException(
+                    "the name of the class " + name + " or of one of its fields has a space or a control character");
+        }
+        return new EntryType.Level(
+                name,
+                sortedFields.stream()
+                        .map(field -> new EntryType.Field(field, Objects.requireNonNull(tables.declaredType(field))))
+                        .toList());
+    }
+
+    /** Returns why the entry cannot be of this version of its class, or null if it can. */
+    @Nullable
+    String mismatch(EntryType type) {
+        List<String> names = type.fields().stream().map(EntryType.Field::name).toList();
+        for (String name : fields.keySet()) {
+            if (!names.contains(name)) {
+                return KnownEntryTypes.noSuchField(className, name, names);
+            }
+        }
+        for (EntryType.Field field : type.fields()) {
+            if (FieldEncoder.isPrimitive(field) && fields.get(field.name()) == null) {
+                return KnownEntryTypes.needsValue(type, field);
+            }
+        }
+        return null;
+    }
+}

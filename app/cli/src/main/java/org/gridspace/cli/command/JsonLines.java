@@ -1,0 +1,118 @@
+package org.gridspace.cli.command;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.gridspace.codec.JsonValues;
+import org.gridspace.entry.PackedFields;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a sequence of JSON objects as {@linkplain JsonValues plain values}, one at a time. An object may span several lines, and
+ * the objects may be the elements of an array. The encoding is UTF-8, UTF-16 or UTF-32. Confined to one thread.
+ */
+final class JsonLines {
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // as Python writes them
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNameLength(PackedFields.MAX_BYTES)
+                    .build())
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            .build();
+
+    private final JsonParser parser;
+    private int line; // 0 between two objects
+    private int values;
+    private long chars;
+
+    JsonLines(InputStream in) throws IOException {
+        parser = FACTORY.createParser(in);
+    }
+
+    /** Returns the number of the line in which the last object starts, or in which reading has failed before it. */
+    int line() {
+        return line == 0 ? parser.currentLocation().getLineNr() : line;
+    }
+
+    /**
+     * Returns the next object, or null at the end.
+     *
+     * @throws IllegalArgumentException if the input is malformed
+     */
+    @Nullable
+    Map<?, ?> next() throws IOException {
+        try {
+            line = 0;
+            JsonToken token = parser.nextToken();
+            while (token == JsonToken.END_ARRAY
+                    || token == JsonToken.START_ARRAY
+                            && parser.getParsingContext().getParent().inRoot()) {
+                token = parser.nextToken();
+            }
+            if (token == null) {
+                return null;
+            }
+            line = parser.currentTokenLocation().getLineNr();
+            values = 0;
+            chars = 0;
+            if (value(token) instanceof Map<?, ?> object) {
+                return object;
+            }
+            throw new IllegalArgumentException("an entry must be a JSON object");
+        } catch (JsonProcessingException | CharConversionException e) {
+            String problem = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
+            throw new IllegalArgumentException(
+                    "malformed JSON: "
+                            + String.valueOf(problem)
+                                    .replaceFirst("(?s) \\((start marker|for \\w+ start|not rec).*|: enable `.*", ""),
+                    e);
+        }
+    }
+
+    private @Nullable Object value(JsonToken token) throws IOException {
+        chars += parser.getTextLength();
+        if (++values > JsonValues.MAX_VALUES || chars > EntryJson.MAX_BYTES) {
+            throw new IllegalArgumentException("an entry can have at most " + JsonValues.MAX_VALUES + " values and "
+                    + (EntryJson.MAX_BYTES >> 20) + " MiB of JSON");
+        }
+        return switch (token) {
+            case START_OBJECT -> members();
+            case START_ARRAY -> elements();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> new JsonValues.Numeral(parser.getText());
+            case VALUE_TRUE, VALUE_FALSE -> token == JsonToken.VALUE_TRUE;
+            case VALUE_NULL -> null;
+            default -> parser.getText();
+        };
+    }
+
+    private Object members() throws IOException {
+        var members = new LinkedHashMap<Object, @Nullable Object>();
+        while (parser.nextToken() == JsonToken.FIELD_NAME) {
+            Object name = Objects.requireNonNull(value(JsonToken.FIELD_NAME));
+            if (members.containsKey(name)) {
+                throw new IllegalArgumentException("'" + name + "' occurs twice in one object");
+            }
+            members.put(name, value(parser.nextToken()));
+        }
+        return members;
+    }
+
+    private Object elements() throws IOException {
+        var elements = new ArrayList<@Nullable Object>();
+        for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
+            elements.add(value(token));
+        }
+        return elements;
+    }
+}

@@ -1,0 +1,67 @@
+package org.gridspace.cli.command;
+
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.client.PackedTemplate;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.entry.PackedEntry;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Base class of {@code read} and {@code take}; builds a template from the arguments and prints one matching entry. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+abstract class MatchCommand extends EntriesCommand {
+    @Parameters(
+            index = "1",
+            paramLabel = "CLASS",
+            description = "Entry class or one of its superclasses; java.lang.Object matches every entry.")
+    private String className;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = MillisecondsConverter.class,
+            defaultValue = "0",
+            description = "Duration to wait for a matching entry, such as 500ms or 90s; a bare number"
+                    + " means milliseconds. Default: ${DEFAULT-VALUE} (do not wait).")
+    private long timeoutMillis;
+
+    /** Requests one matching entry from the space and prints it. Returns whether there was one. */
+    abstract boolean printMatch(SpaceClient client, PackedTemplate template, long timeoutMillis) throws Exception;
+
+    final void print(PackedEntry entry) {
+        new EntryPrinter(entry).print(out(), output.json());
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (timeoutMillis < 0) {
+            throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
+        }
+        ConditionArguments wanted = conditions().forTemplate();
+        try (GridLookup grid = network.lookup(space, this);
+                SpaceClient client = grid.connect(space)) {
+            long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
+            KnownEntryTypes types = KnownEntryTypes.awaitNamed(client, className, timeoutMillis, err());
+            if (types.named(className).isEmpty()
+                    || !printMatch(
+                            client,
+                            wanted.template(types, className, client.version()),
+                            timeoutMillis == 0 ? 0 : Math.max(1, left(deadline)))) {
+                throw new CommandFailedException(ExitCode.FAILED, noMatchMessage(types));
+            }
+            return ExitCode.DONE.number();
+        }
+    }
+
+    private String noMatchMessage(KnownEntryTypes types) {
+        String message = "nothing matched" + (timeoutMillis == 0 ? "" : " within " + timeoutMillis + " ms");
+        return types.named(className).isEmpty()
+                ? message + ": the space has no class " + className + types.hint(className)
+                : message;
+    }
+
+    private static long left(long deadline) {
+        return Math.max(0, (deadline - System.nanoTime()) / 1_000_000);
+    }
+}

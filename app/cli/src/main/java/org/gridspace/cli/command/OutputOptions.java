@@ -1,0 +1,14 @@
+package org.gridspace.cli.command;
+
+import picocli.CommandLine.Option;
+
+/** Declares the option that selects the output format. */
+final class OutputOptions {
+    @Option(names = "--json", description = "Print the result as JSON. Default: off.")
+    private boolean json;
+
+    /** Returns whether results are printed as JSON. */
+    boolean json() {
+        return json;
+    }
+}

@@ -1,0 +1,25 @@
+package org.gridspace.cli.command;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Implements {@code gridspace policy}, the parent of the commands for policy files. */
+@Command(
+        name = "policy",
+        mixinStandardHelpOptions = true,
+        header = "Inspect a sandbox policy file.",
+        description = "Inspect the Java policy files that define what tasks may do.",
+        subcommands = PolicyExplainCommand.class)
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class PolicyCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        throw new ParameterException(spec.commandLine(), "missing subcommand; run `gridspace policy explain`");
+    }
+}

@@ -1,0 +1,19 @@
+package org.gridspace.cli.command;
+
+import java.nio.file.Path;
+import org.gridspace.benchmarks.scale.NodeProcess;
+import org.gridspace.cli.node.SimulatedNode;
+import picocli.CommandLine;
+
+/** Main class of the processes in which {@code gridspace bench scale} runs its nodes. */
+public final class SimulatedNodeMain {
+    private SimulatedNodeMain() {}
+
+    /** Serves the commands of the benchmark until standard input is closed. The argument is the grid's directory. */
+    public static void main(String[] args) {
+        NodeProcess.serve(Path.of(args[0]), (home, identity, options, runners) -> {
+            NodeOptions settings = CommandLine.populateCommand(new NodeOptions(), options.toArray(String[]::new));
+            return new SimulatedNode(home, settings.toConfig(), identity, runners);
+        });
+    }
+}

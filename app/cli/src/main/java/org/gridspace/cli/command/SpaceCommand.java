@@ -1,0 +1,214 @@
+package org.gridspace.cli.command;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.nio.file.Path;
+import java.util.List;
+import org.gridspace.cli.node.MetricsSettings;
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.process.FatalErrorHandler;
+import org.gridspace.client.SpaceAddress;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.keys.MemberCredentials;
+import org.gridspace.server.backup.BackupInfo;
+import org.gridspace.server.backup.RestoredSpaceState;
+import org.gridspace.server.host.RestoreSource;
+import org.gridspace.server.host.SpaceHost;
+import org.gridspace.server.host.SpaceHostConfig;
+import org.gridspace.server.host.StorageConfig;
+import org.gridspace.tracker.relay.Relay;
+import org.gridspace.tracker.relay.RelayClient;
+import org.gridspace.vocabulary.HostPort;
+import org.gridspace.webui.GridSpaceDirectory;
+import org.gridspace.webui.SingleSpaceDirectory;
+import org.gridspace.webui.http.ConsoleServer;
+import org.gridspace.webui.http.MetricsServer;
+import org.gridspace.webui.metrics.HostMetrics;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Implements {@code gridspace space NAME}, which starts a host that serves a space and registers with every tracker.
+ */
+@Command(
+        name = "space",
+        mixinStandardHelpOptions = true,
+        header = "Start a host that serves a space.",
+        description = {
+            "Serve the space NAME and register it with every tracker that is specified"
+                    + " or discovered. Once the space is registered, or is listening while"
+                    + " no tracker is running yet, the command prints:",
+            "READY space NAME HOST:PORT [http://HOST:PORT]",
+            "The command exits with code 0 when an administrator destroys the space (DestroyAdmin)."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class SpaceCommand extends BaseCommand {
+    @Mixin
+    private NetworkOptions network;
+
+    @Parameters(paramLabel = "NAME", description = "Name under which clients find the space.")
+    private String name;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            defaultValue = "0",
+            description = "Port of the space; 0 selects 4234, or any free port on loopback. Default: ${DEFAULT-VALUE}.")
+    private int port;
+
+    @Option(
+            names = "--http",
+            paramLabel = "PORT",
+            defaultValue = "0",
+            description = "HTTP port from which Jini clients download the proxy classes; 0"
+                    + " selects 4232, or any free port on loopback. Default: ${DEFAULT-VALUE}.")
+    private int http;
+
+    @Option(
+            names = "--call-listeners",
+            description = "Call remote event listeners directly from this host after the process that"
+                    + " registered them has exited. Only listeners at the address from which"
+                    + " that process connected are called. Default: off.")
+    private boolean callsListeners;
+
+    @Option(
+            names = "--console",
+            paramLabel = "PORT",
+            description = "Port on which to serve the web console for this space; 0"
+                    + " selects any free port. Default: no console.")
+    private @Nullable Integer console;
+
+    @Mixin
+    private MetricsOptions metrics;
+
+    @Mixin
+    private StorageOptions storage;
+
+    @Option(
+            names = "--relay",
+            paramLabel = "HOST[:PORT]",
+            description = "Relay through which other members reach the space, for example when this host is"
+                    + " behind NAT. Requires credentials with the host role. Default: no relay.")
+    private @Nullable String relay;
+
+    @Option(
+            names = "--restore",
+            paramLabel = "FILE|DIR",
+            description = "Backup file (from `gridspace backup`) or --data directory of a stopped"
+                    + " host from which to load the initial entries. The new space gets its"
+                    + " own ID, and the source is not modified. With --data, use this"
+                    + " option only for the first start. Default: none.")
+    private @Nullable Path restore;
+
+    @Override
+    public Integer call() throws Exception {
+        FatalErrorHandler.install("space " + name);
+        StorageConfig keeping = storage.storage();
+        MetricsSettings scraping = metrics.settings();
+        HostPort via = relay == null
+                ? null
+                : UsageErrors.checking("--relay", Relay::place).apply(relay);
+        GridNetwork grid = network.network();
+        network.warnIfInsecure(err());
+        ServiceStartupChecks.requireNotRevoked(grid);
+        MemberCredentials keys = grid.identity().credentials();
+        if (via != null && (keys == null || !keys.member().serves())) {
+            throw UsageErrors.of("--relay requires credentials with the host role"
+                    + "; join the grid with a token from `gridspace keys issue NAME --role host`");
+        } else if (keys != null && !keys.member().serves() && grid.isLoopback()) {
+            err().println(
+                            "gridspace: " + keys.member() + " lacks the host role, so the grid's trackers will not"
+                                    + " list this space, and other members cannot use it; join with a token from `gridspace keys issue NAME --role host`");
+            err().flush();
+        } else if (via == null && keys != null && grid.isLoopback() && !grid.areTrackersHere()) {
+            err().println("gridspace: other machines cannot reach this space unless you specify --host ADDRESS");
+            err().flush();
+        }
+        SpaceHost host = start(
+                UsageErrors.validate(() -> new SpaceHostConfig(
+                        name,
+                        grid,
+                        PortValidator.check("--port", port),
+                        PortValidator.check("--http", http),
+                        callsListeners,
+                        keeping)),
+                restoring());
+        CloseOnShutdown.of(host);
+        network.warnIfOpen("space", grid.identity(), err());
+        if (via != null) {
+            var own = new HostPort(host.address().host(), host.address().port());
+            CloseOnShutdown.of(RelayClient.open(grid.identity(), own, true, () -> List.of(via), host::reachedAt));
+        }
+        ConsoleServer pages = console == null ? null : startConsole(host, grid, console);
+        MetricsServer scraped = scraping == null ? null : startMetrics(host, grid, scraping);
+        ServiceStartupChecks.awaitLeader(name, host::awaitLeader, host::otherReplicaHosts);
+        if (!host.isStopping()) {
+            ServiceStartupChecks.await(grid, host::awaitRegistered);
+            host.awaitReplicas();
+        }
+        if (host.isStopping()) {
+            host.awaitClosed();
+            return ExitCode.DONE.number();
+        }
+        SpaceAddress at = host.address();
+        String page = host.http().map(uri -> " " + uri).orElse("");
+        return ServiceLifecycle.serve(out(), "space " + name + " " + HostPort.text(at.host(), at.port()) + page, () -> {
+            if (pages != null) {
+                out().println("Web console: " + pages.unlockedUri());
+                out().flush();
+            }
+            MetricsOptions.print(out(), scraped);
+            host.awaitClosed();
+        });
+    }
+
+    private static MetricsServer startMetrics(SpaceHost host, GridNetwork grid, MetricsSettings settings)
+            throws IOException {
+        var spaces = new HostMetrics();
+        return CloseOnShutdown.of(
+                        settings.serve(grid, (scrape, reader) -> spaces.report(scrape, host.localReplicas(), reader)))
+                .get();
+    }
+
+    private ConsoleServer startConsole(SpaceHost host, GridNetwork grid, int port) throws IOException {
+        ConsoleServer pages = ConsoleServer.start(
+                grid.host(),
+                PortValidator.check("--console", port),
+                new SingleSpaceDirectory(host.address(), grid.identity(), new GridSpaceDirectory(grid)),
+                grid.identity(),
+                metrics.token());
+        CloseOnShutdown.of(pages);
+        return pages;
+    }
+
+    private @Nullable RestoredSpaceState restoring() throws IOException {
+        if (restore == null) {
+            return null;
+        }
+        RestoreSource found = RestoreSource.from(restore, name);
+        BackupInfo from = found.seed().from();
+        err().println("gridspace: restoring " + name + " from " + from.space() + " as of " + from.moment()
+                + "; entries whose leases have expired since then are dropped"
+                + (found.otherHosts().isEmpty()
+                        ? ""
+                        : "; data stored only on the hosts at " + found.otherHosts() + " is missing")
+                + (found.seed().abortedPrepared() == 0
+                        ? ""
+                        : "; " + found.seed().abortedPrepared()
+                                + " prepared transactions of external transaction managers are rolled back"));
+        return found.seed();
+    }
+
+    private SpaceHost start(SpaceHostConfig config, @Nullable RestoredSpaceState seed) throws Exception {
+        try {
+            return SpaceHost.start(config, seed);
+        } catch (BindException e) {
+            throw new CommandFailedException(
+                    ExitCode.TAKEN, e.getMessage() + " (now --port " + port + " --http " + http + ")", e);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package org.gridspace.cli.command;
+
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.client.PackedTemplate;
+import org.gridspace.client.PendingMatch;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.entry.PackedEntry;
+import picocli.CommandLine.Command;
+
+/** Implements {@code gridspace take}, which removes a matching entry and prints it. */
+@Command(
+        name = "take",
+        mixinStandardHelpOptions = true,
+        header = "Take an entry from a space.",
+        description = {"Remove one matching entry from the space and print it. The exit code is 1 if no entry matches."
+        })
+public final class TakeCommand extends MatchCommand {
+    @Override
+    boolean printMatch(SpaceClient client, PackedTemplate template, long timeoutMillis) throws Exception {
+        PendingMatch<PackedEntry> match = client.onlooker().takeInto(template, timeoutMillis, entry -> {
+            print(entry);
+            if (out().checkError()) {
+                throw new CommandFailedException(ExitCode.FAILED, "cannot print the entry, so it stays in the space");
+            }
+        });
+        return FutureAwaiter.await(match.future()).isPresent();
+    }
+}

@@ -1,0 +1,52 @@
+package org.gridspace.cli.command;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.UUID;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.failure.GridUnavailable;
+import org.gridspace.keys.Identity;
+import org.gridspace.server.host.SpaceHost;
+import org.gridspace.server.host.SpaceHostConfig;
+import org.gridspace.server.host.SpaceNameTakenException;
+
+/** Hosts a uniquely named space in this process for the duration of one program. Thread-safe. */
+final class TemporarySpace implements AutoCloseable {
+    private final SpaceHost host;
+    private final Identity identity;
+
+    private TemporarySpace(SpaceHost host, Identity identity) {
+        this.identity = identity;
+        this.host = host;
+    }
+
+    /** Starts the space, which registers with the trackers of {@code network} in the background. */
+    static TemporarySpace start(GridNetwork network) throws IOException, SpaceNameTakenException {
+        return new TemporarySpace(
+                SpaceHost.start(new SpaceHostConfig("run-" + UUID.randomUUID(), network, 0, 0)), network.identity());
+    }
+
+    /** Waits until a tracker lists the space, which can take a while on a busy machine. */
+    void awaitRegistered(Duration timeout) throws InterruptedException {
+        if (!host.awaitRegistered(timeout)) {
+            throw new GridUnavailable("the program's temporary space did not register with the tracker within "
+                    + timeout.toSeconds() + " s; run `gridspace doctor`, or raise --connect-timeout");
+        }
+    }
+
+    /** Returns the name of the space. */
+    String name() {
+        return host.address().name();
+    }
+
+    /** Closes this process's session before the space, because the session would otherwise report a lost connection. */
+    @Override
+    public void close() throws IOException {
+        try {
+            SpaceClients.shared(host.address(), identity).close();
+        } finally {
+            host.close();
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package org.gridspace.cli.command;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.discovery.FoundMember;
+import org.gridspace.discovery.FoundSpace;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.GridSearch;
+import org.gridspace.discovery.MemberQuery;
+import org.gridspace.discovery.WaitLimit;
+import org.gridspace.webui.GridSpaceDirectory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the trackers, spaces and members of a grid for a short-lived command. A lookup that times out fails the command
+ * with exit code 4. Confined to one thread.
+ */
+final class TrackerLookup implements GridLookup {
+    private final GridNetwork network;
+    private final GridSearch search;
+    private final WaitLimit limit;
+
+    private TrackerLookup(GridNetwork network, GridSearch search, WaitLimit limit) {
+        this.network = network;
+        this.search = search;
+        this.limit = limit;
+    }
+
+    /** Finds a tracker, printing a notice to {@code err} if that takes long. */
+    static TrackerLookup open(GridNetwork network, WaitLimit limit, PrintWriter err) throws InterruptedException {
+        var found = SlowWaitNotice.schedule(err, "a tracker to answer " + GridSearch.where(network));
+        try {
+            return new TrackerLookup(network, GridSearch.open(network, limit), limit);
+        } finally {
+            found.complete(null);
+        }
+    }
+
+    /** Returns the lookup timeouts. */
+    WaitLimit limit() {
+        return limit;
+    }
+
+    /** Returns the network that is searched. */
+    GridNetwork network() {
+        return network;
+    }
+
+    @Override
+    public List<FoundSpace> spaces() throws InterruptedException {
+        return search.spaces();
+    }
+
+    /** Returns all registered members, including the trackers. */
+    List<FoundMember> members() throws InterruptedException {
+        return search.members();
+    }
+
+    /** Returns the registered members that a query selects. */
+    List<FoundMember> members(MemberQuery query) throws InterruptedException {
+        return search.members(query);
+    }
+
+    @Override
+    public List<FoundMember> workers() throws InterruptedException {
+        return members(MemberQuery.WORKERS);
+    }
+
+    /** Returns the URI with which programs connect to the space {@code name}. */
+    String uri(String name) {
+        return search.uri(name);
+    }
+
+    @Override
+    public FoundSpace awaitSpace(@Nullable String name) throws InterruptedException {
+        return search.space(name);
+    }
+
+    @Override
+    public SpaceClient connect(String name) throws IOException, InterruptedException {
+        return SpaceClient.connect(awaitSpace(name).address(), network.identity());
+    }
+
+    @Override
+    public GridSpaceDirectory consoleSpaces() {
+        return new GridSpaceDirectory(search.discovery(), limit);
+    }
+
+    @Override
+    public void close() {
+        search.close();
+    }
+}

@@ -1,0 +1,128 @@
+package org.gridspace.cli.command;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.output.Json;
+import org.gridspace.cli.output.Table;
+import org.gridspace.insight.Filter;
+import org.gridspace.webui.diagnosis.QuantityFormat;
+import org.gridspace.webui.diagnosis.WaitDiagnosis;
+import org.gridspace.webui.model.BlockedRequestSummary;
+import org.gridspace.webui.model.SpacePoller;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code gridspace why}, which explains why a take blocks or would block. */
+@Command(
+        name = "why",
+        mixinStandardHelpOptions = true,
+        header = "Explain why a take is blocked or would block.",
+        description = {
+            "Explain why a take of CLASS with the given conditions would block,"
+                    + " and show the closest entries. Without CLASS, list the requests"
+                    + " that are waiting in SPACE, each with the reason."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class WhyCommand extends EntriesCommand {
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "CLASS",
+            description = "Entry class or one of its superclasses. Default: explain all waiting requests.")
+    private @Nullable String className;
+
+    @Option(
+            names = "--read",
+            description = "Explain a read instead of a take. Unlike a take, a read can return"
+                    + " entries that other transactions have read. Default: off.")
+    private boolean read;
+
+    @Override
+    public Integer call() throws Exception {
+        try (GridLookup grid = network.lookup(space, this);
+                var sight = new SpacePoller(space, grid.consoleSpaces())) {
+            grid.awaitSpace(space);
+            sight.space();
+            sight.refresh();
+            if (className == null) {
+                var waits = sight.allWaits();
+                if (waits.isEmpty()) {
+                    sight.requireLastPollSucceeded();
+                }
+                printWaits(waits);
+            } else {
+                Filter filter = lenientConditions().filter(sight, className);
+                printVerdict(FutureAwaiter.await(sight.diagnose(filter, !read)));
+            }
+        }
+        return ExitCode.DONE.number();
+    }
+
+    private void printVerdict(WaitDiagnosis verdict) {
+        PrintWriter out = out();
+        if (output.json()) {
+            Json.print(out, verdict);
+            return;
+        }
+        out.println(verdict.says());
+        if (!verdict.more().isEmpty()) {
+            out.println(verdict.more());
+        }
+        if (!verdict.nearest().isEmpty()) {
+            out.println();
+            var header = new ArrayList<>(List.of("NUMBER"));
+            header.addAll(verdict.fields());
+            var table = new Table(header.toArray(String[]::new));
+            for (WaitDiagnosis.NearestEntry near : verdict.nearest()) {
+                var line = new ArrayList<>(List.of(near.entry() == 0 ? "template" : Long.toString(near.entry())));
+                for (String cell : near.cells()) {
+                    line.add(cell.isEmpty() ? near.entry() == 0 ? "any" : "-" : cell);
+                }
+                table.add(line.toArray(String[]::new));
+            }
+            table.print(out);
+        }
+        out.flush();
+    }
+
+    private static String explanation(BlockedRequestSummary wait) {
+        boolean isNew = wait.sinceMillis() >= 0 && wait.sinceMillis() < BlockedRequestSummary.NEW_MILLIS;
+        return !wait.says().isEmpty()
+                ? wait.says()
+                : isNew
+                        ? "The request has only just started waiting."
+                        : "Not analyzed, because too many different requests are waiting.";
+    }
+
+    private void printWaits(List<BlockedRequestSummary> waits) {
+        PrintWriter out = out();
+        if (output.json()) {
+            Json.print(out, Json.object("waits", waits));
+            return;
+        }
+        if (waits.isEmpty()) {
+            out.println("No requests are waiting.");
+        }
+        int routine = 0;
+        for (BlockedRequestSummary wait : waits) {
+            if (BlockedRequestSummary.isRoutine(wait)) {
+                routine += wait.count();
+                continue;
+            }
+            out.println(
+                    wait.who() + (wait.count() > 1 ? " (" + QuantityFormat.count(wait.count()) + " times)" : "") + ": "
+                            + wait.wanted()
+                            + (wait.sinceMillis() < 0 ? "" : ", for " + QuantityFormat.time(wait.sinceMillis())));
+            out.println("  " + explanation(wait));
+        }
+        if (routine > 0) {
+            out.println("The grid itself has " + QuantityFormat.count(routine, "waiting request", "waiting requests")
+                    + ", such as for tasks and results. --json lists them.");
+        }
+        out.flush();
+    }
+}

@@ -1,0 +1,154 @@
+package org.gridspace.cli.command;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import net.jini.core.lease.Lease;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.output.Json;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceLease;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.webui.model.FieldEncoder;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code gridspace write}, which writes an entry to a space without needing its class file. */
+@Command(
+        name = "write",
+        mixinStandardHelpOptions = true,
+        header = "Write an entry to a space.",
+        description = {
+            "Write one entry of CLASS with the given field values. If the space already knows the class,"
+                    + " the fields must match it. Otherwise, the given fields and their types define the class.",
+            "With --stdin, write an entry for each line of JSON, in the form that `read --all` prints. With CLASS, a line may consist of the fields alone."
+        })
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+public final class WriteCommand extends BaseCommand {
+    @Mixin
+    private LookupOptions network;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
+    private String space;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "CLASS",
+            description = "Class name of the entry. Optional with --stdin.")
+    private @Nullable String named;
+
+    @Parameters(
+            index = "2..*",
+            paramLabel = "field=[type:]value",
+            description = {
+                "Value of a field. If the type is omitted, the field's type is used. Omitted fields are null.",
+                FieldArgument.TYPES
+            })
+    private List<String> fields = new ArrayList<>();
+
+    @Option(
+            names = "--lease",
+            paramLabel = "TIME",
+            converter = MillisecondsConverter.class,
+            description = "Duration after which the entry expires, such as 90s or 5m; a bare number means"
+                    + " milliseconds. Default: the entry stays until it is taken.")
+    private @Nullable Long leaseMillis;
+
+    @Option(names = "--stdin", description = "Read the entries as JSON Lines from standard input. Default: off.")
+    private boolean readsJson;
+
+    @Override
+    public Integer call() throws Exception {
+        if (leaseMillis != null && leaseMillis < 1) {
+            throw UsageErrors.of("--lease " + leaseMillis + ": must be at least 1 ms");
+        }
+        if (readsJson ? !fields.isEmpty() : named == null) {
+            throw UsageErrors.of("specify either CLASS and its fields, or --stdin");
+        }
+        long lease = leaseMillis == null ? Lease.FOREVER : leaseMillis;
+        return readsJson ? load(lease) : write(Objects.requireNonNull(named), lease);
+    }
+
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava")
+    private int load(long lease) throws Exception {
+        try (GridLookup grid = network.lookup(space, this);
+                SpaceClient client = grid.connect(space)) {
+            var assembler = new EntryAssembler(() -> grid.connect(space), this::warn, Integer.MAX_VALUE);
+            long count = new EntryLoader(client, assembler, lease).load(System.in, named);
+            out().println(
+                            output.json()
+                                    ? Json.text(Json.object("space", space, "written", count))
+                                    : EntryLoader.summary(count));
+            return ExitCode.DONE.number();
+        }
+    }
+
+    private int write(String className, long lease) throws Exception {
+        List<FieldArgument> values = FieldArgument.parseAll(fields);
+        try (GridLookup grid = network.lookup(space, this);
+                SpaceClient client = grid.connect(space)) {
+            var known = new KnownEntryTypes(FutureAwaiter.await(client.census()));
+            EntryType type = known.named(className).isEmpty()
+                    ? FieldArgument.define(className, values)
+                    : known.withFields(className, values);
+            if (type.equals(EntryType.ANY)) {
+                throw UsageErrors.of(className + " is not an entry class; name one such as com.acme.Order");
+            }
+            KnownEntryTypes.requireComplete(type, values);
+            KnownEntryTypes.requireReadable(type, values);
+            var encoder = new FieldEncoder(client, type);
+            PackedEntry entry = pack(encoder, type, values);
+            report(className, FutureAwaiter.await(client.writePacked(entry, lease)));
+            encoder.warnings().forEach(warning -> err().println("Note: " + warning));
+            if (known.named(className).isEmpty()) {
+                known.suggestClass(className)
+                        .ifPresent(name -> err().println("Note: " + className
+                                + " is a new class in this space; a class with" + " a similar name exists: " + name));
+            }
+            return ExitCode.DONE.number();
+        }
+    }
+
+    /** Leaves the values without a type to the encoder, which knows the declared types and the ordinals of constants. */
+    private static PackedEntry pack(FieldEncoder encoder, EntryType type, List<FieldArgument> values) throws Exception {
+        var untyped = new LinkedHashMap<String, @Nullable String>();
+        values.stream().filter(field -> !field.isTyped()).forEach(field -> untyped.put(field.name(), field.text()));
+        try {
+            return encoder.change(FieldArgument.pack(type, values).fields(), untyped);
+        } catch (IllegalArgumentException e) {
+            throw UsageErrors.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void report(String className, SpaceLease lease) {
+        boolean forever = lease.getExpiration() == Lease.FOREVER;
+        var out = out();
+        if (output.json()) {
+            Json.print(
+                    out,
+                    Json.object(
+                            "space",
+                            space,
+                            "class",
+                            className,
+                            "expires",
+                            forever
+                                    ? null
+                                    : java.time.Instant.ofEpochMilli(lease.getExpiration())
+                                            .toString()));
+        } else {
+            out.println(
+                    "written" + (forever ? "" : ", expires " + java.time.Instant.ofEpochMilli(lease.getExpiration())));
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package org.gridspace.cli.output;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Prints command results as JSON, one line per result. */
+public final class Json {
+    private static final ObjectWriter WRITER = new ObjectMapper().writer();
+
+    private Json() {}
+
+    /** Prints {@code value} as one line of JSON. */
+    public static void print(PrintWriter out, @Nullable Object value) {
+        out.println(text(value));
+        out.flush();
+    }
+
+    /** Converts maps, lists, strings, numbers, booleans and null to JSON without line breaks. */
+    public static String text(@Nullable Object value) {
+        try {
+            return WRITER.writeValueAsString(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException("cannot convert the value to JSON", e);
+        }
+    }
+
+    /** Returns a JSON object built from alternating names and values. The properties keep the given order. */
+    public static Map<String, @Nullable Object> object(@Nullable Object... namesAndValues) {
+        var object = new LinkedHashMap<String, @Nullable Object>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            object.put(String.valueOf(namesAndValues[i]), namesAndValues[i + 1]);
+        }
+        return object;
+    }
+}

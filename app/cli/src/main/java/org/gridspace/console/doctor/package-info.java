@@ -1,8 +1,0 @@
-/**
- * Contains the checks of {@code gridspace doctor}. They run on the calling thread, which waits a limited time for other
- * machines. Does not depend on the command classes.
- */
-@NullMarked
-package org.gridspace.console.doctor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Delays the start of Log4j until a message needs it. Thread-safe; imports nothing of the product. */
-@NullMarked
-package org.gridspace.console.logging;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,223 @@
+package org.gridspace.cli;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.HasName;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.Logger;
+import org.gridspace.cli.command.BaseCommand;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.disk.AtomicFiles;
+import org.gridspace.testkit.ArchitectureRules;
+import org.gridspace.testkit.SourceCheckout;
+import org.junit.jupiter.api.Test;
+
+class ArchitectureTest extends ArchitectureRules {
+    /** The examples use only the public API, and the test tools also run against the previous release's jars. */
+    private static final String[] NOT_THE_PRODUCT = {
+        "org.gridspace.examples..", "org.gridspace.benchmarks..", "org.gridspace.verify.."
+    };
+
+    private static final String OWN_BYTES = "reads what this process, or one that it has started, has written";
+    private static final Map<String, String> WITHOUT_FILTER = Map.of(
+            "child.Preloader",
+            OWN_BYTES,
+            "codec.rmi.RemoteObject",
+            OWN_BYTES,
+            "verify.client.ClientProgram",
+            OWN_BYTES,
+            "verify.processes.ClientProcessHandle",
+            OWN_BYTES,
+            "jeri.IdentityInputStream",
+            "reads the replies of a tracker; for other input, a subclass sets a filter",
+            "graph.CustomObjectInput",
+            "reads no stream: it hands on what the graph's reader has let through",
+            "travel.LoaderObjectInputStream",
+            "runs in the sandbox, or is given a filter by its subclass");
+
+    @Override
+    protected JavaClasses classesToCheck() {
+        return product();
+    }
+
+    /**
+     * Commands are instantiated before {@code --verbose} is parsed, so a logger in a field would ignore that option.
+     */
+    @Test
+    void commands_makeNoLogger() {
+        noFields()
+                .that()
+                .haveRawType(Logger.class)
+                .should()
+                .beDeclaredInClassesThat()
+                .areAssignableTo(BaseCommand.class)
+                .check(product());
+    }
+
+    /** Every class that deserializes objects must set a filter, or be listed here with the reason why it needs none. */
+    @Test
+    void objectStreams_everywhere_haveAFilterOrAReason() {
+        Set<String> unfiltered = new TreeSet<>();
+        for (JavaClass each : product()) {
+            boolean reads = each.getConstructorCallsFromSelf().stream()
+                    .anyMatch(call -> call.getTargetOwner().isAssignableTo(ObjectInputStream.class)
+                            && !call.getTargetOwner().getPackageName().startsWith("org.gridspace"));
+            boolean filters = each.getMethodCallsFromSelf().stream()
+                    .anyMatch(call -> call.getName().equals("setObjectInputFilter"));
+            if (reads && !filters) {
+                unfiltered.add(each.getName().replace("org.gridspace.", ""));
+            }
+        }
+        assertThat(unfiltered).containsExactlyInAnyOrderElementsOf(WITHOUT_FILTER.keySet());
+    }
+
+    /**
+     * Java 17 leaves the subtypes of River's Java 5 classes out of a class archive, and crashes at an archived lambda
+     * whose outermost class is missing.
+     */
+    @Test
+    void lambdas_ofNestedClasses_haveNoRiverTypeAsTheirHost() {
+        for (JavaClass each : product()) {
+            if (each.getEnclosingClass().filter(ArchitectureTest::extendsRiver).isPresent() && !extendsRiver(each)) {
+                assertThat(each.reflect().getDeclaredMethods())
+                        .as(each.getName())
+                        .noneMatch(method -> method.getName().startsWith("lambda$"));
+            }
+        }
+    }
+
+    private static boolean extendsRiver(JavaClass type) {
+        return type.getAllClassesSelfIsAssignableTo().stream()
+                .anyMatch(parent -> parent.getName().matches("(net|com\\.sun)\\.jini\\..*"));
+    }
+
+    @Test
+    void defaultCredentials_areUsedByEntryPointsOnly() {
+        classes()
+                .that()
+                .resideOutsideOfPackages(NOT_THE_PRODUCT)
+                .should(new DefaultCredentialsRule())
+                .check(product());
+    }
+
+    @Test
+    void output_never_importsTheGrid() {
+        noClasses()
+                .that()
+                .resideInAPackage("org.gridspace.cli.output")
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.gridspace.client..", "org.gridspace.discovery..", "org.gridspace.grid..")
+                .check(product());
+    }
+
+    @Test
+    void daemonThreads_areCreatedByDaemonThreadsOnly() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(NOT_THE_PRODUCT)
+                .and()
+                .doNotBelongToAnyOf(DaemonThreads.class)
+                .and()
+                .doNotHaveFullyQualifiedName("org.gridspace.tracker.relay.SocketForwarder") // sets a stack size
+                .and()
+                .doNotHaveFullyQualifiedName("org.gridspace.child.TaskThread") // a subclass in the job's thread group
+                .should()
+                .callMethodWhere(JavaCall.Predicates.target(HasName.Predicates.name("setDaemon")))
+                .check(product());
+    }
+
+    @Test
+    void atomicRenames_areDoneByAtomicFilesOnly() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(NOT_THE_PRODUCT)
+                .and()
+                .doNotBelongToAnyOf(AtomicFiles.class)
+                .should()
+                .accessField(StandardCopyOption.class, "ATOMIC_MOVE")
+                .check(product());
+    }
+
+    @Test
+    void digests_areCreatedBySha256Only() {
+        assertThat(classesThat(type -> calls(type, MessageDigest.class, "getInstance")))
+                .containsExactlyInAnyOrder(
+                        "Sha256",
+                        "DefaultSerialVersionUid", // SHA-1
+                        "JobJar"); // the core of the sandbox runtime does not use the package common
+    }
+
+    @Test
+    void boundedMaps_areImplementedByLruMapOnly() {
+        assertThat(classesThat(type ->
+                        type.tryGetMethod("removeEldestEntry", Map.Entry.class).isPresent()))
+                .isSubsetOf(
+                        "LruMap",
+                        "NodeTable", // evicts nothing during a fetch
+                        "TransactionRelayRegistry") // closes what it evicts
+                .contains("LruMap");
+    }
+
+    /** Recognizes the two usual ways to reach a directory after its content. */
+    @Test
+    void trees_areDeletedByTreeDeleterOnly() {
+        assertThat(classesThat(type -> calls(type, Files.class, "walk") && calls(type, Comparator.class, "reverseOrder")
+                        || type.tryGetMethod("postVisitDirectory", Path.class, IOException.class)
+                                .isPresent()))
+                .isSubsetOf("TreeDeleter", "HostDirectory"); // HostDirectory deletes only selected files
+    }
+
+    @Test
+    void utilities_listedForContributors_exist() throws IOException {
+        assertThat(Pattern.compile("`(\\w+)` \\| `(org\\.gridspace[\\w.]+)`")
+                        .matcher(Files.readString(SourceCheckout.file("CONTRIBUTING.md")))
+                        .results()
+                        .map(row -> row.group(2) + "." + row.group(1)))
+                .isNotEmpty()
+                .allMatch(name -> product().contain(name));
+    }
+
+    /** Returns the simple names of the product's top-level classes that match, or that contain a matching class. */
+    private static Stream<String> classesThat(Predicate<JavaClass> condition) {
+        return product().stream()
+                .filter(JavaClass.Predicates.resideOutsideOfPackages(NOT_THE_PRODUCT))
+                .filter(condition)
+                .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""));
+    }
+
+    private static boolean calls(JavaClass type, Class<?> owner, String method) {
+        return type.getMethodCallsFromSelf().stream()
+                .anyMatch(call ->
+                        call.getName().equals(method) && call.getTargetOwner().isEquivalentTo(owner));
+    }
+
+    /** Some file systems have no hard links, and only {@link AtomicFiles} has a fallback for them. */
+    @Test
+    void hardLinks_areCreatedByAtomicFilesOnly() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(AtomicFiles.class)
+                .should()
+                .callMethod(Files.class, "createLink", Path.class, Path.class)
+                .check(product());
+    }
+}

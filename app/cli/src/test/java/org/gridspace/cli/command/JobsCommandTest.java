@@ -1,0 +1,69 @@
+package org.gridspace.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.UUID;
+import org.gridspace.webui.model.JobSummary;
+import org.gridspace.webui.model.JobVerdict;
+import org.gridspace.webui.timeline.WorkCounts;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class JobsCommandTest {
+    /** Returns the cells from DONE on, for a job of 576 tasks. */
+    private static List<String> row(
+            String state, int returned, int running, int cancelled, @Nullable WorkCounts elements) {
+        var verdict = new JobVerdict(JobVerdict.RUNNING, "ok", "", "", "");
+        List<JobSummary> jobs = List.of(new JobSummary(
+                UUID.randomUUID(),
+                "job",
+                "farm",
+                "pike",
+                state,
+                0,
+                0,
+                576,
+                returned,
+                running,
+                0,
+                0,
+                cancelled,
+                elements,
+                null,
+                "",
+                -1,
+                -1,
+                -1,
+                verdict,
+                List.of()));
+        var text = new StringWriter();
+        JobsCommand.table(jobs, new JobListing(jobs)).print(new PrintWriter(text));
+        List<String> cells = List.of(text.toString().lines().toList().get(1).split(" {2,}"));
+        return cells.subList(4, cells.size());
+    }
+
+    @Test
+    void table_allTasksReturned_needsNoProgress() {
+        assertThat(row(JobSummary.OVER, 576, 0, 0, null)).containsExactly("576", "0", "0", "0", "pike");
+    }
+
+    @Test
+    void table_cancelledTasks_areNamed() {
+        assertThat(row(JobSummary.OVER, 573, 0, 3, null)).endsWith("573 of 576 tasks, 3 cancelled");
+    }
+
+    @Test
+    void table_programHasExited_namesTheUnfinishedTasks() {
+        assertThat(row(JobSummary.OVER, 70, 0, 0, null)).startsWith("70").endsWith("70 of 576 tasks, 506 unfinished");
+    }
+
+    @Test
+    void table_mapping_countsTasksInTheColumnsAndElementsInTheText() {
+        var elements = new WorkCounts(WorkCounts.ELEMENTS, 900, true, 800, 1, 9, 0);
+        assertThat(row(JobSummary.OPEN, 70, 2, 0, elements))
+                .containsExactly("70", "2", "0", "0", "pike", "800 of 900 elements, 1 failed, 9 cancelled");
+    }
+}

@@ -1,0 +1,60 @@
+package org.gridspace.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.DayOfWeek;
+import java.util.List;
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.client.TypeCount;
+import org.gridspace.codec.EntryCodec;
+import org.gridspace.entry.EntryType;
+import org.junit.jupiter.api.Test;
+
+class KnownEntryTypesTest {
+    private static final EntryType RECORD = new EntryType(List.of(new EntryType.Level(
+            "shop.Order",
+            List.of(new EntryType.Field("amount", "int"), new EntryType.Field("who", "java.lang.String")))));
+
+    private final KnownEntryTypes known = new KnownEntryTypes(List.of(new TypeCount(RECORD, 1)));
+
+    @Test
+    void withFields_primitiveOfARecord_takesItsValues() throws Exception {
+        assertThat(known.withFields("shop.Order", FieldArgument.parseAll(List.of("amount=int:3"))))
+                .isEqualTo(RECORD);
+        assertThatThrownBy(() -> known.withFields("shop.Order", FieldArgument.parseAll(List.of("amount=long:3"))))
+                .isInstanceOf(CommandFailedException.class)
+                .hasMessageContaining("'amount'")
+                .hasMessageContaining("int");
+    }
+
+    @Test
+    void withFields_valueWithoutAType_takesTheDeclaredOne() {
+        assertThat(known.withFields("shop.Order", FieldArgument.parseAll(List.of("who=Ada"))))
+                .isEqualTo(RECORD);
+    }
+
+    @Test
+    void template_nameOfAConstant_needsASpaceThatMatchesByName() {
+        record Shift(DayOfWeek day) {}
+        var codec = new EntryCodec();
+        ConditionArguments monday = ConditionArguments.parse(List.of("day=MONDAY"));
+        var shifts = new KnownEntryTypes(List.of(new TypeCount(codec.typeOf(Shift.class), 1)));
+
+        assertThat(monday.template(shifts, Shift.class.getName(), 6).entry())
+                .isEqualTo(codec.packObject(new Shift(DayOfWeek.MONDAY)));
+        assertThatThrownBy(() -> monday.template(shifts, Shift.class.getName(), 5))
+                .hasMessageContaining("upgraded");
+    }
+
+    @Test
+    void requireComplete_primitiveWithoutValue_isRefused() throws Exception {
+        List<FieldArgument> who = FieldArgument.parseAll(List.of("who=string:Ada"));
+        assertThatThrownBy(() -> KnownEntryTypes.requireComplete(RECORD, who))
+                .isInstanceOf(CommandFailedException.class)
+                .hasMessageContaining("'amount'");
+        List<FieldArgument> amount = FieldArgument.parseAll(List.of("amount=int:3"));
+        assertThatCode(() -> KnownEntryTypes.requireComplete(RECORD, amount)).doesNotThrowAnyException();
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The web console, which shows spaces in a browser. This package locates the spaces, {@code model} collects their
- * state, {@code diagnosis} explains it in sentences, and {@code http} serves it.
- */
-@NullMarked
-package org.gridspace.viewer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,136 @@
+package org.gridspace.webui.diagnosis;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.gridspace.entry.EnumValues;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Cell;
+import org.gridspace.insight.Filter;
+
+/** Formats the field conditions of a template as text. */
+public final class ConditionFormat {
+    private ConditionFormat() {}
+
+    /**
+     * Formats conditions compactly, such as {@code state = “paid”, amount ≥ 100}. Returns {@code any} if there are
+     * none.
+     */
+    public static String brief(List<Answer.Demand> demands) {
+        return demands.isEmpty()
+                ? "any"
+                : demands.stream()
+                        .map(demand -> demand.field() + " " + sign(demand.comparison()) + " "
+                                + FieldValueFormat.quoted(wanted(demand)))
+                        .collect(Collectors.joining(", "));
+    }
+
+    /** Formats a condition as a noun phrase, such as {@code the state “paid”} or {@code an amount of at least 100}. */
+    static String withArticle(Answer.Demand demand) {
+        String value = FieldValueFormat.quoted(wanted(demand));
+        String field = demand.field();
+        return switch (demand.comparison()) {
+            case IS -> "the " + field + " " + value;
+            case IS_NOT -> article(field) + " other than " + value;
+            case LESS -> article(field) + " below " + value;
+            case AT_MOST -> article(field) + " of at most " + value;
+            case GREATER -> article(field) + " above " + value;
+            case AT_LEAST -> article(field) + " of at least " + value;
+            case STARTS_WITH -> article(field) + " that starts with " + value;
+        };
+    }
+
+    private static String article(String noun) {
+        return (noun.matches("(?i)[aeiou].*") ? "an " : "a ") + noun;
+    }
+
+    /** Formats the expected value for use after {@code not}, such as {@code “paid”} or {@code at least 100}. */
+    static String value(Answer.Demand demand) {
+        String value = FieldValueFormat.quoted(wanted(demand));
+        return switch (demand.comparison()) {
+            case IS -> value;
+            case IS_NOT -> "a different value";
+            case LESS -> "below " + value;
+            case AT_MOST -> "at most " + value;
+            case GREATER -> "above " + value;
+            case AT_LEAST -> "at least " + value;
+            case STARTS_WITH -> "one that starts with " + value;
+        };
+    }
+
+    /**
+     * Formats a value that fails a condition. If it looks the same as the expected value, the text adds its type or
+     * explains the difference.
+     */
+    static String other(Cell value, Answer.Demand demand) {
+        Cell wanted = wanted(demand);
+        String its = FieldValueFormat.quoted(value);
+        if (demand.comparison() == Filter.Comparison.IS_NOT) {
+            return its;
+        } else if (!isSameKind(value, wanted) && FieldValueFormat.kind(value).equals(FieldValueFormat.kind(wanted))) {
+            return its + " of type " + FieldValueFormat.typeName(value);
+        } else if (demand.comparison() == Filter.Comparison.IS && its.equals(FieldValueFormat.quoted(wanted))) {
+            return its
+                    + (FieldValueFormat.isTruncated(value)
+                            ? ", which starts the same but differs later"
+                            : ", which looks the same but is a different value");
+        }
+        return its;
+    }
+
+    private static boolean isSameKind(Cell one, Cell other) {
+        return Objects.equals(FieldValueFormat.typeName(one), FieldValueFormat.typeName(other));
+    }
+
+    /**
+     * Returns the value of a condition as the user entered it. For a prefix condition, this restores the string
+     * terminator.
+     */
+    private static Cell wanted(Answer.Demand demand) {
+        byte[] shown = demand.value().shown();
+        return demand.comparison() == Filter.Comparison.STARTS_WITH
+                        && shown != null
+                        && demand.value().isWhole()
+                ? new Cell(shown.length + 1, Arrays.copyOf(shown, shown.length + 1))
+                : demand.value();
+    }
+
+    /**
+     * Formats a class and its conditions as command-line arguments. Conditions that the command line cannot express are
+     * omitted.
+     */
+    static String arguments(String className, List<Answer.Demand> demands) {
+        var arguments = new StringBuilder(quoted(className));
+        for (Answer.Demand demand : demands) {
+            FieldValueFormat.DisplayValue value = FieldValueFormat.of(demand.value());
+            byte[] wanted = demand.value().shown();
+            if (demand.comparison() != Filter.Comparison.IS || wanted == null || !value.whole()) {
+                continue;
+            }
+            if (EnumValues.isConstant(wanted)) {
+                arguments.append(' ').append(quoted(demand.field() + "=" + value.says()));
+            } else if (!value.kind().equals("object")) {
+                arguments.append(' ').append(quoted(demand.field() + "=" + value.kind() + ":" + value.text()));
+            }
+        }
+        return arguments.toString();
+    }
+
+    /** Quotes an argument for a POSIX shell. */
+    private static String quoted(String argument) {
+        return argument.matches("[A-Za-z0-9_.,:=/+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
+    }
+
+    private static String sign(Filter.Comparison comparison) {
+        return switch (comparison) {
+            case IS -> "=";
+            case IS_NOT -> "≠";
+            case LESS -> "<";
+            case AT_MOST -> "≤";
+            case GREATER -> ">";
+            case AT_LEAST -> "≥";
+            case STARTS_WITH -> "starts with";
+        };
+    }
+}

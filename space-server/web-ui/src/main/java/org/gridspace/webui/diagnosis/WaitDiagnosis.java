@@ -1,0 +1,70 @@
+package org.gridspace.webui.diagnosis;
+
+import java.util.List;
+
+/**
+ * Explains why a request is blocked or would block, with supporting evidence. The browser, the command line and the API
+ * all show this diagnosis. Immutable.
+ *
+ * @param level {@code bad} if the request cannot be served in the current state, {@code warn} if another client holds
+ *     the entry, or {@code ok} for a normal wait
+ * @param says the cause, in one or two sentences
+ * @param more the consequences and possible remedies; may be empty
+ * @param wanted the operation and its template
+ * @param arguments the template as shell-quoted arguments for {@code gridspace why SPACE}
+ * @param fields the column names for {@code nearest}
+ * @param nearest a row with the conditions, followed by the closest entries
+ * @param checks the checks that were made
+ */
+public record WaitDiagnosis(
+        String level,
+        String says,
+        String more,
+        String wanted,
+        String arguments,
+        List<String> fields,
+        List<NearestEntry> nearest,
+        List<Check> checks) {
+    /** The level for a request that cannot be served in the current state. */
+    public static final String BAD = "bad";
+    /** The level for a request that can be served once another client releases an entry. */
+    public static final String WARN = "warn";
+    /** The level for a normal wait. */
+    public static final String OK = "ok";
+
+    /** Returns a sort key that puts the most severe level first. */
+    public static int rank(String level) {
+        return level.equals(BAD) ? 0 : level.equals(WARN) ? 1 : 2;
+    }
+
+    /** Copies the lists. */
+    public WaitDiagnosis {
+        fields = List.copyOf(fields);
+        nearest = List.copyOf(nearest);
+        checks = List.copyOf(checks);
+    }
+
+    /**
+     * An entry that comes close to matching.
+     *
+     * @param entry the entry ID, or 0 for the row with the conditions
+     * @param cells the column values
+     * @param hits the indexes of the columns that do not match
+     */
+    public record NearestEntry(long entry, List<String> cells, List<Integer> hits) {
+        /** Copies the lists. */
+        public NearestEntry {
+            cells = List.copyOf(cells);
+            hits = List.copyOf(hits);
+        }
+    }
+
+    /**
+     * One check of the diagnosis.
+     *
+     * @param level the severity
+     * @param what what was checked
+     * @param result what was found
+     */
+    public record Check(String level, String what, String result) {}
+}

@@ -1,0 +1,69 @@
+package org.gridspace.webui.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
+import org.gridspace.webui.model.SpaceEditor;
+import org.gridspace.webui.model.SpacePoller;
+import org.gridspace.wire.ClaimRequest;
+
+/**
+ * Implements the routes under {@code /api/spaces/NAME/dead}. A change names each of its entries, so it affects only those
+ * that the caller has listed. Stateless.
+ */
+final class DeadEntryApi {
+    private static final int MAX_ENTRIES = 4096;
+
+    private DeadEntryApi() {}
+
+    static boolean handles(List<String> path) {
+        return path.size() == 4 && path.get(0).equals("spaces") && path.get(2).equals("dead");
+    }
+
+    /** One page of dead entries, with the ID of the space in which their numbers are valid. */
+    record Page(String spaceId, List<Answer.DeadGroup> groups, long reached, boolean end) {}
+
+    static CompletableFuture<Page> list(SpacePoller sight, long type, Map<String, List<String>> query)
+            throws IOException {
+        long after = ConsoleApi.number(query.getOrDefault("after", List.of("0")).get(0));
+        var question = new Question.Dead((int) Math.min(Integer.MAX_VALUE, type), after);
+        SpaceClient space = sight.space();
+        String spaceId = space.address().spaceId().toString();
+        return space.version() < ClaimRequest.SINCE
+                ? CompletableFuture.completedFuture(new Page(spaceId, List.of(), after, true))
+                : space.onlooker()
+                        .look(question, Answer.Dead.class)
+                        .thenApply(dead -> new Page(spaceId, dead.groups(), dead.reached(), dead.end()));
+    }
+
+    static CompletableFuture<?> change(SpaceEditor editor, String action, JsonNode body) {
+        if (!action.equals("retry") && !action.equals("remove")) {
+            throw ConsoleApi.notFound();
+        }
+        JsonNode listed = body.path("entries");
+        var entries = new ArrayList<Long>();
+        listed.forEach(each -> entries.add(each.isIntegralNumber() && each.canConvertToLong() ? each.asLong() : 0));
+        if (!listed.isArray()
+                || entries.size() > MAX_ENTRIES
+                || entries.stream().anyMatch(each -> each <= 0)) {
+            throw new HttpStatusException(
+                    HttpResponseStatus.BAD_REQUEST, "\"entries\" must list at most " + MAX_ENTRIES + " entry numbers");
+        }
+        var seen = new SpaceEditor.Seen(text(body, "spaceId"), text(body, "class"), text(body, "reason"));
+        return SpaceEditor.call(() -> Map.of("changed", editor.revive(entries, seen, action.equals("remove"))));
+    }
+
+    private static String text(JsonNode body, String name) {
+        if (body.has(name) && !body.get(name).isTextual()) {
+            throw new HttpStatusException(HttpResponseStatus.BAD_REQUEST, "\"" + name + "\" must be a string");
+        }
+        return body.path(name).asText();
+    }
+}

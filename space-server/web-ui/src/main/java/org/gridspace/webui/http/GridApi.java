@@ -1,0 +1,229 @@
+package org.gridspace.webui.http;
+
+import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.server.access.Right;
+import org.gridspace.webui.diagnosis.WaitDiagnosis;
+import org.gridspace.webui.model.ConsolePermissions;
+import org.gridspace.webui.model.GridMonitor;
+import org.gridspace.webui.model.GridOverview;
+import org.gridspace.webui.model.JobSummary;
+import org.gridspace.webui.model.SpaceEditor;
+import org.gridspace.webui.model.SpacePoller;
+import org.jspecify.annotations.Nullable;
+
+/** Implements the routes for the whole grid, its jobs and its workers. Called on threads that may block. */
+final class GridApi {
+    private static final Set<String> ROUTES = Set.of("grid", "jobs", "workers");
+    private static final int MAX_OPEN_JOBS = 200;
+    private static final int MAX_ENDED_JOBS = 10;
+    private static final int MAX_LISTED_JOBS = 500;
+
+    /** The time for which masters leave the status of an ended job in its space. */
+    private static final long JOBS_KEPT_MILLIS = 3_600_000;
+
+    private final GridMonitor monitor;
+    private final JobTimelineApi timelines;
+    private final StackSampler stacks = new StackSampler(System::nanoTime);
+
+    GridApi(GridMonitor monitor, JobTimelineApi timelines) {
+        this.monitor = monitor;
+        this.timelines = timelines;
+    }
+
+    static boolean handles(List<String> path) {
+        return !path.isEmpty() && ROUTES.contains(path.get(0));
+    }
+
+    static boolean isCancellation(List<String> path) {
+        return path.size() == 3 && path.get(0).equals("jobs") && path.get(2).equals("cancel");
+    }
+
+    /** Handles a GET request. The result may be a future. */
+    Object get(List<String> path, Map<String, List<String>> query, @Nullable BrowserLogin who) throws IOException {
+        if (path.size() > 1 && !path.get(0).equals("jobs")) {
+            throw ConsoleApi.notFound();
+        }
+        GridOverview view = path.get(0).equals("jobs") ? withJobs(path.size() == 1 ? null : path.get(1), who) : visibleTo(who);
+        if (path.size() == 1) {
+            return switch (path.get(0)) {
+                case "grid" -> grid(view);
+                case "jobs" -> jobs(view);
+                default ->
+                    Map.of(
+                            "now",
+                            view.now(),
+                            "workers",
+                            view.workers(),
+                            "goneKeptMillis",
+                            GridMonitor.GONE_KEPT_MILLIS);
+            };
+        }
+        if (path.size() == 3 && path.get(2).equals("stacks")) {
+            return stacks(view, job(view, path.get(1)), query, who);
+        }
+        JobSummary job = monitor.withAdvice(job(view, path.get(1)));
+        return path.size() == 2
+                ? job
+                : timelines.get(job, reachable(view, job).proxy(), path.subList(2, path.size()), query);
+    }
+
+    /** A request for stacks is an entry, so it needs a login and the rights of {@code gridspace stack}. */
+    private StackSampler.Stacks stacks(
+            GridOverview view, JobSummary job, Map<String, List<String>> query, @Nullable BrowserLogin who)
+            throws IOException {
+        if (who == null) {
+            throw new HttpStatusException(
+                    HttpResponseStatus.FORBIDDEN,
+                    "To see stacks, open the URL with the key that the console has printed, or run `gridspace stack`.");
+        }
+        SpacePoller space = reachable(view, job);
+        ConsolePermissions permissions = who.in(space.rights());
+        permissions.require(Right.READ);
+        permissions.require(Right.WRITE);
+        int seconds = JobTimelineApi.number(query, "seconds", Integer::valueOf).orElse(1);
+        return job.isOpen()
+                ? stacks.get(space.proxy().typed(), job.job(), seconds)
+                : new StackSampler.Stacks(List.of(), 0, "The job has ended.");
+    }
+
+    private static Object grid(GridOverview view) {
+        List<JobSummary> jobs = Stream.concat(
+                        view.jobs().stream().filter(JobSummary::isOpen).limit(MAX_OPEN_JOBS),
+                        view.jobs().stream().filter(job -> !job.isOpen()).limit(MAX_ENDED_JOBS))
+                .toList();
+        return Map.of(
+                "now", view.now(),
+                "problems", view.problems(),
+                "spaces", view.spaces(),
+                "jobs", jobs,
+                "moreJobs", view.jobs().size() - jobs.size(),
+                "workers", view.workers(),
+                "goneKeptMillis", GridMonitor.GONE_KEPT_MILLIS);
+    }
+
+    private static Object jobs(GridOverview view) {
+        List<JobSummary> jobs = view.jobs().stream().limit(MAX_LISTED_JOBS).toList();
+        return Map.of(
+                "now",
+                view.now(),
+                "jobs",
+                jobs,
+                "moreJobs",
+                view.jobs().size() - jobs.size(),
+                "keptMillis",
+                JOBS_KEPT_MILLIS);
+    }
+
+    /** Cancels a job on a thread of its own, because that takes seconds if the job's master does not react. */
+    CompletableFuture<?> cancel(String id, BrowserLogin who) throws IOException {
+        GridOverview view = withJobs(id, who);
+        JobSummary job = job(view, id);
+        SpacePoller space = reachable(view, job);
+        ConsolePermissions permissions = who.in(space.rights());
+        permissions.require(Right.READ);
+        var editor = new SpaceEditor(space, permissions);
+        return CompletableFuture.supplyAsync(
+                        () -> SpaceEditor.execute(() -> editor.cancelJob(job)),
+                        action -> DaemonThreads.start("gridspace-console-cancel", action))
+                .thenCompose(done -> done);
+    }
+
+    /** Returns the visible view, unless it may still lack the job with the given ID, or any job if the ID is null. */
+    private GridOverview withJobs(@Nullable String id, @Nullable BrowserLogin who) {
+        GridOverview whole = monitor.view();
+        GridOverview view = visibleTo(who, whole);
+        if (find(view, id).isPresent()) {
+            return view;
+        } else if (whole.spaces().stream().anyMatch(GridOverview.Space::loading)) {
+            throw new HttpStatusException(
+                    HttpResponseStatus.SERVICE_UNAVAILABLE, "A space has not listed its jobs yet. Try again.");
+        } else if (whole.spaces().isEmpty() && !whole.hasTracker()) {
+            throw new HttpStatusException(
+                    HttpResponseStatus.SERVICE_UNAVAILABLE, "No tracker is responding. Try again, or run `gridspace doctor`.");
+        }
+        return view;
+    }
+
+    private static Optional<JobSummary> find(GridOverview view, @Nullable String id) {
+        return view.jobs().stream()
+                .filter(job -> job.job().toString().equalsIgnoreCase(id))
+                .findFirst();
+    }
+
+    private static JobSummary job(GridOverview view, String id) {
+        return find(view, id)
+                .orElseThrow(() -> new HttpStatusException(
+                        HttpResponseStatus.NOT_FOUND,
+                        "There is no job with that ID. /api/jobs lists the jobs of the last hour."));
+    }
+
+    private SpacePoller reachable(GridOverview view, JobSummary job) {
+        if (view.spaces().stream().anyMatch(space -> space.name().equals(job.space()) && space.awayMillis() > 0)) {
+            throw HttpStatusException.spaceUnavailable();
+        }
+        return monitor.poller(job.space());
+    }
+
+    /**
+     * Returns the view without the spaces that a guest may not read, and without their jobs and problems. Workers are
+     * visible to every member, as they are through the trackers.
+     */
+    GridOverview visibleTo(@Nullable BrowserLogin who) {
+        return visibleTo(who, monitor.view());
+    }
+
+    private GridOverview visibleTo(@Nullable BrowserLogin who, GridOverview view) {
+        if (who == null || !who.isGuest()) {
+            return view;
+        }
+        Set<String> readable = new HashSet<>();
+        List<GridOverview.Problem> unknown = new ArrayList<>();
+        for (GridOverview.Space space : view.spaces()) {
+            try {
+                if (space.entries() != GridOverview.Space.NOT_POLLED && mayRead(who, space)) {
+                    readable.add(space.name());
+                }
+            } catch (IOException e) {
+                unknown.add(new GridOverview.Problem(
+                        WaitDiagnosis.WARN,
+                        "The console cannot get the access rules of the space " + space.name() + ".",
+                        "The space may be down. Its jobs are not shown.",
+                        "",
+                        ""));
+            }
+        }
+        Stream<GridOverview.Problem> problems =
+                view.problems().stream().filter(each -> each.space().isEmpty() || readable.contains(each.space()));
+        return new GridOverview(
+                view.now(),
+                Stream.concat(problems, unknown.stream()).toList(),
+                view.spaces().stream()
+                        .filter(each -> readable.contains(each.name()))
+                        .toList(),
+                view.jobs().stream()
+                        .filter(each -> readable.contains(each.space()))
+                        .toList(),
+                view.workers());
+    }
+
+    private boolean mayRead(BrowserLogin guest, GridOverview.Space space) throws IOException {
+        var rights = monitor.poller(space.name()).rights();
+        try {
+            guest.in(space.awayMillis() > 0 ? rights.lastKnown() : rights).require(Right.READ);
+            return true;
+        } catch (PolicyDenied e) {
+            return false;
+        }
+    }
+}

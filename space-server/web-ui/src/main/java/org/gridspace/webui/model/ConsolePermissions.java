@@ -1,0 +1,40 @@
+package org.gridspace.webui.model;
+
+import java.util.Set;
+import org.gridspace.entry.EntryType;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Member;
+import org.gridspace.server.access.Right;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rights of a console user in a space. The console must check them itself, because the space sees only the
+ * console's identity, not the user's. Immutable.
+ *
+ * @param member the user's member, or null for a user who has all rights of the console's member
+ */
+public record ConsolePermissions(@Nullable Member member, Set<Right> rights, String space) {
+    /** Performs no checks in the console and leaves them to the space. */
+    public static final ConsolePermissions AS_THIS_PROCESS = new ConsolePermissions(null, Set.of(), "");
+
+    /**
+     * Checks that the user has a right.
+     *
+     * @throws PolicyDenied if the user lacks it
+     */
+    public void require(Right right) {
+        if (member != null && !rights.contains(right)) {
+            throw new PolicyDenied(right.denialMessage(member, space));
+        }
+    }
+
+    /**
+     * Checks that the user may write, take or renew entries of a type, given the ordinary right to do so. The space
+     * would attribute a change of a job to the console's member, so only administrators may change job entries.
+     */
+    void requireToChange(EntryType type) {
+        if (type.isJobEntry()) {
+            require(Right.ADMINISTER);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package org.gridspace.webui.model;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
+import org.gridspace.insight.Story;
+import org.gridspace.wire.ClaimRequest;
+
+/**
+ * One page of the histories of entries, with the types that it refers to. Immutable.
+ *
+ * @param problem why the space has no history, or an empty string if it has one
+ */
+public record EntryHistory(Answer.History answer, Map<Integer, EntryType> types, String problem) {
+    /** Says what a user without the right {@code administer} does not get. */
+    public static final String WITHHELD =
+            "Without the right 'administer', the values of removed entries are neither shown nor matched.";
+
+    /** Asks a space. */
+    public static CompletableFuture<EntryHistory> read(SpaceClient space, Question.History question) {
+        if (space.version() < ClaimRequest.SINCE) {
+            return CompletableFuture.completedFuture(new EntryHistory(
+                    new Answer.History(List.of(), false, Answer.History.OFF, 0, false),
+                    Map.of(),
+                    "the space keeps no history, because a host of it runs an older release; upgrade its hosts"));
+        }
+        return space.onlooker().look(question, Answer.History.class).thenCompose(answer -> {
+            var numbers = new HashSet<Integer>();
+            for (Story story : answer.stories()) {
+                numbers.add(story.type());
+                story.events().forEach(event -> event.links().forEach(link -> numbers.add(link.type())));
+            }
+            String problem = answer.sinceMillis() == Answer.History.OFF
+                    ? "the space keeps no history, because its host was started with -Dgridspace.history=0"
+                    : "";
+            return space.onlooker().typesOf(numbers).thenApply(types -> new EntryHistory(answer, types, problem));
+        });
+    }
+
+    /** Returns the type with the given ID. */
+    public EntryType type(int id) {
+        return types.getOrDefault(id, EntryType.ANY);
+    }
+
+    /** Returns a name such as {@code Order 7}. */
+    public String label(long entry, int type) {
+        return EntryType.simpleName(type(type).className()) + " " + entry;
+    }
+
+    /** Tells one of the stories in words. */
+    public List<StoryTeller.Line> lines(Story story) {
+        return new StoryTeller(this, story).lines();
+    }
+}

@@ -1,0 +1,265 @@
+package org.gridspace.webui.model;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.webui.diagnosis.WaitDiagnosis;
+import org.gridspace.webui.model.MonitoredSpace.State;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Provides one view of a whole grid to all who look at it. The view is refreshed on demand, at most once a second. The
+ * tracker and each space are queried on threads of their own, and whatever does not answer in time is shown as a
+ * problem. Thread-safe.
+ */
+public final class GridMonitor implements AutoCloseable {
+    /** The time for which a worker stays in the view after it has gone. */
+    public static final long GONE_KEPT_MILLIS = WorkerRoster.GONE_KEPT_MILLIS;
+
+    private static final Logger LOG = System.getLogger(GridMonitor.class.getName());
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    /** The lifetime of a view. It is just under a second, so that a page that asks once a second gets each view. */
+    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(950);
+
+    /** The multiple of the patience for which a space with a pending answer is shown as loading. */
+    private static final int LATE_FACTOR = 5;
+
+    /**
+     * The multiple of the patience that a view waits in addition for a space without a recent answer. A page reports a
+     * silent console after eight seconds, and Prometheus gives up after ten.
+     */
+    private static final int LOADING_FACTOR = 2;
+
+    private static final long SLOW_TRACKER_MILLIS = 5_000;
+    private static final long EVICTION_MILLIS = 3_600_000;
+    private static final long UNWATCHED_EVICTION_MILLIS = 60_000;
+
+    /** The time for which an unlisted space with open jobs stays in the view. By default, masters wait that long for it. */
+    private static final long MISSED_MILLIS = 900_000;
+
+    private static final Comparator<JobSummary> JOB_ORDER = Comparator.comparing((JobSummary job) -> !job.isOpen())
+            .thenComparingLong(job -> job.isOpen() ? -job.ageMillis() : job.endedMillis());
+
+    private final SpaceDirectory directory;
+    private final JobAdvisor advisor;
+    private final Duration patience;
+    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("gridspace-monitor"));
+    private final SingleFlight listing = new SingleFlight(threads);
+    private final SingleFlight remembering = new SingleFlight(threads);
+    private final Map<String, MonitoredSpace> spaces = new ConcurrentHashMap<>();
+    private final WorkerRoster roster = new WorkerRoster();
+    private volatile @Nullable Listing listed;
+    private @Nullable CompletableFuture<GridOverview> latest; // guarded by this, as is the next field
+    private long refreshedNanos;
+
+    /** The latest listing from the trackers. */
+    private record Listing(List<String> spaces, Set<String> unwatched, List<GridWorker> workers, boolean isCurrent) {}
+
+    /** Creates a monitor that waits two seconds for the answers that make up a view, or six for first answers. */
+    public GridMonitor(SpaceDirectory directory, JobAdvisor advisor) {
+        this(directory, advisor, PATIENCE);
+    }
+
+    /** Creates a monitor that waits for the given time for answers, and three times as long for first answers. */
+    public GridMonitor(SpaceDirectory directory, JobAdvisor advisor, Duration patience) {
+        this.directory = directory;
+        this.advisor = advisor;
+        this.patience = patience;
+    }
+
+    /** Returns the current view, and blocks while it is being refreshed. */
+    public GridOverview view() {
+        return viewAsync().join();
+    }
+
+    /** Returns the current view, which is complete as soon as it has been refreshed. */
+    public synchronized CompletableFuture<GridOverview> viewAsync() {
+        CompletableFuture<GridOverview> view = latest;
+        if (view == null || view.isDone() && System.nanoTime() - refreshedNanos >= FRESH_NANOS) {
+            refreshedNanos = System.nanoTime();
+            view = CompletableFuture.supplyAsync(this::refresh, threads);
+            latest = view;
+        }
+        return view.copy();
+    }
+
+    /** Returns the last poll of a space, if there has been one. */
+    public Optional<SpaceOverview> overview(String space) {
+        return Optional.ofNullable(spaces.get(space)).map(its -> its.poller().overview());
+    }
+
+    /** Returns the poller of a space, which everything that shows the space shares. */
+    public SpacePoller poller(String space) {
+        return monitored(space).poller();
+    }
+
+    /** Returns a job of the view with its advice, which the view has only for open and recent jobs. May block. */
+    public JobSummary withAdvice(JobSummary job) {
+        return monitored(job.space()).advisedOnRequest(job);
+    }
+
+    private MonitoredSpace monitored(String space) {
+        return spaces.computeIfAbsent(
+                space,
+                name -> new MonitoredSpace(
+                        new SpacePoller(name, directory), advisor, threads, LATE_FACTOR * patience.toMillis()));
+    }
+
+    private GridOverview refresh() {
+        long deadline = System.nanoTime() + patience.toNanos();
+        long late = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLOW_TRACKER_MILLIS - listing.runningMillis());
+        boolean isTrackerSlow = listing.runningMillis() > SLOW_TRACKER_MILLIS;
+        CompletableFuture<?> lookup = listing.start(this::list);
+        if (!isTrackerSlow) { // leave time for the spaces that are already known
+            await(Stream.of(lookup), listed == null ? Math.max(deadline, late) : deadline - patience.toNanos() / 2);
+        }
+        Listing grid = listed;
+        if (grid == null) {
+            return new GridOverview(
+                    System.currentTimeMillis(), List.of(GridProblems.NO_TRACKER), List.of(), List.of(), List.of());
+        }
+        List<MonitoredSpace> shown = shown(grid);
+        List<CompletableFuture<?>> polls =
+                shown.stream().<CompletableFuture<?>>map(MonitoredSpace::poll).toList();
+        await(polls.stream(), deadline);
+        if (shown.stream().anyMatch(space -> space.state().isLoading())) {
+            deadline += LOADING_FACTOR * patience.toNanos();
+            await(polls.stream(), deadline);
+        }
+        List<State> states = shown.stream().map(MonitoredSpace::state).toList();
+        boolean hasTracker = grid.isCurrent && !isTrackerSlow && !lookup.isCompletedExceptionally();
+        return compose(grid, states, hasTracker, deadline);
+    }
+
+    private void list() {
+        listed = new Listing(directory.names(), directory.unwatched(), directory.workers(), directory.isCurrent());
+    }
+
+    /** Returns the listed spaces that are watched, and those that have disappeared while they had open jobs. */
+    private List<MonitoredSpace> shown(Listing grid) {
+        var names = new TreeSet<>(grid.spaces);
+        names.removeAll(grid.unwatched);
+        spaces.forEach((name, space) -> {
+            SpaceJobs jobs = space.poller().jobs();
+            SpaceOverview last = space.poller().overview();
+            boolean isMissed = jobs != null && jobs.hasOpenJobs() && !SpaceDirectory.isTemporary(name);
+            if (isMissed && last != null && last.awayMillis() < MISSED_MILLIS) {
+                names.add(name);
+            }
+        });
+        return names.stream().map(this::monitored).toList();
+    }
+
+    private GridOverview compose(Listing grid, List<State> states, boolean hasTracker, long deadline) {
+        List<GridWorker> registered = grid.workers;
+        List<SpaceJobs> current = states.stream()
+                .filter(state -> state.awayMillis() == 0)
+                .flatMap(state -> Stream.ofNullable(state.jobs()))
+                .toList();
+        long now = System.currentTimeMillis();
+        roster.update(registered, current.stream().map(SpaceJobs::sessions).toList(), now);
+        Map<State, List<JobSummary>> explained = new LinkedHashMap<>();
+        for (State state : states) {
+            SpaceJobs jobs = state.jobs();
+            explained.put(state, jobs == null ? List.of() : jobs.summaries(registered, current));
+        }
+        await(
+                explained.entrySet().stream()
+                        .filter(each -> each.getKey().awayMillis() == 0)
+                        .map(each -> each.getKey().space().advise(each.getValue())),
+                deadline);
+        List<GridOverview.Problem> problems = new ArrayList<>(directory.problems());
+        List<GridOverview.Space> places = new ArrayList<>();
+        List<JobSummary> jobs = new ArrayList<>();
+        explained.forEach((state, plain) -> {
+            List<JobSummary> its = plain.stream()
+                    .map(job -> state.awayMillis() > 0 && !state.isLoading() && job.isOpen()
+                            ? job.inUnreachableSpace()
+                            : state.space().advised(job))
+                    .toList();
+            int open = (int) its.stream().filter(JobSummary::isOpen).count();
+            String name = state.space().poller().name();
+            places.add(new GridOverview.Space(
+                    name, state.awayMillis(), state.entries(), open, state.isLoading(), state.doubts()));
+            problems.addAll(MonitoredSpace.problems(state, its));
+            jobs.addAll(its);
+        });
+        var unpolled = new TreeSet<>(grid.unwatched);
+        places.forEach(space -> unpolled.remove(space.name()));
+        unpolled.forEach(name ->
+                places.add(new GridOverview.Space(name, 0, GridOverview.Space.NOT_POLLED, 0, false, List.of())));
+        List<WorkerSummary> workers = roster.summaries(current, current.size() == states.size(), now);
+        problems.addAll(GridProblems.ofWorkers(workers, jobs.stream().anyMatch(JobSummary::isOpen)));
+        if (!hasTracker) {
+            problems.add(GridProblems.NO_TRACKER);
+        }
+        problems.sort(Comparator.comparingInt(problem -> WaitDiagnosis.rank(problem.level())));
+        jobs.sort(JOB_ORDER);
+        return new GridOverview(now, problems, places, jobs, workers);
+    }
+
+    /** Starts the given queries and waits for them until the deadline. Those that take longer continue. */
+    private static void await(Stream<CompletableFuture<?>> queries, long deadlineNanos) {
+        try {
+            CompletableFuture.allOf(queries.toArray(CompletableFuture[]::new))
+                    .get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.log(Level.DEBUG, "A part of the grid has not answered in time, and is shown as a problem", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Notes which workers have gone while nobody is looking, and disconnects from the spaces that nobody has looked at
+     * for an hour, or for a minute if they are not watched. Call it every ten seconds. It costs one request to the trackers and one to each connected space, and
+     * does not block.
+     */
+    public void rememberWorkers() {
+        remembering.start(() -> {
+            Set<String> unwatched = directory.unwatched();
+            spaces.values()
+                    .removeIf(space -> space.poller()
+                            .closeIfUnused(
+                                    unwatched.contains(space.poller().name())
+                                            ? UNWATCHED_EVICTION_MILLIS
+                                            : EVICTION_MILLIS));
+            if (isLookedAt()) {
+                return;
+            }
+            List<GridWorker> registered = directory.workers();
+            List<SpaceSessions> sessions = spaces.values().stream()
+                    .flatMap(space -> Stream.ofNullable(space.poller().sessions()))
+                    .toList();
+            roster.update(registered, sessions, System.currentTimeMillis());
+        });
+    }
+
+    private synchronized boolean isLookedAt() {
+        return latest != null && System.nanoTime() - refreshedNanos < 2 * FRESH_NANOS;
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        spaces.values().forEach(space -> space.poller().close());
+    }
+}

@@ -1,0 +1,60 @@
+package org.gridspace.webui.model;
+
+import java.util.List;
+
+/**
+ * The jobs, workers and problems of a whole grid at one point in time. Immutable.
+ *
+ * @param now the time of this view, in milliseconds since the epoch by the console's clock
+ * @param problems the current problems, most severe first
+ * @param spaces the spaces, ordered by name
+ * @param jobs the open jobs, oldest first, followed by the other jobs, latest first
+ * @param workers the present workers, ordered by machine, followed by those that have recently gone
+ */
+public record GridOverview(
+        long now, List<Problem> problems, List<Space> spaces, List<JobSummary> jobs, List<WorkerSummary> workers) {
+    /** Copies the lists. */
+    public GridOverview {
+        problems = List.copyOf(problems);
+        spaces = List.copyOf(spaces);
+        jobs = List.copyOf(jobs);
+        workers = List.copyOf(workers);
+    }
+
+    /** Returns whether a tracker has answered. Otherwise the workers are outdated or missing. */
+    public boolean hasTracker() {
+        return !problems.contains(GridProblems.NO_TRACKER);
+    }
+
+    /**
+     * A problem that needs attention.
+     *
+     * @param level {@code bad} or {@code warn}
+     * @param says a description of the problem
+     * @param more its consequences or its remedy
+     * @param space the space that it concerns, or empty
+     * @param to the page with details, as in {@link SpaceOverview.Alert#to}; may be empty
+     */
+    public record Problem(String level, String says, String more, String space, String to) {}
+
+    /**
+     * A space of the grid.
+     *
+     * @param name the name of the space
+     * @param awayMillis how long the space has not been responding, in which case its jobs are stale; 0 if it responds
+     * @param entries the number of its entries, or {@value #NOT_POLLED} for a space without jobs that is not polled
+     * @param openJobs the number of its open jobs
+     * @param loading whether its answer is pending and not late yet, although {@code awayMillis} is above 0
+     * @param doubts as in {@link SpaceOverview#doubts}
+     */
+    public record Space(
+            String name,
+            long awayMillis,
+            long entries,
+            int openJobs,
+            boolean loading,
+            List<SpaceOverview.Alert> doubts) {
+        /** The number of entries of a space about which only its registration is known. */
+        public static final long NOT_POLLED = -1;
+    }
+}

@@ -1,0 +1,14 @@
+package org.gridspace.webui.model;
+
+import java.util.List;
+import org.gridspace.client.RemoteSpace;
+
+/** Derives advice for a job from other data than its counts, such as the timings of its tasks. Thread-safe. */
+@FunctionalInterface
+public interface JobAdvisor {
+    /** Gives no advice. */
+    JobAdvisor NONE = (job, space) -> List.of();
+
+    /** Returns the advice for a job, most important first; empty for a healthy job. May block while it reads the space. */
+    List<JobVerdict> advise(JobSummary job, RemoteSpace space);
+}

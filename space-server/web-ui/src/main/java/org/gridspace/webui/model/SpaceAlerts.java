@@ -1,0 +1,247 @@
+package org.gridspace.webui.model;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.gridspace.client.session.ClientName;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.insight.Answer;
+import org.gridspace.webui.diagnosis.QuantityFormat;
+import org.gridspace.webui.diagnosis.WaitDiagnosis;
+
+/** Builds the alerts that describe the current problems of a space. Replicas with the same problem share one alert. */
+final class SpaceAlerts {
+    private static final long SILENT_MILLIS = 5_000;
+    private static final long LONG_WAIT_MILLIS = 5_000;
+    private static final double ALMOST_FULL_RATIO = 0.9;
+    /** The heap usage that counts as full. It is below 1 because a host measures its heap in steps of about 2%. */
+    private static final double HEAP_FULL_RATIO = 0.97;
+
+    private static final long DISK_FULL_BYTES = 1 << 20;
+    private static final long AMPLE_DISK_BYTES = 10L << 30;
+    private static final int MAX_WAIT_ALERTS = 5;
+    private static final int MAX_JOB_ALERTS = 10;
+
+    /** The time for which a lost job counts as a problem. */
+    private static final long LOST_JOB_MILLIS = 600_000;
+
+    private SpaceAlerts() {}
+
+    static SpaceOverview.Alert unreachable(String space, long millis) {
+        return new SpaceOverview.Alert(
+                WaitDiagnosis.BAD,
+                "The space " + space + " is not responding"
+                        + (millis < 1000 ? "." : " (for " + QuantityFormat.time(millis) + ")."),
+                "The data shown is out of date. Waiting clients will continue when the space is back.",
+                "");
+    }
+
+    static List<SpaceOverview.Alert> of(
+            String space,
+            Answer.Figures figures,
+            List<SpaceOverview.Host> hosts,
+            List<BlockedRequestSummary> waits,
+            List<TransactionSummary> transactions,
+            List<Answer.Client> clients) {
+        var alerts = new ArrayList<SpaceOverview.Alert>();
+        addHosts(hosts, alerts);
+        addDisk(space, figures, alerts);
+        addFollowersDisks(space, hosts, alerts);
+        addHeap(space, figures, alerts);
+        clients.forEach(client -> addListeners(client, figures.nowMillis(), alerts));
+        transactions.stream().filter(each -> !each.holder().connected()).forEach(each -> alerts.add(orphan(each)));
+        waits.stream()
+                .filter(line -> line.level().equals(WaitDiagnosis.BAD))
+                .filter(line -> line.sinceMillis() < 0 || line.sinceMillis() >= LONG_WAIT_MILLIS)
+                .limit(MAX_WAIT_ALERTS)
+                .forEach(line -> alerts.add(new SpaceOverview.Alert(
+                        WaitDiagnosis.WARN,
+                        line.says(),
+                        line.who() + waited(line) + " for a match"
+                                + (line.leftMillis() < 0 ? " and has no timeout." : "."),
+                        "waits/" + line.number())));
+        alerts.sort(Comparator.comparingInt(alert -> WaitDiagnosis.rank(alert.level())));
+        return alerts;
+    }
+
+    /** Adds an alert for each job that needs attention. It replaces the alert for that job's wait for results. */
+    static List<SpaceOverview.Alert> withJobs(List<SpaceOverview.Alert> others, List<JobSummary> jobs) {
+        List<JobSummary> troubled = jobs.stream()
+                .filter(job -> job.verdict().needsAttention() && (job.isOpen() || isRecentlyLost(job)))
+                .sorted(Comparator.comparingInt(job -> WaitDiagnosis.rank(level(job))))
+                .toList();
+        var alerts = new ArrayList<>(others);
+        for (JobSummary job : troubled.subList(0, Math.min(troubled.size(), MAX_JOB_ALERTS))) {
+            alerts.removeIf(alert ->
+                    alert.to().startsWith("waits/") && alert.says().contains(TaskWaitAnalyzer.ofJob(job.name())));
+            alerts.add(new SpaceOverview.Alert(
+                    level(job),
+                    "Job “" + job.name() + "”: " + job.verdict().says(),
+                    job.verdict().more(),
+                    "jobs/" + job.job()));
+        }
+        int more = troubled.size() - MAX_JOB_ALERTS;
+        if (more > 0) {
+            String says = QuantityFormat.count(more, "more job needs", "more jobs need") + " attention.";
+            alerts.add(new SpaceOverview.Alert(WaitDiagnosis.WARN, says, "See the list of jobs.", ""));
+        }
+        alerts.sort(Comparator.comparingInt(alert -> WaitDiagnosis.rank(alert.level())));
+        return alerts;
+    }
+
+    private static boolean isRecentlyLost(JobSummary job) {
+        return job.state().equals(JobSummary.LOST) && job.overMillis() >= 0 && job.overMillis() < LOST_JOB_MILLIS;
+    }
+
+    private static String level(JobSummary job) {
+        return job.isOpen() ? job.verdict().level() : WaitDiagnosis.WARN;
+    }
+
+    /**
+     * Describes how long a request has waited. The duration is unknown for a request that is older than the leader's
+     * process.
+     */
+    private static String waited(BlockedRequestSummary line) {
+        return line.sinceMillis() < 0 ? " is waiting" : " has waited " + QuantityFormat.time(line.sinceMillis());
+    }
+
+    /** Returns a doubt if waiting requests have not been proven to be normal. */
+    static List<SpaceOverview.Alert> doubtfulWaits(SpaceOverview.Figures figures) {
+        boolean isProven = figures.hopeless() > 0;
+        int count = isProven ? figures.hopeless() : figures.doubtful();
+        String says = QuantityFormat.count(count, "waiting request", "waiting requests")
+                + (isProven ? " may never be satisfied." : " could not be fully analyzed yet.");
+        return count == 0 ? List.of() : List.of(new SpaceOverview.Alert("", says, "", "waits"));
+    }
+
+    private static void addListeners(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {
+        int failing = ClientName.Parsed.parse(client.name()).failingListeners();
+        if (failing > 0 && client.connected()) {
+            alerts.add(new SpaceOverview.Alert(
+                    WaitDiagnosis.WARN,
+                    QuantityFormat.count(failing, "listener", "listeners") + " of "
+                            + HoldingClient.of(client, now).says() + (failing == 1 ? " is failing." : " are failing."),
+                    "Events are queued while a listener is unreachable, and are lost if it throws any"
+                            + " other exception. See the program's log for the exception.",
+                    ""));
+        }
+    }
+
+    private static SpaceOverview.Alert orphan(TransactionSummary transaction) {
+        return new SpaceOverview.Alert(
+                WaitDiagnosis.WARN,
+                transaction.holder().says() + " has disconnected, but its transaction still holds " + transaction.what()
+                        + ".",
+                "Unless it is aborted earlier, the transaction ends in at most "
+                        + QuantityFormat.time(transaction.leftMillis()) + ".",
+                transaction.entry() == 0 ? "" : "entries/#" + transaction.entry());
+    }
+
+    private static void addHosts(List<SpaceOverview.Host> hosts, List<SpaceOverview.Alert> alerts) {
+        List<SpaceOverview.Host> silent = hosts.stream()
+                .filter(host -> host.silentMillis() >= SILENT_MILLIS)
+                .toList();
+        if (silent.isEmpty()) {
+            return;
+        }
+        int spare = hosts.size() - silent.size() - (hosts.size() / 2 + 1);
+        String names =
+                String.join(" and ", silent.stream().map(SpaceAlerts::name).toList());
+        long since = silent.stream()
+                .mapToLong(SpaceOverview.Host::silentMillis)
+                .max()
+                .orElse(0);
+        String what = silent.size() == 1 ? "The replica " + names + " has" : "The replicas " + names + " have";
+        alerts.add(new SpaceOverview.Alert(
+                spare <= 0 ? WaitDiagnosis.BAD : WaitDiagnosis.WARN,
+                what + " not responded for " + QuantityFormat.time(since) + ".",
+                spare <= 0
+                        ? "No entries are lost, but the space stops if one more host fails."
+                        : "No entries are lost, and the space can tolerate the failure of "
+                                + QuantityFormat.count(spare, "more host", "more hosts") + ".",
+                ""));
+    }
+
+    private static String name(SpaceOverview.Host host) {
+        return host.name().isEmpty() ? "at " + host.address() : host.name();
+    }
+
+    private static void addDisk(String space, Answer.Figures figures, List<SpaceOverview.Alert> alerts) {
+        long free = figures.diskFree();
+        long size = figures.diskSize();
+        if (isAlmostFull(free, size)) {
+            alerts.add(new SpaceOverview.Alert(
+                    fullness(free, size),
+                    "The disk that stores " + space + " is " + howFull(free) + ": " + QuantityFormat.bytes(free)
+                            + " of " + QuantityFormat.bytes(size) + " are free.",
+                    "The host exits when its disk is full. It resumes where it stopped"
+                            + " when it is restarted with free disk space.",
+                    ""));
+        }
+    }
+
+    private static void addFollowersDisks(
+            String space, List<SpaceOverview.Host> hosts, List<SpaceOverview.Alert> alerts) {
+        List<SpaceOverview.Host> full = hosts.stream()
+                .filter(host -> !host.role().equals("leads") && isAlmostFull(host.diskFree(), host.diskSize()))
+                .toList();
+        if (full.isEmpty()) {
+            return;
+        }
+        boolean isOne = full.size() == 1;
+        String names = String.join(" and ", full.stream().map(SpaceAlerts::name).toList());
+        String free = String.join(
+                " and ",
+                full.stream()
+                        .map(host ->
+                                QuantityFormat.bytes(host.diskFree()) + " of " + QuantityFormat.bytes(host.diskSize()))
+                        .distinct()
+                        .toList());
+        alerts.add(new SpaceOverview.Alert(
+                full.stream()
+                        .map(host -> fullness(host.diskFree(), host.diskSize()))
+                        .min(Comparator.comparingInt(WaitDiagnosis::rank))
+                        .orElse(WaitDiagnosis.WARN),
+                (isOne ? "The disk of the replica " : "The disks of the replicas ") + names + " of " + space
+                        + (isOne ? " is " : " are ")
+                        + howFull(full.stream()
+                                .mapToLong(SpaceOverview.Host::diskFree)
+                                .max()
+                                .orElse(0)) + ": " + free + " are free.",
+                "A host exits when its disk is full. The space stays available as"
+                        + " long as a majority of its hosts are running.",
+                ""));
+    }
+
+    private static String howFull(long free) {
+        return free < DISK_FULL_BYTES ? "full" : "almost full";
+    }
+
+    private static boolean isAlmostFull(long free, long size) {
+        return size != 0 && free <= AMPLE_DISK_BYTES && free <= size * (1 - ALMOST_FULL_RATIO);
+    }
+
+    private static String fullness(long free, long size) {
+        return free < size * (1 - ALMOST_FULL_RATIO) / 2 ? WaitDiagnosis.BAD : WaitDiagnosis.WARN;
+    }
+
+    private static void addHeap(String space, Answer.Figures figures, List<SpaceOverview.Alert> alerts) {
+        if (figures.heapMost() == 0 || figures.heapUsed() < figures.heapMost() * ALMOST_FULL_RATIO) {
+            return;
+        }
+        boolean full = figures.heapUsed() >= figures.heapMost() * HEAP_FULL_RATIO;
+        alerts.add(new SpaceOverview.Alert(
+                full ? WaitDiagnosis.BAD : WaitDiagnosis.WARN,
+                "The space " + space + (full ? " is full" : " is almost full") + ": its host uses "
+                        + QuantityFormat.bytes(figures.heapUsed()) + " of heap, and "
+                        + (full ? "" : "at " + QuantityFormat.bytes(figures.heapMost()) + " ") + "writes are refused.",
+                "Memory is freed when entries are taken or expire. To store"
+                        + " more, restart the host with a larger -Xmx.",
+                ""));
+    }
+
+    static SpaceOverview.Alert denied(String space, PolicyDenied denial) {
+        return new SpaceOverview.Alert(
+                WaitDiagnosis.BAD, "Cannot inspect the space " + space + ".", denial.getMessage() + ".", "");
+    }
+}

@@ -1,0 +1,36 @@
+package org.gridspace.webui.model;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.gridspace.client.SpaceClient;
+
+/** Locates the spaces, hosts and workers that the console shows. Thread-safe; methods may block. */
+public interface SpaceDirectory extends MemberDirectory {
+    /** The attribute of a console's registration that names its space, if it shows only one. */
+    String ONLY_SPACE = "space";
+    /** Returns whether a name is that of a space which {@code gridspace run} serves inside a program, and which ends with it. */
+    static boolean isTemporary(String space) {
+        return space.matches("run-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    }
+
+    /** Returns the names of the currently known spaces. */
+    List<String> names();
+
+    /** Returns the names of the spaces that hold no jobs, and that are not polled unless somebody looks at them. */
+    default Set<String> unwatched() {
+        return Set.of();
+    }
+
+    /** Returns the names of the spaces of nodes that say they hold no jobs. */
+    default Set<String> idle() {
+        return Set.of();
+    }
+
+    /**
+     * Opens a new session with a space.
+     *
+     * @throws IOException if there is no space with that name or it does not respond
+     */
+    SpaceClient connect(String name) throws IOException;
+}

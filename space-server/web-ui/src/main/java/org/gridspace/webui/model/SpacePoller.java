@@ -1,0 +1,519 @@
+package org.gridspace.webui.model;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.RequestRefused;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.entry.EntryType;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
+import org.gridspace.insight.Question;
+import org.gridspace.webui.diagnosis.WaitDiagnosis;
+import org.gridspace.webui.diagnosis.WaitExplainer;
+import org.jspecify.annotations.Nullable;
+
+/** Polls one space and holds the console's current view of it. Thread-safe; only one poll runs at a time. */
+public final class SpacePoller implements AutoCloseable {
+    private static final long TIMEOUT_MILLIS = 3_000;
+    private static final long SHORT_WAIT_MILLIS = 500;
+    private static final int MAX_ROUNDS = 64;
+
+    /** The lifetime of a poll's result. It is under a second because the callers' timers are not exact. */
+    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
+
+    /** The interval at which a space that does not respond is looked up again, in case it has been replaced. */
+    private static final long LOOKUP_MILLIS = 10_000;
+
+    /** The time after which the first answer of a space is late. A host that has just started needs a few seconds. */
+    private static final long FIRST_ANSWER_MILLIS = 10_000;
+
+    private final String name;
+    private final SpaceDirectory spaceDirectory;
+    private final ClientNameCache names = new ClientNameCache();
+    private final RateHistory history = new RateHistory();
+    private final BlockedRequestMonitor waits;
+    private final TaskWaitAnalyzer tasks;
+    private final SpaceRightsLookup rights = new SpaceRightsLookup(this);
+    private final Object pollLock = new Object();
+    // The following fields are guarded by the lock above.
+    private final OperationCounter counter = new OperationCounter();
+    private final OperationRateMeter rateMeter = new OperationRateMeter();
+    private final JobInspector inspector = new JobInspector(names);
+    private final QueueMonitor queues = new QueueMonitor(names, counter);
+    private long startedNanos;
+    private long lookedUpAt;
+    private int round;
+    private List<SpaceOverview.Host> hosts = List.of();
+    private List<TransactionSummary> transactions = List.of();
+    private long unreachableSince;
+    private @Nullable Exception failure;
+
+    /** The milliseconds by which space time is ahead of the local clock. */
+    private volatile long aheadMillis;
+
+    private volatile @Nullable SpaceClient client;
+    private volatile OperationCounter.@Nullable Reading reading;
+    private volatile @Nullable SpaceOverview overview;
+    private volatile @Nullable SpaceJobs jobs;
+    private volatile List<SpaceOverview.Alert> otherAlerts = List.of();
+    private volatile long polledNanos = System.nanoTime();
+
+    /** Creates a view that has not polled the space yet. */
+    public SpacePoller(String name, SpaceDirectory spaceDirectory) {
+        this.name = name;
+        this.spaceDirectory = spaceDirectory;
+        this.waits = new BlockedRequestMonitor(this, names);
+        this.tasks = new TaskWaitAnalyzer(spaceDirectory);
+    }
+
+    /** Returns the name of the space. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns the result of the last poll, or null if there has been none. */
+    public @Nullable SpaceOverview overview() {
+        return overview;
+    }
+
+    /** Returns the result of the last poll, polling first if there has been none. */
+    public SpaceOverview seen() {
+        SpaceOverview last = overview;
+        if (last != null) {
+            return last;
+        }
+        synchronized (pollLock) {
+            last = overview;
+            return last == null ? refresh() : last;
+        }
+    }
+
+    /** Returns the result of the last poll, polling first unless that poll has only just started. */
+    public SpaceOverview refreshIfDue() {
+        synchronized (pollLock) {
+            SpaceOverview last = overview;
+            return last != null && System.nanoTime() - startedNanos < FRESH_NANOS ? last : refresh();
+        }
+    }
+
+    /** Returns the time since the last poll has ended or, if there has been none, since this object was created. */
+    long ageMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - polledNanos);
+    }
+
+    /** Returns the last known jobs, or null if there are none or this process may no longer read them. */
+    @Nullable
+    SpaceJobs jobs() {
+        return jobs;
+    }
+
+    /** Returns the alerts of the last poll, except those for jobs. */
+    List<SpaceOverview.Alert> otherAlerts() {
+        return otherAlerts;
+    }
+
+    /** Reads only the sessions of the space. Returns null if the last poll has failed or the space does not respond. */
+    @Nullable
+    @SuppressWarnings("checkstyle:IllegalCatch") // the next poll reports the failure
+    SpaceSessions sessions() {
+        SpaceOverview last = overview;
+        if (last == null || last.awayMillis() > 0) {
+            return null;
+        }
+        try {
+            var fresh = new ClientNameCache();
+            SpaceClient space = space();
+            fresh.refresh(space);
+            return fresh.sessions(space.address().spaceId(), nowMillis());
+        } catch (Exception e) {
+            return null;
+        }
+    }
+
+    /** Returns the lookup for access rights in the space. */
+    public SpaceRightsLookup rights() {
+        return rights;
+    }
+
+    /** Returns the figures that the space has last reported, and its operations since the first poll. */
+    public Optional<OperationCounter.Reading> reading() {
+        return Optional.ofNullable(reading);
+    }
+
+    /** Returns the operation rates of the last hour. */
+    public List<?> history() {
+        return history.points();
+    }
+
+    /** Returns the blocked requests, starting with those that cannot be served. */
+    public List<BlockedRequestSummary> waits() {
+        return waits.lines();
+    }
+
+    /**
+     * Like {@link #waits()}, but first polls until all requests that have waited for some time have been analyzed, up
+     * to a maximum number of rounds.
+     */
+    public List<BlockedRequestSummary> allWaits() {
+        for (int round = 0; round < MAX_ROUNDS && !waits.isComplete(); round++) {
+            if (refresh().awayMillis() > 0) {
+                break;
+            }
+        }
+        return waits.lines();
+    }
+
+    /** Returns the clients of the space. */
+    public List<Answer.Client> clients() {
+        return names.all();
+    }
+
+    /** Returns the open transactions, oldest first. */
+    public List<TransactionSummary> transactions() throws Exception {
+        SpaceClient space = space();
+        names.refresh(space);
+        return new TransactionInspector(space, names, nowMillis()).lines();
+    }
+
+    /** Returns an estimate of the current space time. */
+    long nowMillis() {
+        return System.currentTimeMillis() + aheadMillis;
+    }
+
+    /** Returns the name of a client, or an empty string for number 0. */
+    public String clientName(long number) {
+        return number == 0 ? "" : names.of(number);
+    }
+
+    /** Polls the space. If it is unreachable, the result contains an alert. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // any failure is shown as an alert, and polling continues
+    public SpaceOverview refresh() {
+        synchronized (pollLock) {
+            SpaceOverview seen;
+            startedNanos = System.nanoTime();
+            try {
+                lookUpAgainIfDue();
+                seen = poll();
+                unreachableSince = 0;
+                failure = null;
+            } catch (Exception e) {
+                failure = e;
+                if (e instanceof InterruptedException) {
+                    Thread.currentThread().interrupt();
+                }
+                seen = unreachable();
+            }
+            polledNanos = System.nanoTime();
+            overview = seen;
+            return seen;
+        }
+    }
+
+    /** Replaces the session with a space that has not responded for some time, if the directory finds the space. */
+    private void lookUpAgainIfDue() throws IOException {
+        SpaceClient stale = client;
+        long now = System.currentTimeMillis();
+        if (stale != null
+                && unreachableSince != 0
+                && now - Math.max(unreachableSince, lookedUpAt) > LOOKUP_MILLIS
+                && denial() == null) {
+            try {
+                client = spaceDirectory.connect(name);
+            } finally {
+                lookedUpAt = System.currentTimeMillis();
+            }
+            stale.close();
+        }
+    }
+
+    /** Throws the exception of the last poll if that poll failed. Intended for callers that must not use stale data. */
+    public void requireLastPollSucceeded() throws Exception {
+        synchronized (pollLock) {
+            if (failure != null) {
+                throw failure;
+            }
+        }
+    }
+
+    /** Returns the access denial that made the last poll fail, or null if there was none. */
+    public @Nullable PolicyDenied denial() {
+        synchronized (pollLock) {
+            return failure == null ? null : RequestRefused.denialOf(failure);
+        }
+    }
+
+    private SpaceOverview unreachable() {
+        long now = System.currentTimeMillis();
+        unreachableSince = unreachableSince == 0 ? now : unreachableSince;
+        SpaceOverview last = overview;
+        long awayMillis = Math.max(1, now - unreachableSince);
+        PolicyDenied denial = denial();
+        List<SpaceOverview.Alert> alerts = List.of(
+                denial == null
+                        ? SpaceAlerts.unreachable(name, now - unreachableSince)
+                        : SpaceAlerts.denied(name, denial));
+        otherAlerts = alerts;
+        jobs = denial == null ? jobs : null;
+        return last == null || last.loading()
+                ? nothing(alerts, hosts, awayMillis, denial == null && awayMillis < FIRST_ANSWER_MILLIS)
+                : new SpaceOverview(
+                        name,
+                        last.now(),
+                        last.last(),
+                        alerts,
+                        List.of(),
+                        last.figures(),
+                        last.classes(),
+                        last.queues(),
+                        last.shared(),
+                        last.hosts(),
+                        last.transactions(),
+                        awayMillis,
+                        false);
+    }
+
+    /** Returns the empty overview that is shown to a user who may not read the space. */
+    public SpaceOverview deniedBy(PolicyDenied denial) {
+        return nothing(List.of(SpaceAlerts.denied(name, denial)), List.of(), 1, false);
+    }
+
+    private SpaceOverview nothing(
+            List<SpaceOverview.Alert> alerts, List<SpaceOverview.Host> itsHosts, long awayMillis, boolean isLoading) {
+        var figures = new SpaceOverview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new SpaceOverview(
+                name,
+                System.currentTimeMillis(),
+                0,
+                alerts,
+                List.of(),
+                figures,
+                List.of(),
+                List.of(),
+                List.of(),
+                itsHosts,
+                List.of(),
+                awayMillis,
+                isLoading);
+    }
+
+    private SpaceOverview poll() throws Exception {
+        SpaceClient space = space();
+        String place = space.onlooker().place();
+        Answer.Figures figures = get(space.onlooker().look(new Question.Figures(), Answer.Figures.class));
+        long nanos = System.nanoTime();
+        reading = counter.update(figures, place);
+        Answer.Heaps heaps = get(space.onlooker().look(new Question.Heaps(), Answer.Heaps.class));
+        aheadMillis = figures.nowMillis() - System.currentTimeMillis();
+        SpaceJobs found = inspector.read(space, figures, System.currentTimeMillis());
+        if (round % 5 == 0) {
+            hosts = spaceDirectory.hosts(name);
+            transactions = figures.transactions() == 0
+                    ? List.of()
+                    : new TransactionInspector(space, names, figures.nowMillis()).notable();
+        }
+        if (round++ % 2 == 0 || waits.doubtful() == 0) { // never report from cached data that all waits are normal
+            waits.refresh(space, figures);
+        }
+        List<Integer> numbers =
+                figures.types().stream().map(Answer.TypeFigures::type).toList();
+        boolean hasCounted = rateMeter.update(counter, numbers, nanos, figures.nowMillis());
+        Map<Integer, EntryType> types = get(space.onlooker().typesOf(numbers));
+        List<SpaceOverview.ClassFigures> classes = classes(figures, types);
+        SpaceOverview.Figures sums = sums(figures, classes);
+        if (hasCounted) {
+            history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
+        }
+        var problems = new ArrayList<>(SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all()));
+        var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
+        QueueMonitor.Result queued = queues.update(space, figures, types);
+        queued.findings().forEach(alert -> (alert.level().isEmpty() ? doubts : problems).add(alert));
+        otherAlerts = List.copyOf(problems);
+        jobs = found;
+        List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(
+                otherAlerts, found.unfinished(found.hasOpenJobs() ? spaceDirectory.workers() : List.of()));
+        return new SpaceOverview(
+                name,
+                figures.nowMillis(),
+                figures.lastEntry(),
+                alerts,
+                doubts,
+                sums,
+                classes,
+                queued.queues(),
+                heaps.first().stream().map(SpaceOverview.Shared::of).toList(),
+                hosts,
+                transactions,
+                0,
+                false);
+    }
+
+    private List<SpaceOverview.ClassFigures> classes(Answer.Figures figures, Map<Integer, EntryType> types) {
+        var versions = new ClassVersionLabeler(types.values());
+        return figures.types().stream()
+                .map(type -> classFigures(type, types.getOrDefault(type.type(), EntryType.ANY), versions))
+                .sorted(Comparator.comparingLong(SpaceOverview.ClassFigures::entries)
+                        .reversed())
+                .toList();
+    }
+
+    private SpaceOverview.ClassFigures classFigures(
+            Answer.TypeFigures figures, EntryType type, ClassVersionLabeler versions) {
+        OperationRateMeter.Rates rates = rateMeter.of(figures.type());
+        return new SpaceOverview.ClassFigures(
+                figures.type(),
+                EntryType.simpleName(type.className()),
+                type.className(),
+                figures.entries(),
+                figures.held(),
+                figures.delayed(),
+                figures.dead(),
+                figures.bytes(),
+                rates.written(),
+                rates.taken(),
+                versions.of(type),
+                ClassState.isInternal(type));
+    }
+
+    private SpaceOverview.Figures sums(Answer.Figures figures, List<SpaceOverview.ClassFigures> classes) {
+        OperationRateMeter.Rates rates = rateMeter.all();
+        return new SpaceOverview.Figures(
+                classes.stream().mapToLong(SpaceOverview.ClassFigures::entries).sum(),
+                classes.stream().mapToLong(SpaceOverview.ClassFigures::bytes).sum(),
+                rates.written(),
+                rates.taken(),
+                rates.read(),
+                rateMeter.untilMillis(),
+                figures.heapUsed(),
+                figures.heapMost(),
+                figures.diskFree(),
+                figures.diskSize(),
+                figures.clients(),
+                figures.waits(),
+                waits.count(line -> !BlockedRequestSummary.isRoutine(line)),
+                waits.count(line -> line.level().equals(WaitDiagnosis.BAD)),
+                Math.min(waits.doubtful(), figures.waits()),
+                figures.transactions(),
+                figures.locks());
+    }
+
+    /**
+     * Returns a session with the space, opening it on first use.
+     *
+     * @throws IOException if the space cannot be reached
+     */
+    public SpaceClient space() throws IOException {
+        SpaceClient open = client;
+        if (open != null && !open.isClosed()) {
+            return open;
+        }
+        synchronized (this) {
+            if (client == null || client.isClosed()) {
+                client = spaceDirectory.connect(name);
+            }
+            return client;
+        }
+    }
+
+    /**
+     * Returns a proxy of the space with the identity of this poller's session.
+     *
+     * @throws IOException if the space cannot be reached
+     */
+    public RemoteSpace proxy() throws IOException {
+        SpaceClient space = space();
+        return new RemoteSpace(space.address(), null, space.identity());
+    }
+
+    /** Explains why a request is blocked, or reports that it no longer is. */
+    public CompletableFuture<WaitDiagnosis> diagnose(long request) throws IOException {
+        SpaceClient space = space();
+        return space.onlooker()
+                .look(new Question.Explain(request), Answer.class)
+                .thenCompose(answer -> answer instanceof Answer.Explanation explanation
+                        ? verdict(space, explanation, "")
+                        : CompletableFuture.completedFuture(new WaitDiagnosis(
+                                WaitDiagnosis.OK,
+                                "The request is no longer waiting.",
+                                "It was served or timed out, or its client has disconnected.",
+                                "",
+                                "",
+                                List.of(),
+                                List.of(),
+                                List.of())));
+    }
+
+    /** Explains why a take or read with the given filter would block. */
+    public CompletableFuture<WaitDiagnosis> diagnose(Filter filter, boolean takes) throws IOException {
+        SpaceClient space = space();
+        return space.onlooker()
+                .look(new Question.Foresee(filter, takes), Answer.Explanation.class)
+                .thenCompose(explanation -> verdict(space, explanation, filter.className()));
+    }
+
+    /** Turns the space's analysis of a request into a diagnosis. */
+    CompletableFuture<WaitDiagnosis> verdict(SpaceClient space, Answer.Explanation explanation, String className) {
+        return space.onlooker().typesOf(WaitExplainer.typesIn(explanation)).thenCompose(types -> {
+            long now = nowMillis();
+            var explainer = new WaitExplainer(explanation, className, types, this::clientName, now);
+            return tasks.refine(space, explanation, types, explainer);
+        });
+    }
+
+    /** An asynchronous query that may fail before it is sent. */
+    @FunctionalInterface
+    public interface AsyncQuery<T> {
+        /** Sends the query. */
+        CompletableFuture<T> ask() throws IOException;
+    }
+
+    /** Starts a query and converts an {@link IOException} into a failed future, for use in a chain of futures. */
+    public static <T> CompletableFuture<T> startQuery(AsyncQuery<T> query) {
+        try {
+            return query.ask();
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Waits briefly for the given futures. Failures and timeouts are ignored. */
+    static void awaitAll(Collection<CompletableFuture<Void>> looks) throws InterruptedException {
+        try {
+            CompletableFuture.allOf(looks.toArray(CompletableFuture[]::new))
+                    .get(SHORT_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return; // retried at the next poll
+        }
+    }
+
+    static <T> T get(CompletableFuture<T> future) throws InterruptedException, ExecutionException, TimeoutException {
+        return future.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Closes the session if there has been no poll for the given time, and returns whether that is so. */
+    boolean closeIfUnused(long millis) {
+        boolean isUnused = ageMillis() > millis;
+        if (isUnused) {
+            close();
+        }
+        return isUnused;
+    }
+
+    @Override
+    public void close() {
+        SpaceClient open = client;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package org.gridspace.webui.model;
+
+import java.io.IOException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.gridspace.keys.Member;
+import org.gridspace.server.access.AccessRules;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks up a member's rights in a space, fetching the current access rules for each call. Thread-safe; methods block.
+ */
+public final class SpaceRightsLookup {
+    private final SpacePoller sight;
+    private final boolean fetches;
+    private volatile @Nullable AccessRules known;
+
+    /** Creates a lookup for the given space. */
+    public SpaceRightsLookup(SpacePoller sight) {
+        this(sight, true);
+    }
+
+    private SpaceRightsLookup(SpacePoller sight, boolean fetches) {
+        this.sight = sight;
+        this.fetches = fetches;
+    }
+
+    /** Returns a lookup that never blocks, because it uses the rules that this one has fetched last. */
+    public SpaceRightsLookup lastKnown() {
+        var copy = new SpaceRightsLookup(sight, false);
+        copy.known = known;
+        return copy;
+    }
+
+    /**
+     * Returns a member's permissions. While the space is unreachable, the last known rules apply, as the data shown is
+     * also from that time.
+     *
+     * @param isOwn whether this is the console's own member, which may have more than the default rights until access
+     *     rules are set
+     * @throws IOException if the space does not return its access rules
+     */
+    public ConsolePermissions of(Member member, boolean isOwn) throws IOException {
+        SpaceOverview last = sight.overview();
+        AccessRules rules = known;
+        if (rules == null && !fetches) {
+            throw new IOException("the access rules of the space are not known");
+        } else if (rules == null || fetches && (last == null || last.awayMillis() == 0)) {
+            rules = fetchRules(rules);
+            known = rules;
+        }
+        return isOwn && rules.equals(AccessRules.DEFAULT)
+                ? ConsolePermissions.AS_THIS_PROCESS
+                : new ConsolePermissions(member, rules.of(member, sight.name()), sight.name());
+    }
+
+    private AccessRules fetchRules(@Nullable AccessRules before) throws IOException {
+        try {
+            String text = SpacePoller.get(sight.space().onlooker().access(""));
+            return before != null && before.text().equals(text) ? before : AccessRules.parse(text);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while reading the access rules of the space", e);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("cannot get the access rules from the space", e);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package org.gridspace.webui.model;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.webui.timeline.Advice;
+import org.gridspace.webui.timeline.JobFacts;
+import org.gridspace.webui.timeline.JobTimelines;
+
+/** Derives advice from the task timings of a job. Thread-safe. */
+public record TimelineAdvisor(JobTimelines timelines) implements JobAdvisor {
+    @Override
+    public List<JobVerdict> advise(JobSummary job, RemoteSpace space) {
+        return timelines.advice(space, facts(job)).stream()
+                .map(its -> new JobVerdict(its.kind(), "warn", its.says(), its.evidence(), its.remedy()))
+                .toList();
+    }
+
+    /** Returns the part of a summary that the analysis of timings needs. */
+    public static JobFacts facts(JobSummary job) {
+        return new JobFacts(
+                job.job(),
+                job.name(),
+                job.isOpen(),
+                job.sinceMillis(),
+                job.forMillis(),
+                job.submitted(),
+                job.returned(),
+                job.failed(),
+                job.cancelled(),
+                job.slots(),
+                job.elements());
+    }
+
+    /** Returns a job's verdict and notes in the form that a report needs. */
+    public static List<Advice> statements(JobSummary job) {
+        return Stream.concat(Stream.of(job.verdict()), job.notes().stream())
+                .map(its -> new Advice(its.cause(), its.says(), its.evidence(), its.remedy()))
+                .toList();
+    }
+}

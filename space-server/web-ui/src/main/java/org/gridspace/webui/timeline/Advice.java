@@ -1,0 +1,31 @@
+package org.gridspace.webui.timeline;
+
+/**
+ * A finding about a job that its task timings support. All texts are complete sentences in plain text. Immutable.
+ *
+ * @param kind a stable name of the finding, such as {@code stragglers}
+ * @param says one sentence that names the cause
+ * @param evidence the figures that support the finding
+ * @param remedy what the user can change
+ */
+public record Advice(String kind, String says, String evidence, String remedy) {
+    /** A worker disappeared while it was running tasks of the job. */
+    public static final String WORKER_LOST = "worker-lost";
+
+    /** Tasks fail on one machine and succeed on the others. */
+    public static final String FAILING_MACHINE = "failing-machine";
+
+    /** The program waits for each result before it submits the next task. */
+    public static final String GET_IN_LOOP = "get-in-loop";
+
+    /** The slots spend most of their time on transfers. */
+    public static final String MOVING_DATA = "moving-data";
+
+    /** A few tasks take much longer than the others. */
+    public static final String STRAGGLERS = "stragglers";
+
+    /** A consumer has ended with failed attempts. This finding replaces the verdict that the job has failed. */
+    public static final String FAILED_ATTEMPTS = "failed-attempts";
+    /** The tasks are so short that handling them costs more than running them. */
+    public static final String SMALL_TASKS = "small-tasks";
+}

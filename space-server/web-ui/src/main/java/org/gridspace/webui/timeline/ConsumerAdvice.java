@@ -1,0 +1,43 @@
+package org.gridspace.webui.timeline;
+
+import static org.gridspace.webui.diagnosis.QuantityFormat.count;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Adapts advice to the job of a consumer. Such a job has one task for each attempt of an entry, so its program can neither
+ * choose the tasks nor repeat them. Stateless.
+ */
+final class ConsumerAdvice {
+    private static final Map<String, String> REMEDIES = Map.of(
+            Advice.STRAGGLERS,
+            "Each task handles one entry, and the other entries continue meanwhile. If the handler can hang, set"
+                    + " wall-time in the workers' policy, so that the attempt fails and the entry is retried.",
+            Advice.FAILING_MACHINE,
+            "Compare the files, memory, policy and Java version of the failing worker with the others, or stop it. Each"
+                    + " failure costs an entry one attempt.",
+            Advice.MOVING_DATA,
+            "Make the entries and the handler's results smaller, or handle them in the program with"
+                    + " TypedSpace.consume().");
+
+    private ConsumerAdvice() {}
+
+    static List<Advice> adapt(List<Advice> all, JobFacts job) {
+        var adapted = new ArrayList<Advice>();
+        for (Advice advice : all) {
+            String remedy = REMEDIES.getOrDefault(advice.kind(), advice.remedy());
+            adapted.add(new Advice(advice.kind(), advice.says(), advice.evidence(), remedy));
+        }
+        if (!job.isOpen() && job.failed() > 0) {
+            adapted.add(new Advice(
+                    Advice.FAILED_ATTEMPTS,
+                    "The consumer has stopped, and " + count(job.failed()) + " of "
+                            + count(job.submitted(), "attempt", "attempts") + " failed.",
+                    "A failed entry stays in its space until an attempt succeeds, and is dead after its last attempt.",
+                    "Run “gridspace dead” to see which entries are dead, and why. Its option --retry revives them."));
+        }
+        return adapted;
+    }
+}

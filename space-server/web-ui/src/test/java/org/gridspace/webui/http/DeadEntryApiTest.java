@@ -1,0 +1,147 @@
+package org.gridspace.webui.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.gridspace.client.Claim;
+import org.gridspace.client.Query;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.Retry;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.insight.Answer;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
+import org.gridspace.server.access.Right;
+import org.gridspace.server.net.ConnectionLimits;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.webui.ServedSpace;
+import org.gridspace.webui.model.ConsolePermissions;
+import org.gridspace.webui.model.QueueSummary;
+import org.gridspace.webui.model.SpaceEditor;
+import org.gridspace.webui.model.SpacePoller;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class DeadEntryApiTest {
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Query<Order> ORDERS = Query.of(Order.class);
+
+    private SpaceServer server;
+    private RemoteSpace remote;
+    private TypedSpace space;
+    private SpacePoller sight;
+
+    record Order(int id) {}
+
+    @BeforeEach
+    void start() throws Exception {
+        server = SpaceServer.start(
+                new SpaceServerConfig("shop", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
+        remote = new RemoteSpace(server.address());
+        space = remote.typed();
+        sight = new SpacePoller("shop", new ServedSpace(server));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        sight.close();
+        remote.client().close();
+        server.close();
+    }
+
+    private Claim<Order> claim() throws InterruptedException {
+        space.write(new Order(0), TypedSpace.FOREVER);
+        return space.claim(ORDERS, Retry.attempts(1), LONG).orElseThrow();
+    }
+
+    private DeadEntryApi.Page list(long after) throws Exception {
+        int type = sight.refresh().classes().get(0).type();
+        return DeadEntryApi.list(sight, type, Map.of("after", List.of(Long.toString(after))))
+                .get();
+    }
+
+    private Object change(String action, String entries, Right... rights) throws Exception {
+        var member = new Member("lab", "ken", Set.of(Role.USER), "ken");
+        var editor = new SpaceEditor(sight, new ConsolePermissions(member, Set.of(rights), "shop"));
+        return DeadEntryApi.change(editor, action, ConsoleApi.JSON.readTree("{\"entries\":" + entries + "}"))
+                .get();
+    }
+
+    @Test
+    void change_ofListedEntries_sparesOneThatHasDiedSince() throws Exception {
+        claim().reject("no stock");
+        Claim<Order> later = claim();
+        claim().reject("no stock");
+        claim().reject("no street");
+        assertThat(list(0).groups())
+                .containsExactly(
+                        new Answer.DeadGroup("no stock", List.of(1L, 3L)),
+                        new Answer.DeadGroup("no street", List.of(4L)));
+        assertThat(sight.refresh().queues().get(0))
+                .extracting(QueueSummary::ready, QueueSummary::held, QueueSummary::dead)
+                .containsExactly(0L, 1L, 3L);
+        later.reject("no stock");
+
+        assertThat(change("retry", "[1,3]", Right.TAKE, Right.WRITE)).isEqualTo(Map.of("changed", 2L));
+        assertThat(change("remove", "[1,4,99]", Right.TAKE)).isEqualTo(Map.of("changed", 1L));
+
+        assertThat(list(0).groups()).containsExactly(new Answer.DeadGroup("no stock", List.of(2L)));
+        assertThat(list(2).groups()).isEmpty();
+        assertThat(sight.refresh().queues().get(0).ready()).isEqualTo(2);
+    }
+
+    private Object removeBoth(String spaceId, String className) throws Exception {
+        String body = "[1,2],\"reason\":\"no stock\",\"spaceId\":\"%s\",\"class\":\"%s\"";
+        return change("remove", body.formatted(spaceId, className), Right.TAKE);
+    }
+
+    @Test
+    void change_ofAnotherReasonClassOrSpace_sparesTheEntry() throws Exception {
+        claim().reject("no stock");
+        claim().reject("no stock");
+        String spaceId = list(0).spaceId();
+        String order = Order.class.getName();
+        change("retry", "[2]", Right.TAKE, Right.WRITE);
+        space.claim(ORDERS, Retry.attempts(1), LONG).orElseThrow().reject("no street");
+
+        assertThatThrownBy(() -> removeBoth(UUID.randomUUID().toString(), order))
+                .hasMessageContaining("replaced");
+        assertThat(removeBoth(spaceId, "shop.Invoice")).isEqualTo(Map.of("changed", 0L));
+        assertThat(removeBoth(spaceId, order)).isEqualTo(Map.of("changed", 1L));
+
+        assertThat(spaceId).isEqualTo(server.address().spaceId().toString());
+        assertThat(list(0).groups()).containsExactly(new Answer.DeadGroup("no street", List.of(2L)));
+    }
+
+    @Test
+    void list_ofTooManyReasons_collectsTheRest() throws Exception {
+        for (int i = 0; i < 102; i++) {
+            claim().reject("reason " + i);
+        }
+        assertThat(list(0).groups()).hasSize(101).endsWith(new Answer.DeadGroup("", List.of(101L, 102L)));
+    }
+
+    @Test
+    void change_withoutItsRightsOrWithBadInput_isRefused() throws Exception {
+        claim().reject("no stock");
+        assertThatThrownBy(() -> change("retry", "[1]", Right.TAKE)).hasCauseInstanceOf(PolicyDenied.class);
+        assertThatThrownBy(() -> change("retry", "[1]", Right.WRITE)).hasCauseInstanceOf(PolicyDenied.class);
+        assertThatThrownBy(() -> change("remove", "[1]", Right.WRITE)).hasCauseInstanceOf(PolicyDenied.class);
+        for (String bad : List.of(
+                "1", "null", "[1,0]", "[1.5]", "[1],\"reason\":[]", "[\"1\"]", "[" + "1,".repeat(4096) + "1]")) {
+            assertThatThrownBy(() -> change("remove", bad, Right.TAKE)).isInstanceOf(HttpStatusException.class);
+        }
+        assertThat(ConsoleApi.changes(List.of("spaces", "shop", "dead", "remove")))
+                .as("needs a login")
+                .isTrue();
+        assertThat(space.dead(ORDERS)).hasSize(1);
+    }
+}

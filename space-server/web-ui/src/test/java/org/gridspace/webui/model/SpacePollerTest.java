@@ -1,0 +1,114 @@
+package org.gridspace.webui.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import net.jini.core.entry.Entry;
+import net.jini.core.lease.Lease;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.insight.Answer;
+import org.gridspace.job.ControlEntry;
+import org.gridspace.server.net.ConnectionLimits;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.webui.ServedSpace;
+import org.gridspace.webui.diagnosis.WaitDiagnosis;
+import org.junit.jupiter.api.Test;
+
+class SpacePollerTest {
+    /** An entry for which the test registers a listener. */
+    public static class Bell implements Entry {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private static SpaceServer shop() throws IOException {
+        return SpaceServer.start(
+                new SpaceServerConfig("shop", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
+    }
+
+    @Test
+    void waits_thatWereNotLookedAt_areDoubtful() throws Exception {
+        int beyond = 5;
+        try (SpaceServer server = shop();
+                SpaceClient client = SpaceClient.connect(server.address());
+                var sight = new SpacePoller("shop", new ServedSpace(server))) {
+            assertThat(sight.refresh().figures().doubtful()).isZero();
+            for (int i = 0; i < BlockedRequestMonitor.MAX_FETCHED + beyond; i++) {
+                client.take(new Bell(), Long.MAX_VALUE);
+            }
+            client.take(new Bell(), 0).future().get();
+
+            assertThat(sight.refresh().figures().doubtful()).isPositive();
+            await().pollInterval(Duration.ofMillis(250))
+                    .untilAsserted(() ->
+                            assertThat(sight.refresh().figures().doubtful()).isEqualTo(beyond));
+        }
+    }
+
+    @Test
+    void waits_thatAreNewOrInternal_areNoDoubtAndInternalOnesComeLast() throws Exception {
+        try (SpaceServer server = shop();
+                SpaceClient client = SpaceClient.connect(server.address());
+                var sight = new SpacePoller("shop", new ServedSpace(server))) {
+            client.take(new ControlEntry(), Long.MAX_VALUE);
+            client.take(new Bell(), Long.MAX_VALUE);
+            client.take(new Bell(), 0).future().get();
+
+            assertThat(sight.refresh().doubts()).isEmpty();
+            assertThat(sight.waits())
+                    .extracting(BlockedRequestSummary::isRoutine)
+                    .containsExactly(false, true);
+            assertThat(sight.refresh().figures())
+                    .extracting(SpaceOverview.Figures::waits, SpaceOverview.Figures::userWaits)
+                    .containsExactly(2, 1);
+        }
+    }
+
+    @Test
+    void space_thatHasNeverAnswered_isLoadingButOneThatStopsIsNot() throws Exception {
+        SpaceServer server = shop();
+        try (var early = new SpacePoller("shop", new ServedSpace(server));
+                var late = new SpacePoller("shop", new ServedSpace(server))) {
+            assertThat(early.refresh().loading()).isFalse();
+            server.close();
+
+            assertThat(late.refresh().loading()).isTrue();
+            assertThat(early.refresh().loading()).isFalse();
+        }
+    }
+
+    @Test
+    void waitInVain_ofUnknownAge_isAnAlert() {
+        var figures = new Answer.Figures(1, 1, 0, 0, 0, 0, 0, 1, 1, 0, 0, List.of());
+        var line = new BlockedRequestSummary(
+                7, 1, "billing", "take Bell", -1, -1, WaitDiagnosis.BAD, "No such class.", false);
+        assertThat(SpaceAlerts.of("shop", figures, List.of(), List.of(line), List.of(), List.of()))
+                .extracting(SpaceOverview.Alert::more)
+                .containsExactly("billing is waiting for a match and has no timeout.");
+    }
+
+    @Test
+    void listenerThatFails_isAnAlert() throws Exception {
+        try (SpaceServer server = shop();
+                var sight = new SpacePoller("shop", new ServedSpace(server))) {
+            var space = new RemoteSpace(server.address());
+            space.notify(
+                    new Bell(),
+                    null,
+                    event -> {
+                        throw new IllegalStateException("deaf");
+                    },
+                    Lease.FOREVER,
+                    null);
+            space.write(new Bell(), null, Lease.FOREVER);
+            await().untilAsserted(() -> assertThat(sight.refresh().alerts())
+                    .extracting(SpaceOverview.Alert::says)
+                    .anyMatch(says -> says.startsWith("1 listener of ") && says.endsWith(" is failing.")));
+        }
+    }
+}
