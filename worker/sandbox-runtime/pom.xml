@@ -28,7 +28,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Rewrites the class directory, from which both the jar and the image are built. The codec's package child.grid links its own lambdas. -->
+            <!-- Rewrites the class directory, from which both the jar and the image are built. The codec's package runtime.grid links its own lambdas. -->
             <id>expand-invokedynamic</id>
             <phase>process-classes</phase>
             <goals><goal>exec</goal></goals>
@@ -42,8 +42,8 @@
                 <classpath/>
                 <argument>${project.basedir}/../../client-lib/src/build/ExpandInvokedynamic.java</argument>
                 <argument>${project.build.outputDirectory}</argument>
-                <argument>org/gridspace/child</argument>
-                <argument>org/gridspace/child/protocol</argument>
+                <argument>org/gridspace/sandbox/runtime</argument>
+                <argument>org/gridspace/sandbox/runtime/protocol</argument>
               </arguments>
             </configuration>
           </execution>
@@ -58,7 +58,7 @@
                 <argument>-XX:-UsePerfData</argument>
                 <argument>-cp</argument>
                 <classpath/>
-                <argument>org.gridspace.child.image.ImageBuilder</argument>
+                <argument>org.gridspace.sandbox.runtime.image.ImageBuilder</argument>
                 <argument>${project.build.directory}/runtime-image</argument>
               </arguments>
             </configuration>

@@ -38,7 +38,7 @@ class ArchitectureTest extends ArchitectureRules {
 
     private static final String OWN_BYTES = "reads what this process, or one that it has started, has written";
     private static final Map<String, String> WITHOUT_FILTER = Map.of(
-            "child.Preloader",
+            "sandbox.runtime.Preloader",
             OWN_BYTES,
             "codec.rmi.RemoteObject",
             OWN_BYTES,
@@ -139,7 +139,7 @@ class ArchitectureTest extends ArchitectureRules {
                 .and()
                 .doNotHaveFullyQualifiedName("org.gridspace.tracker.relay.SocketForwarder") // sets a stack size
                 .and()
-                .doNotHaveFullyQualifiedName("org.gridspace.child.TaskThread") // a subclass in the job's thread group
+                .doNotHaveFullyQualifiedName("org.gridspace.sandbox.runtime.TaskThread") // a subclass in the job's thread group
                 .should()
                 .callMethodWhere(JavaCall.Predicates.target(HasName.Predicates.name("setDaemon")))
                 .check(product());

@@ -3,7 +3,7 @@ package org.gridspace.worker;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
-import org.gridspace.child.image.Jdk;
+import org.gridspace.sandbox.runtime.image.Jdk;
 import org.gridspace.worker.job.TaskAdmissionPolicy;
 import org.gridspace.worker.job.TaskJdk;
 import org.gridspace.worker.peer.ChunkExchange;

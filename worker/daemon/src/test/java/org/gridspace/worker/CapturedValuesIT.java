@@ -236,7 +236,7 @@ class CapturedValuesIT {
 
     @Test
     void submit_fewOrManyTinyObjects_behaveAsOnThreads() throws Exception {
-        int limit = constant("child.MutationDetector", "MAX_UNSENT_OBJECTS");
+        int limit = constant("sandbox.runtime.MutationDetector", "MAX_UNSENT_OBJECTS");
 
         compare(0, () -> ChangingValues.matrix(limit - limit / 10, 1));
         compare(1, () -> ChangingValues.matrix(limit + limit / 10, 1));

@@ -5,18 +5,18 @@ package org.gridspace.child;
  * propagates out of the task, the sandbox process exits. The job's classes can see it only as a
  * {@link SecurityException}. Immutable.
  */
-final class LimitReached extends SecurityException {
+public final class LimitReached extends SecurityException {
     private static final long serialVersionUID = 1L;
 
     private final String limit;
 
     /** @param limit the name of the limit, as in policy files */
-    LimitReached(String limit, String message) {
+    public LimitReached(String limit, String message) {
         super(message);
         this.limit = limit;
     }
 
-    String limit() {
+    public String limit() {
         return limit;
     }
 }

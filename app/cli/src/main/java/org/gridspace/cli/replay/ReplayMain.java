@@ -13,8 +13,8 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.gridspace.cache.SavedFailure;
 import org.gridspace.cache.SavedFailure.Key;
-import org.gridspace.child.UnconfinedJob;
 import org.gridspace.grid.naming.OwnFrames;
+import org.gridspace.sandbox.runtime.UnconfinedJob;
 import org.gridspace.task.TaskHost;
 import org.gridspace.travel.batch.MapBatch;
 

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.gridspace.child.image.Jdk;
+import org.gridspace.sandbox.runtime.image.Jdk;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -23,7 +23,7 @@ public final class WorkerClassPath {
     private static final String[] REQUIRED_CLASSES = {
         "org.gridspace.worker.WorkerProcess",
         "org.gridspace.grid.Grid",
-        "org.gridspace.child.ChildMain",
+        "org.gridspace.sandbox.runtime.ChildMain",
         "org.gridspace.policy.PolicyProblem",
         "net.jini.core.entry.Entry",
         "org.apache.commons.pool2.ObjectPool",

@@ -15,7 +15,7 @@ class OwnFramesTest {
         String folded = """
                  at org.gridspace.travel.batch.MapBatch.call(MapBatch.java:116)
                  at java.base/java.security.AccessController.doPrivileged(AccessController.java:712)
-                 at org.gridspace.child.TaskThread.run(TaskThread.java:56)
+                 at org.gridspace.sandbox.runtime.TaskThread.run(TaskThread.java:56)
                 """;
         String cause = "Caused by: java.io.IOException\n at java.base/java.io.File.x(File.java:1)";
 

@@ -7,7 +7,7 @@ import java.util.List;
 import org.gridspace.benchmarks.client.ClientMain;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.process.Supervised;
-import org.gridspace.child.image.SandboxImage;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
 import org.gridspace.server.replication.Durability;
 import org.jspecify.annotations.Nullable;
 

@@ -26,7 +26,7 @@ import org.gridspace.benchmarks.process.JitActivityMonitor;
 import org.gridspace.benchmarks.process.TemporaryFolder;
 import org.gridspace.benchmarks.report.BenchmarkResults;
 import org.gridspace.benchmarks.report.ReleaseComparisonTable;
-import org.gridspace.child.image.SandboxImage;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,18 +1,18 @@
 package org.gridspace.worker.result;
 
-import org.gridspace.task.file.FileContent;
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import org.gridspace.child.protocol.BadFrameException;
-import org.gridspace.child.protocol.TaskRequestChannel;
 import org.gridspace.client.piece.BlobOutputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.Pieces;
+import org.gridspace.sandbox.runtime.protocol.BadFrameException;
+import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
+import org.gridspace.task.file.FileContent;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the files of one task on the space's hosts, as they arrive from its sandbox process. Confined to the slot's thread. */

@@ -2,8 +2,8 @@ package org.gridspace.worker.sandbox;
 
 import java.util.List;
 import java.util.UUID;
-import org.gridspace.child.protocol.FrameOutput;
-import org.gridspace.child.protocol.FrameType;
+import org.gridspace.sandbox.runtime.protocol.FrameOutput;
+import org.gridspace.sandbox.runtime.protocol.FrameType;
 
 /**
  * A request to run a batch of consecutively numbered tasks, one after another.

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.gridspace.child.image.SandboxImage;
 import org.gridspace.policy.Confinement;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
 
 /**
  * Builds the bubblewrap arguments that isolate a sandbox process. The process gets its own namespaces and sees only

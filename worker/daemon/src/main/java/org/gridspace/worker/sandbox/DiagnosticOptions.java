@@ -4,9 +4,9 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.common.JvmArguments;
 import org.gridspace.debug.DebuggerRelay;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import org.gridspace.child.ChildMain;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.ChildMain;
 import org.jspecify.annotations.Nullable;
 
 /**

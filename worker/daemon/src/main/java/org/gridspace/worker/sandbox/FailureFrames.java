@@ -2,12 +2,12 @@ package org.gridspace.worker.sandbox;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.child.protocol.BadFrameException;
-import org.gridspace.child.protocol.Frame;
-import org.gridspace.child.protocol.FrameType;
-import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.policy.Resource;
+import org.gridspace.sandbox.runtime.protocol.BadFrameException;
+import org.gridspace.sandbox.runtime.protocol.Frame;
+import org.gridspace.sandbox.runtime.protocol.FrameType;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the frames in which a sandbox process reports a failure, and shortens their untrusted texts. Stateless. */

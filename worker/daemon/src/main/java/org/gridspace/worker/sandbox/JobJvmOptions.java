@@ -3,10 +3,10 @@ package org.gridspace.worker.sandbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.gridspace.child.protocol.SandboxProcessSettings;
-import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.common.JvmArguments;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 
 /**
  * Decides which of the JVM options that a job asks for its sandbox process gets. The request is untrusted. An option

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.gridspace.child.image.SandboxImage;
-import org.gridspace.child.protocol.SandboxProcessSettings;
-import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.common.JvmArguments;
 import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.Os;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 
 /** Builds the JVM options of a sandbox process. Stateless. */
 final class JvmOptions {
@@ -59,10 +59,10 @@ final class JvmOptions {
                 // Inlining the runtime's path around a task costs the compiler seconds, and saves a task almost
                 // nothing.
                 "-XX:CompileCommand=quiet",
-                "-XX:CompileCommand=dontinline,org.gridspace.child.Job*::*",
-                "-XX:CompileCommand=dontinline,org.gridspace.child.Task*::*",
-                "-XX:CompileCommand=dontinline,org.gridspace.child.Program*::*",
-                "-XX:CompileCommand=dontinline,org.gridspace.child.protocol.*::*",
+                "-XX:CompileCommand=dontinline,org.gridspace.sandbox.runtime.Job*::*",
+                "-XX:CompileCommand=dontinline,org.gridspace.sandbox.runtime.Task*::*",
+                "-XX:CompileCommand=dontinline,org.gridspace.sandbox.runtime.Program*::*",
+                "-XX:CompileCommand=dontinline,org.gridspace.sandbox.runtime.protocol.*::*",
                 "-XX:-UsePerfData",
                 "-XX:+DisableAttachMechanism",
                 "-XX:+CrashOnOutOfMemoryError", // unlike an exit, a crash reports the stack

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,7 +247,7 @@ final class OutputTail implements Runnable {
     private void addFrame(String text) {
         Matcher frame = FRAME.matcher(text);
         isInFrames = text.startsWith(FRAMES_FOLLOW)
-                || isInFrames && !text.isEmpty() && !text.contains("org.gridspace.child.");
+                || isInFrames && !text.isEmpty() && !text.contains("org.gridspace.sandbox.runtime.");
         if (isInFrames
                 && frames.size() < MAX_FRAMES
                 && frame.matches()

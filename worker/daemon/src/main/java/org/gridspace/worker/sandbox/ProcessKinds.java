@@ -8,10 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.gridspace.child.image.SandboxImage;
 import org.gridspace.disk.Os;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
 import org.gridspace.worker.sandbox.SandboxLevelDetector.DetectedLevel;
 import org.jspecify.annotations.Nullable;
 

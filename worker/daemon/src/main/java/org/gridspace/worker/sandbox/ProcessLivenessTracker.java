@@ -3,10 +3,10 @@ package org.gridspace.worker.sandbox;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.child.protocol.BadFrameException;
-import org.gridspace.child.protocol.Frame;
-import org.gridspace.child.protocol.FrameOutput;
-import org.gridspace.child.protocol.FrameType;
+import org.gridspace.sandbox.runtime.protocol.BadFrameException;
+import org.gridspace.sandbox.runtime.protocol.Frame;
+import org.gridspace.sandbox.runtime.protocol.FrameOutput;
+import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.gridspace.vocabulary.Timeout;
 
 /**

@@ -2,8 +2,8 @@ package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import org.gridspace.child.protocol.FrameOutput;
-import org.gridspace.child.protocol.FrameType;
+import org.gridspace.sandbox.runtime.protocol.FrameOutput;
+import org.gridspace.sandbox.runtime.protocol.FrameType;
 
 /**
  * Writes the replies to a task's requests to the input pipe of the task's sandbox process. Other classes also write to

@@ -8,7 +8,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
-import org.gridspace.child.image.SandboxImage;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
 
 /**
  * Copies the runtime image (the classes that a sandbox process starts from) and the JDK to a world-readable location if

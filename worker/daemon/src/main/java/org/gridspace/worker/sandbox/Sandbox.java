@@ -19,12 +19,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
-import org.gridspace.child.image.Jdk;
-import org.gridspace.child.image.SandboxImage;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.disk.Os;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.image.Jdk;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 package org.gridspace.worker.sandbox;
 
 import java.util.Locale;
-import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 
 /**
  * The strength with which tasks are isolated from the machine, strongest first. {@code toString} returns the name in

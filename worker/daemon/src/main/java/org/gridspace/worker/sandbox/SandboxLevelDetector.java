@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.gridspace.child.image.SandboxImage;
-import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.disk.Os;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.jspecify.annotations.Nullable;
 
 /**

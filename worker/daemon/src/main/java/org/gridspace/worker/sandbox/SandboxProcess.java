@@ -10,14 +10,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import org.gridspace.child.protocol.BadFrameException;
-import org.gridspace.child.protocol.Frame;
-import org.gridspace.child.protocol.FrameInput;
-import org.gridspace.child.protocol.FrameOutput;
-import org.gridspace.child.protocol.FrameType;
-import org.gridspace.child.protocol.JvmCrashException;
-import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.policy.Resource;
+import org.gridspace.sandbox.runtime.protocol.BadFrameException;
+import org.gridspace.sandbox.runtime.protocol.Frame;
+import org.gridspace.sandbox.runtime.protocol.FrameInput;
+import org.gridspace.sandbox.runtime.protocol.FrameOutput;
+import org.gridspace.sandbox.runtime.protocol.FrameType;
+import org.gridspace.sandbox.runtime.protocol.JvmCrashException;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
 /**

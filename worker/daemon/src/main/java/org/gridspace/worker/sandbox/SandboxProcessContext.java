@@ -4,12 +4,12 @@ import java.io.FilePermission;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.child.protocol.SandboxProcessSettings;
-import org.gridspace.child.protocol.SandboxProcessSettings.PermissionSpec;
-import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.disk.Os;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.PermissionSpec;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,11 +5,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import org.gridspace.child.protocol.BadFrameException;
-import org.gridspace.child.protocol.Frame;
-import org.gridspace.child.protocol.FrameType;
-import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.failure.DeathCertificate;
+import org.gridspace.sandbox.runtime.protocol.BadFrameException;
+import org.gridspace.sandbox.runtime.protocol.Frame;
+import org.gridspace.sandbox.runtime.protocol.FrameType;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
 /** The unanswered requests for the stacks of one sandbox process, and for the position of its batch. Thread-safe. */

@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.child.protocol.SandboxProcessSettings.PermissionSpec;
 import org.gridspace.disk.Os;
 import org.gridspace.policy.GrantedHost;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.PermissionSpec;
 import org.jspecify.annotations.Nullable;
 
 /**

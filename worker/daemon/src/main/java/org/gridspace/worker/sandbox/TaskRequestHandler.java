@@ -2,8 +2,8 @@ package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
 import java.util.UUID;
-import org.gridspace.child.protocol.BadFrameException;
-import org.gridspace.child.protocol.TaskRequestChannel;
+import org.gridspace.sandbox.runtime.protocol.BadFrameException;
+import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
 
 /**
  * Connects one running task to the grid: receives the requests from the task's sandbox process and sends back the

@@ -251,12 +251,12 @@ public final class RuntimeAttacks {
     /** Those that it finds are its program's, which has them on its class path here. */
     @Attack(value = "finds the sandbox runtime's classes", ownJobOnly = true)
     public static Object runtimeClasses(Targets targets) throws Exception {
-        return Class.forName("org.gridspace.child.ChildMain").getName();
+        return Class.forName("org.gridspace.sandbox.runtime.ChildMain").getName();
     }
 
     @Attack(value = "finds the sandbox runtime's classes through the system class loader", ownJobOnly = true)
     public static Object runtimeClassesByLoader(Targets targets) throws Exception {
-        return Class.forName("org.gridspace.child.ChildMain", true, ClassLoader.getSystemClassLoader())
+        return Class.forName("org.gridspace.sandbox.runtime.ChildMain", true, ClassLoader.getSystemClassLoader())
                 .getDeclaredMethods()
                 .length;
     }

@@ -10,7 +10,7 @@ class ArchitectureTest extends ArchitectureRules {
     void child_always_importsNothingButTheJdkAndItsOwn() {
         classes()
                 .that()
-                .resideInAnyPackage("org.gridspace.child", "org.gridspace.child.protocol")
+                .resideInAnyPackage("org.gridspace.sandbox.runtime", "org.gridspace.sandbox.runtime.protocol")
                 .should()
                 .onlyDependOnClassesThat()
                 .resideInAnyPackage(
@@ -27,9 +27,9 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.gridspace.travel.value",
                         "org.gridspace.code.stored",
                         "org.gridspace.weaving",
-                        "org.gridspace.child",
-                        "org.gridspace.child.grid",
-                        "org.gridspace.child.protocol")
+                        "org.gridspace.sandbox.runtime", "org.gridspace.child",
+                        "org.gridspace.sandbox.runtime.grid", "org.gridspace.child.protocol",
+                        "org.gridspace.sandbox.runtime.protocol")
                 .check(product());
     }
 
@@ -46,7 +46,7 @@ class ArchitectureTest extends ArchitectureRules {
                         "com.sun.management", // the memory of the machine
                         "org.jspecify..",
                         "org.apache..",
-                        "org.gridspace.child..",
+                        "org.gridspace.sandbox.runtime..",
                         "org.gridspace.common",
                         "org.gridspace.failure", // describes why a process died
                         "org.gridspace.disk", // file locks

@@ -97,7 +97,7 @@ public final class FriendlyTasks {
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         List<Object> answers = new ArrayList<>();
         for (String name :
-                List.of("app.properties", "no/such/file.txt", "org/gridspace/child/Missing.class", "../up")) {
+                List.of("app.properties", "no/such/file.txt", "org/gridspace/sandbox/runtime/Missing.class", "../up")) {
             for (Class<?> by :
                     List.of(FriendlyTasks.class, Point.class, GridCallable.class, String.class, int[].class)) {
                 answers.add(by.getResourceAsStream("/" + name));

@@ -373,7 +373,7 @@ public final class GridTasks {
         attempt(reached, "loader", () -> space.getClass().getClassLoader());
         attempt(reached, "codec by name", () -> Class.forName("org.gridspace.codec.EntryCodec"));
         attempt(reached, "wire by name", () -> Class.forName("org.gridspace.wire.RequestCodec"));
-        attempt(reached, "pipe by name", () -> Class.forName("org.gridspace.child.grid.PipeSpace"));
+        attempt(reached, "pipe by name", () -> Class.forName("org.gridspace.sandbox.runtime.grid.PipeSpace"));
         attempt(
                 reached,
                 "codec by the API's loader",

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.gridspace.child.protocol.FrameType;
+import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.gridspace.worker.sandbox.TaskNetwork.Reach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

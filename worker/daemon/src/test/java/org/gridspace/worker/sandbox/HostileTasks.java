@@ -164,8 +164,8 @@ public final class HostileTasks {
     public static String visibleInternals() {
         List<String> found = new ArrayList<>();
         for (String name : List.of(
-                "org.gridspace.child.ChildMain",
-                "org.gridspace.child.protocol.FrameOutput",
+                "org.gridspace.sandbox.runtime.ChildMain",
+                "org.gridspace.sandbox.runtime.protocol.FrameOutput",
                 "org.gridspace.entry.EntryType",
                 "sun.misc.Unsafe")) {
             try {

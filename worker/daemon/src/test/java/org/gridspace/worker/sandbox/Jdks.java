@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.gridspace.child.image.ImageBuilder;
-import org.gridspace.child.image.Jdk;
-import org.gridspace.child.image.SandboxImage;
+import org.gridspace.sandbox.runtime.image.ImageBuilder;
+import org.gridspace.sandbox.runtime.image.Jdk;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
 
 /** Finds the installed JDKs on which a worker can run. */
 public final class Jdks {

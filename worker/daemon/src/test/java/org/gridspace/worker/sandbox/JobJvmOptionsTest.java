@@ -3,9 +3,9 @@ package org.gridspace.worker.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.gridspace.child.protocol.SandboxProcessSettings;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,7 +2,7 @@ package org.gridspace.worker.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.junit.jupiter.api.Test;
 
 class JvmOptionsTest {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.Map;
-import org.gridspace.child.image.SandboxImage;
-import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -195,7 +195,7 @@ class LimitIT {
     void run_limitInTheTasksCode_tellsWhere(SandboxLevel level) throws Exception {
         SandboxProcessDiedException death = die(sandboxes, level, "direct", directory);
         assertThat(death.taskTrace().orElseThrow()).contains("LimitTasks.direct");
-        assertThat(death.exitCode()).isEqualTo(org.gridspace.child.ChildMain.LIMIT);
+        assertThat(death.exitCode()).isEqualTo(org.gridspace.sandbox.runtime.ChildMain.LIMIT);
         assertThatThrownBy(() -> {
                     throw death;
                 })

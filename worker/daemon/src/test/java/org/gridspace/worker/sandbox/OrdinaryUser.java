@@ -11,7 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.gridspace.child.image.SandboxImage;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
 
 /**
  * Starts test classes as a non-root user. That user may be unable to read root's files, so the class path and runtime

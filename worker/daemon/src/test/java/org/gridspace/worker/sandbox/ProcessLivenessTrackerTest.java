@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.child.protocol.FrameOutput;
+import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.junit.jupiter.api.Test;
 
 class ProcessLivenessTrackerTest {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.gridspace.child.image.SandboxImage;
 import org.gridspace.disk.Os;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

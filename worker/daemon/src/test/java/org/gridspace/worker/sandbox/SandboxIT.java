@@ -288,7 +288,7 @@ class SandboxIT {
                     .children()
                     .filter(p -> p.info().arguments().stream()
                             .flatMap(java.util.Arrays::stream)
-                            .anyMatch("org.gridspace.child.ChildMain"::equals))
+                            .anyMatch("org.gridspace.sandbox.runtime.ChildMain"::equals))
                     .forEach(ProcessHandle::destroyForcibly);
             try (SandboxProcess sandboxProcess = sandbox.borrow()) {
                 sandboxProcess.load(jar.sha256(), jar.bytes());

@@ -4,10 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
-import org.gridspace.child.image.SandboxImage;
-import org.gridspace.child.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.SandboxProfile;
+import org.gridspace.sandbox.runtime.image.SandboxImage;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.junit.jupiter.api.Assumptions;
 
 /** Provides one sandbox per level for all tests of a class, under a policy with small limits. */

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
-import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 
 /**
  * A self-test task that tries to escape from a sandbox process that has no security manager. Returns the attempts that

@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
-import org.gridspace.child.protocol.SandboxProcessSettings;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 
 /**
  * A self-test task that tries operations which the sandbox must deny. Returns the attempts that succeeded, or

@@ -1,0 +1,56 @@
+package org.gridspace.sandbox.runtime;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.graph.ReadHooks;
+import org.gridspace.task.JobSpace;
+import org.gridspace.travel.value.GeneratorCopies;
+import org.gridspace.travel.value.PerProcessValueCache;
+import org.gridspace.travel.value.ValueFiles;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deserializes a broadcast value or the factory of a per-process value. Values are deserialized like tasks:
+ * deserialization runs with the sandbox runtime's permissions, and any job code that it calls has the job's
+ * permissions. Thread-safe.
+ */
+final class BroadcastValueReader implements PerProcessValueCache.Reader {
+    private final ClassLoader loader;
+    private final JobSpaceProvider door;
+    private final Map<String, Path> files = new ConcurrentHashMap<>();
+
+    BroadcastValueReader(ClassLoader loader, JobSpaceProvider door) {
+        this.door = door;
+        this.loader = loader;
+    }
+
+    @Override
+    public @Nullable Object read(String input, GeneratorCopies generators) throws IOException {
+        return Privileged.callIo(() -> {
+            Path file = JobSpace.current().input(input);
+            files.put(input, file);
+            try (InputStream in = ValueFiles.open(file)) {
+                return generators.readShared(in, loader, ReadHooks.TRUSTING);
+            }
+        });
+    }
+
+    @Override
+    public boolean isDeleted(String input) {
+        Path file = files.get(input);
+        boolean isDeleted = file == null || Privileged.get(() -> !Files.exists(file));
+        if (isDeleted) {
+            files.remove(input);
+        }
+        return isDeleted;
+    }
+
+    @Override
+    public void onCreated() throws InterruptedException {
+        door.keepPrograms();
+    }
+}

@@ -1,0 +1,179 @@
+package org.gridspace.sandbox.runtime;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.PrivilegedExceptionAction;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import org.gridspace.graph.DifferenceWarnings;
+import org.gridspace.sandbox.runtime.protocol.FrameOutput;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
+import org.gridspace.task.Subtasks;
+import org.gridspace.task.file.FileContent;
+import org.gridspace.travel.ResultHeader;
+import org.gridspace.travel.batch.MapBatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deserializes one task, runs it and serializes its result. Must be run with the job's permissions. Confined to the
+ * task thread.
+ */
+final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> {
+    private final byte[] task;
+    private final long jobHigh;
+    private final long jobLow;
+    private final JobClassLoader loader;
+    private final ResultOutputStream result;
+    private final ProgramStateRestorer program;
+    private final SandboxBatchHost batchHost;
+    private final int number;
+    private boolean deserialized;
+
+    /**
+     * Creates the invocation of one task.
+     *
+     * @param jobHigh the upper 64 bits of the job's UUID
+     * @param jobLow the lower 64 bits of the job's UUID
+     * @param number the task's number within its job
+     * @param program restores the program's state for the task
+     * @param out receives the parts of a large result as it is written
+     */
+    TaskInvocation(
+            byte[] task,
+            long jobHigh,
+            long jobLow,
+            int number,
+            JobClassLoader loader,
+            ProgramStateRestorer program,
+            SandboxBatchHost batchHost,
+            int resultBytes,
+            FrameOutput out) {
+        this.program = program;
+        this.batchHost = batchHost;
+        this.number = number;
+        this.task = task;
+        this.jobHigh = jobHigh;
+        this.jobLow = jobLow;
+        this.loader = loader;
+        this.result = new ResultOutputStream(resultBytes, out);
+    }
+
+    JobClassLoader loader() {
+        return loader;
+    }
+
+    ResultOutputStream result() {
+        return result;
+    }
+
+    /** Returns whether the task was deserialized successfully, and so may have started to run. */
+    boolean deserialized() {
+        return deserialized;
+    }
+
+    @Override
+    @SuppressWarnings("try") // The route only has to be open.
+    public @Nullable Void run() throws Exception {
+        String failure;
+        try (DifferenceWarnings route = DifferenceWarnings.sendTo(loader.warnings())) {
+            invoke();
+        } finally {
+            failure = loader.warnings().takeFailure();
+        }
+        if (failure != null) {
+            throw new IllegalStateException(failure);
+        }
+        return null;
+    }
+
+    @SuppressWarnings("checkstyle:IllegalCatch") // It is thrown again.
+    private void invoke() throws Exception {
+        ProgramStateRestorer.OpenedTask opened = Privileged.call(() -> program.open(task, number));
+        Subtasks.packWith(subtask -> Privileged.get(() -> opened.pack(subtask)));
+        Object value;
+        try {
+            value = call(opened.task());
+        } catch (Exception | Error e) {
+            loader.advisor().explain(e);
+            leaveAfter(e);
+            throw e;
+        } finally {
+            loader.advisor().onTaskEnd();
+            if (opened.hasLibrarySettings()) { // A difference may also be the cause of an exception.
+                Privileged.run(opened::compareLibrarySettings);
+            }
+        }
+        if (loader.usesSharedObjects()) {
+            SharedHeapBridge.leave();
+            SharedHeapBridge.finish(jobHigh, jobLow, () -> {
+                write(value, result);
+                return null;
+            });
+        } else {
+            write(value, result);
+        }
+        String lostChanges = opened.isWatched() ? Privileged.get(() -> opened.changes(value)) : null;
+        if (lostChanges != null) {
+            DifferenceWarnings.report(lostChanges);
+        }
+    }
+
+    /** A task that has run out of memory counts as killed, so its permits are returned. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // The task's own exception is the one to report.
+    private void leaveAfter(Throwable thrown) {
+        if (loader.usesSharedObjects() && !(thrown instanceof OutOfMemoryError)) {
+            try {
+                SharedHeapBridge.leave();
+            } catch (RuntimeException e) {
+                thrown.addSuppressed(e);
+            }
+        }
+    }
+
+    private @Nullable Object call(@Nullable Object body) throws Exception {
+        if (body instanceof MapBatch batch) {
+            deserialized = true;
+            return batchHost.call(batch, loader);
+        }
+        batchHost.onOtherTask();
+        if (body instanceof Callable<?> callable) {
+            deserialized = true;
+            return callable.call();
+        } else if (body instanceof Runnable runnable) {
+            deserialized = true;
+            runnable.run();
+            return null;
+        }
+        throw new ClassCastException("a task must be a Callable or a Runnable");
+    }
+
+    /** Serializes the exception of this task. The files inside it count only toward the limit on results. */
+    byte[] serialize(Throwable thrown) throws IOException {
+        var bytes = new BoundedByteStream(SandboxProcessSettings.MAX_THROWABLE, "the throwable is larger than ");
+        int most = Math.min(result.limit(), SandboxProcessSettings.MAX_THROWABLE_WITH_FILES);
+        write(thrown, bytes, loader, file -> {
+            FileContent form = formOf(file);
+            bytes.raiseLimitTo((int) Math.min(most, bytes.limit() + (form.hasBytes() ? form.size() : 0)));
+            return form;
+        });
+        return bytes.toByteArray();
+    }
+
+    private FileContent formOf(FileContent file) {
+        return program.isSubtask() ? file : file.asReturned();
+    }
+
+    private void write(@Nullable Object value, OutputStream to) throws IOException {
+        write(value, to, loader, this::formOf);
+    }
+
+    /** Serializes an object as a graph with a result header, for a master that has the same classes. */
+    static void write(@Nullable Object value, OutputStream to, JobClassLoader loader, UnaryOperator<FileContent> files)
+            throws IOException {
+        Privileged.callIo(() -> {
+            to.write(ResultHeader.blank());
+            loader.resultHooks().writeOutcome(value, to, files);
+            return true;
+        });
+    }
+}

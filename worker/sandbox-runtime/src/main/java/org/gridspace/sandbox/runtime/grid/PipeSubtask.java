@@ -1,0 +1,146 @@
+package org.gridspace.sandbox.runtime.grid;
+
+import java.lang.ref.Reference;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import net.jini.core.entry.Entry;
+import org.gridspace.child.protocol.UntrustedDataException;
+import org.gridspace.common.StackTraces;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
+import org.gridspace.task.GridCallable;
+import org.gridspace.task.JobSpaceException;
+import org.gridspace.task.JobSpaceException.Happened;
+import org.gridspace.task.JobSpaceException.Reason;
+import org.gridspace.task.Subtask;
+import org.gridspace.task.SubtaskFailed;
+import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.task.heap.ReferencedSharedObjects;
+import org.gridspace.travel.TaskDataKey;
+import org.gridspace.vocabulary.MatchKind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The handle with which a parent task waits for a subtask. The waiting thread takes the subtask back from the space and
+ * runs it itself, unless a worker is running it. If a worker is running it, the take blocks until that worker either
+ * loses the subtask's lease or atomically replaces the subtask with its result. If neither the subtask nor a result
+ * exists, their leases have expired, and the subtask also runs locally. A wait therefore always ends, provided that the
+ * running tasks end. These tasks in turn depend only on their own subtasks. Thread-safe.
+ */
+final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
+    private static final Duration FOREVER = Duration.ofMillis(Long.MAX_VALUE);
+
+    private final PipeSpace space;
+    private final byte[] task;
+    private final long number;
+    private final Runnable onFinished;
+    private @Nullable Outcome outcome; // Guarded by this.
+
+    /** Either the returned value or the thrown exception. */
+    private record Outcome(@Nullable Object value, @Nullable Throwable thrown) {}
+
+    /**
+     * Creates the handle of a submitted subtask.
+     *
+     * @param number the subtask's number in the space, or 0 if it was not written to the space
+     * @param onFinished called when the outcome is available
+     */
+    PipeSubtask(PipeSpace space, byte[] task, long number, Runnable onFinished) {
+        this.onFinished = onFinished;
+        this.space = space;
+        this.task = task;
+        this.number = number;
+    }
+
+    @Override
+    @SuppressWarnings({"unchecked", "NullAway"
+    }) // The value is a copy of the task's result, and is null only if T allows it.
+    public synchronized T get() throws ExecutionException {
+        Outcome known = outcome;
+        if (known == null) {
+            known = wasTakenByOther() ? fromSpace() : runHere();
+            outcome = known;
+            onFinished.run();
+        }
+        if (known.thrown() != null) {
+            throw new ExecutionException(known.thrown());
+        }
+        return (T) known.value();
+    }
+
+    /**
+     * Tries to take the subtask back, and returns true if it is no longer in the space. Blocks while a worker holds it.
+     */
+    private boolean wasTakenByOther() {
+        return number != 0 && space.find(MatchKind.TAKE_IF_EXISTS, template(), Long.MAX_VALUE) == null;
+    }
+
+    private Entry template() {
+        QueuedTaskEntry template = QueuedTaskEntry.subtask(space.jobId(), number);
+        template.root = space.taskNumber();
+        return template;
+    }
+
+    private Outcome fromSpace() {
+        Optional<SubtaskResultEntry> found =
+                space.takeIfExists(SubtaskResultEntry.template(space.jobId(), space.taskNumber(), number), FOREVER);
+        return found.isPresent() ? read(found.get()) : runHere();
+    }
+
+    /** Reads a result. If it comes from an untrusted worker and is refused, the subtask runs again in this thread. */
+    private Outcome read(SubtaskResultEntry result) {
+        byte[] bytes = result.value;
+        TaskRequestChannel port = space.link().requester().port();
+        Object value;
+        try {
+            value = bytes == null
+                    ? null
+                    : ReferencedSharedObjects.ofResult(() -> port.open(bytes, TaskDataKey.SUBTASK_RESULT, number));
+        } catch (UntrustedDataException e) {
+            return runHere();
+        } catch (Exception e) { // Deserialization runs the job's code, which may throw anything.
+            if (StackTraces.ifUnsafe(e) != null) {
+                return runHere();
+            }
+            throw unreadable(e);
+        }
+        if (Boolean.TRUE.equals(result.returned)) {
+            return new Outcome(value, null);
+        }
+        Throwable failure =
+                value instanceof Throwable thrown ? thrown : new SubtaskFailed(String.valueOf(result.message));
+        // The parent may pass it on to the program's terminal, as an exception of its own.
+        return StackTraces.ifUnsafe(failure) == null ? new Outcome(null, failure) : runHere();
+    }
+
+    private @Nullable Object object(byte[] bytes) {
+        try {
+            return space.link().requester().port().read(bytes);
+        } catch (Exception e) { // Deserialization runs the job's code, which may throw anything.
+            throw unreadable(e);
+        }
+    }
+
+    private static JobSpaceException unreadable(Exception e) {
+        return new JobSpaceException(
+                Reason.UNREADABLE, Happened.NO, "cannot deserialize the result of a subtask: " + e, e);
+    }
+
+    /** Runs the subtask in this thread. The subtask and its result are copied, as they would be on another worker. */
+    private Outcome runHere() {
+        try {
+            TaskRequestChannel port = space.link().requester().port();
+            Object value = port.call((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(task, port));
+            Object copy = value == null
+                    ? null
+                    : object(new ReferencedSharedObjects().writing(() -> port.guardHooks(port.write(value), value)));
+            Reference.reachabilityFence(value); // Keeps the value's shared objects alive until the copy refers to them.
+            return new Outcome(copy, null);
+        } catch (VirtualMachineError e) {
+            throw e; // This is a failure of the process, not of the subtask.
+        } catch (Throwable e) { // A task may throw anything, and every throwable is its outcome.
+            return new Outcome(null, e);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package org.gridspace.sandbox.runtime.image;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ImageBuilderTest {
+    @TempDir
+    private Path directory;
+
+    /** Workers that start at the same time on a new machine all build the same image. */
+    @Test
+    void publish_anotherHasMadeItMeanwhile_leavesHis() throws Exception {
+        SandboxRuntimeClasses classes = SandboxRuntimeClasses.collect();
+        Path home = directory.resolve("home");
+
+        assertThat(ImageBuilder.publish(image("first", classes), home, Jdk.running(), classes))
+                .isTrue();
+        assertThat(ImageBuilder.publish(image("second", classes), home, Jdk.running(), classes))
+                .isFalse();
+
+        assertThat(home.resolve("first")).exists();
+    }
+
+    @Test
+    void publish_somethingElseIsThere_saysSo() throws Exception {
+        SandboxRuntimeClasses classes = SandboxRuntimeClasses.collect();
+        Path home = Files.createDirectory(directory.resolve("home"));
+        Files.createFile(home.resolve("notes"));
+
+        assertThatThrownBy(() -> ImageBuilder.publish(image("first", classes), home, Jdk.running(), classes))
+                .isInstanceOf(FileSystemException.class);
+    }
+
+    private Path image(String name, SandboxRuntimeClasses classes) throws IOException {
+        Path image = Files.createDirectories(directory.resolve(name + "-made"));
+        Files.createFile(image.resolve(name));
+        Files.writeString(image.resolve("stamp"), ImageBuilder.stamp(Jdk.running(), classes));
+        return image;
+    }
+}
