@@ -18,7 +18,8 @@ import org.gridspace.server.chunk.ChunkDirectory;
  * @param <T> the type of the resource
  */
 final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(CloseOnShutdown.class.getName());
+    // Logging configurations may use this name.
+    private static final Logger LOG = System.getLogger("org.gridspace.console.command.CloseOnShutdown");
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(4);
 
     private final T resource;

@@ -21,7 +21,8 @@ import org.gridspace.keys.NotAdmitted;
  * trackers that are down; a warning is logged, and the service keeps trying to register in the background.
  */
 final class ServiceStartupChecks {
-    private static final Logger LOG = LogManager.getLogger(ServiceStartupChecks.class);
+    // Logging configurations may use this name.
+    private static final Logger LOG = LogManager.getLogger("org.gridspace.console.command.ServiceStartupChecks");
     private static final Duration REGISTRATION_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration LEADER_WARNING_INTERVAL = Duration.ofSeconds(10);
     private static final int PROBE_MILLIS = 1_000;

@@ -76,7 +76,8 @@ public final class NodeAdminChannel implements AutoCloseable {
      * request.
      */
     private static Logger log() {
-        return System.getLogger(NodeAdminChannel.class.getName());
+        // Logging configurations may use this name.
+        return System.getLogger("org.gridspace.console.node.NodeAdminChannel");
     }
 
     private static void start(Runnable task) {

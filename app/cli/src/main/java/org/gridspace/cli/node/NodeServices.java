@@ -52,7 +52,8 @@ import org.jspecify.annotations.Nullable;
  * Modified only by the node's thread; readable from any thread.
  */
 final class NodeServices implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(NodeServices.class.getName());
+    // Logging configurations may use this name.
+    private static final Logger LOG = System.getLogger("org.gridspace.console.node.NodeServices");
     private static final long DEFAULT_RELAY_RATE = 10 << 20;
     private static final long MOVE_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the type of the running service
  */
 final class SupervisedService<T extends AutoCloseable> implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(SupervisedService.class.getName());
+    // Logging configurations may use this name.
+    private static final Logger LOG = System.getLogger("org.gridspace.console.node.SupervisedService");
 
     private final String name;
     private final Predicate<T> hasEnded;

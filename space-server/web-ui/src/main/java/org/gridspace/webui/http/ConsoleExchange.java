@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param next runs on the event loop after the response has been written, if the connection stays open
  */
 record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, Runnable next) {
-    private static final Logger LOG = System.getLogger(ConsoleExchange.class.getName());
+    // Logging configurations may use this name.
+    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.ConsoleExchange");
     private static final String JSON = "application/json";
     private static final String NO_STORE = "no-store";
     private static final int LINGER_SECONDS = 5;

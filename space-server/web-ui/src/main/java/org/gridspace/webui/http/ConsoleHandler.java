@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * its event loop; calls to spaces run on other threads.
  */
 final class ConsoleHandler extends HttpRequestHandler {
-    private static final Logger LOG = System.getLogger(ConsoleHandler.class.getName());
+    // Logging configurations may use this name.
+    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.ConsoleHandler");
     private static final String API = "/api/";
     private static final String LIVE = "/api/live";
     private static final int FRAME_BYTES = 1024;

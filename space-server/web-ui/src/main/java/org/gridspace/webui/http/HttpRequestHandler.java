@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
  * threads.
  */
 abstract class HttpRequestHandler extends SimpleChannelInboundHandler<Object> {
-    private static final Logger LOG = System.getLogger(HttpRequestHandler.class.getName());
+    // Logging configurations may use this name.
+    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.HttpRequestHandler");
     private static final int TIMEOUT_SECONDS = 15;
 
     private final Executor workers;

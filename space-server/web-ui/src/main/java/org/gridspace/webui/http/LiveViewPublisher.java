@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * seconds to keep its history, and is dropped after an hour. Thread-safe.
  */
 final class LiveViewPublisher implements AutoCloseable {
-    private static final Logger LOG = System.getLogger(LiveViewPublisher.class.getName());
+    // Logging configurations may use this name.
+    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.LiveViewPublisher");
     private static final long TICK_MILLIS = 1_000;
     private static final int IDLE_TICKS = 10;
     private static final int MAX_VIEWERS = 256;

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The Host header is then checked to prevent DNS rebinding. Thread-safe.
  */
 final class ScrapeAuthenticator {
-    private static final Logger LOG = System.getLogger(ScrapeAuthenticator.class.getName());
+    // Logging configurations may use this name.
+    private static final Logger LOG = System.getLogger("org.gridspace.viewer.http.ScrapeAuthenticator");
     private static final String BEARER = "Bearer ";
 
     private final @Nullable MemberCredentials keys;

@@ -132,7 +132,8 @@ public final class ImageBuilder {
                     "-XX:SharedClassListFile=" + list,
                     "-XX:SharedArchiveFile=" + SandboxImage.ARCHIVE);
         } catch (IOException e) {
-            System.getLogger(ImageBuilder.class.getName())
+            // Logging configurations may use this name.
+            System.getLogger("org.gridspace.child.image.ImageBuilder")
                     .log(
                             System.Logger.Level.DEBUG,
                             "Cannot create a class archive with the Java installation in " + jdk.home(),

@@ -55,7 +55,8 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
         try {
             return ImageCache.image(jdk, classes, worldReadable);
         } catch (IOException | SecurityException e) { // a read-only home directory, or a security manager
-            System.getLogger(SandboxImage.class.getName())
+            // Logging configurations may use this name.
+            System.getLogger("org.gridspace.child.image.SandboxImage")
                     .log(
                             System.Logger.Level.DEBUG,
                             "Cannot use the runtime image cache; sandbox processes"
