@@ -180,9 +180,9 @@
               <sources>
                 <source>${maven.multiModuleProjectDirectory}/client-lib/protocol/src/main/java</source>
                 <source>${maven.multiModuleProjectDirectory}/client-lib/codec/src/main/java</source>
-                <source>${maven.multiModuleProjectDirectory}/client-lib/shared/src/main/java</source>
-                <source>${maven.multiModuleProjectDirectory}/client-lib/travel/src/main/java</source>
-                <source>${maven.multiModuleProjectDirectory}/client-lib/access/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/task-api/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/task-shipping/src/main/java</source>
+                <source>${maven.multiModuleProjectDirectory}/client-lib/space-proxy/src/main/java</source>
                 <source>${maven.multiModuleProjectDirectory}/client-lib/discovery/src/main/java</source>
                 <source>${maven.multiModuleProjectDirectory}/client-lib/grid/src/main/java</source>
               </sources>

@@ -12,7 +12,7 @@
 
 
   <dependencies>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-access</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-space-proxy</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -7,15 +7,13 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>gridspace-client-shared</artifactId>
-  <description>The API for running tasks: the job's space, shared objects, and the bytecode weaving that implements them</description>
+  <artifactId>gridspace-client-task-shipping</artifactId>
+  <description>Serializes a task for a worker, with its captured objects, class path, static fields and environment</description>
 
 
   <dependencies>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-protocol</artifactId></dependency>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-river</artifactId></dependency>
-    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId></dependency>
-    <dependency><groupId>org.eclipse.jdt</groupId><artifactId>ecj</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-codec</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-task-api</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -7,13 +7,15 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>gridspace-client-access</artifactId>
-  <description>Client access to a space: the JavaSpace05 proxy, calls, sessions and chunked transfer of large values</description>
+  <artifactId>gridspace-client-task-api</artifactId>
+  <description>The API for running tasks: the job's space, shared objects, and the bytecode weaving that implements them</description>
 
 
   <dependencies>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-travel</artifactId></dependency>
-    <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${error-prone.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-protocol</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-river</artifactId></dependency>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId></dependency>
+    <dependency><groupId>org.eclipse.jdt</groupId><artifactId>ecj</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -7,13 +7,13 @@
     <version>0.1.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>gridspace-client-travel</artifactId>
-  <description>Serializes a task for a worker, with its captured objects, class path, static fields and environment</description>
+  <artifactId>gridspace-client-space-proxy</artifactId>
+  <description>Client access to a space: the JavaSpace05 proxy, calls, sessions and chunked transfer of large values</description>
 
 
   <dependencies>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-codec</artifactId></dependency>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-shared</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client-task-shipping</artifactId></dependency>
+    <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${error-prone.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
