@@ -87,7 +87,7 @@ public sealed interface Answer {
     }
 
     /** A range of the bytes of one field; empty if the entry, field or offset does not exist. */
-    record Piece(byte[] bytes) implements Answer {}
+    record FieldChunk(byte[] bytes) implements Answer {}
 
     /** One page of blocked requests, in order of arrival. */
     record Waiting(List<Wait> waits, boolean end) implements Answer {

@@ -22,7 +22,7 @@ public sealed interface Question {
     record Inspect(long entry) implements Question {}
 
     /**
-     * Requests the bytes of one field, starting at an offset. Result: {@link Answer.Piece}.
+     * Requests the bytes of one field, starting at an offset. Result: {@link Answer.FieldChunk}.
      *
      * @param entry the entry ID
      * @param field the index of the field in the entry's type

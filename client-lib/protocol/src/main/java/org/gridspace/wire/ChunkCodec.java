@@ -9,15 +9,15 @@ final class ChunkCodec {
     private ChunkCodec() {}
 
     /** Reads the body of a chunk request whose opcode and sequence number have already been read. */
-    static PieceRequest read(int opcode, long sequence, WireReader in) throws WireFormatException {
+    static ChunkRequest read(int opcode, long sequence, WireReader in) throws WireFormatException {
         return switch (opcode) {
-            case Opcode.FIND_PIECES -> new PieceRequest.Find(sequence, readHashes(in));
-            case Opcode.PUT_PIECE -> new PieceRequest.Put(sequence, readHash(in), readChunk(in));
-            case Opcode.GET_PIECE -> new PieceRequest.Get(sequence, readHash(in));
-            case Opcode.GET_ANY_PIECE -> new PieceRequest.GetAny(sequence, readHashes(in), in.number());
-            case Opcode.DROP_PIECES -> new PieceRequest.Drop(sequence, readHashes(in));
+            case Opcode.FIND_CHUNKS -> new ChunkRequest.Find(sequence, readHashes(in));
+            case Opcode.PUT_CHUNK -> new ChunkRequest.Put(sequence, readHash(in), readChunk(in));
+            case Opcode.GET_CHUNK -> new ChunkRequest.Get(sequence, readHash(in));
+            case Opcode.GET_ANY_CHUNK -> new ChunkRequest.GetAny(sequence, readHashes(in), in.number());
+            case Opcode.DROP_CHUNKS -> new ChunkRequest.Drop(sequence, readHashes(in));
             case Opcode.OPEN_INPUT ->
-                new PieceRequest.OpenInput(sequence, in.string(WireLimits.INPUT_NAME, "input name"));
+                new ChunkRequest.OpenInput(sequence, in.string(WireLimits.INPUT_NAME, "input name"));
             default -> throw new WireFormatException("unknown request opcode " + opcode);
         };
     }
@@ -49,10 +49,10 @@ final class ChunkCodec {
 
     /** Reads a chunk, which must have at least one byte. */
     static byte[] readChunk(WireReader in) throws WireFormatException {
-        byte[] piece = in.bytes(WireLimits.CHUNK_BYTES, "chunk size");
-        if (piece.length == 0) {
+        byte[] chunk = in.bytes(WireLimits.CHUNK_BYTES, "chunk size");
+        if (chunk.length == 0) {
             throw new WireFormatException("a chunk transfer message contains no data");
         }
-        return piece;
+        return chunk;
     }
 }

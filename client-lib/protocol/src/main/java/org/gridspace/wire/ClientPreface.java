@@ -13,7 +13,7 @@ import java.util.UUID;
  */
 public record ClientPreface(int lowestVersion, int highestVersion, int maxFrameBytes, int flags) {
     /**
-     * Flag for a connection that carries only {@link PieceRequest} messages and needs no session. Every host of the
+     * Flag for a connection that carries only {@link ChunkRequest} messages and needs no session. Every host of the
      * space serves such connections, not only the leader. Supported since version 2.
      */
     public static final int FOR_CHUNKS = 1;

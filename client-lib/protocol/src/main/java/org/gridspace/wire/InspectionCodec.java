@@ -15,7 +15,7 @@ import org.gridspace.vocabulary.RequestLimits;
  */
 final class InspectionCodec {
     private static final int NAME_CHARS = 1024;
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
     private static final int MAX_LIST_SIZE = 4096;
 
     /** Added to the kind of a result that has the {@linkplain Reply.Told#extended() extended} encoding. */
@@ -142,9 +142,9 @@ final class InspectionCodec {
             rows(page.rows(), extended, out);
             out.number(page.reached());
             flag(page.end(), out);
-        } else if (answer instanceof Answer.Piece piece) {
+        } else if (answer instanceof Answer.FieldChunk chunk) {
             out.u8(encoding + 3);
-            out.bytes(piece.bytes());
+            out.bytes(chunk.bytes());
         } else if (answer instanceof Answer.Waiting waiting) {
             out.u8(encoding + 4);
             list(waiting.waits(), InspectionCodec::waits, out);
@@ -196,7 +196,7 @@ final class InspectionCodec {
         return switch (kind) {
             case 1 -> figures(extended, in);
             case 2 -> new Answer.Page(rows(extended, in), in.number(), flag(in));
-            case 3 -> new Answer.Piece(in.bytes(PIECE_BYTES, "field size"));
+            case 3 -> new Answer.FieldChunk(in.bytes(CHUNK_BYTES, "field size"));
             case 4 -> new Answer.Waiting(list(in, InspectionCodec::waits), flag(in));
             case 5 -> new Answer.Gone();
             case 6 -> explanation(extended, in);

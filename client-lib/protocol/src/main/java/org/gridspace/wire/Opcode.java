@@ -57,12 +57,12 @@ final class Opcode {
     static final int FIND_HEAP = 0x57;
     static final int HOLDER_SYNC = 0x58;
     static final int RENEW_HEAP = 0x59;
-    static final int FIND_PIECES = 0x60;
-    static final int PUT_PIECE = 0x61;
-    static final int GET_PIECE = 0x62;
-    static final int DROP_PIECES = 0x63;
+    static final int FIND_CHUNKS = 0x60;
+    static final int PUT_CHUNK = 0x61;
+    static final int GET_CHUNK = 0x62;
+    static final int DROP_CHUNKS = 0x63;
     static final int OPEN_INPUT = 0x64;
-    static final int GET_ANY_PIECE = 0x65;
+    static final int GET_ANY_CHUNK = 0x65;
     static final int REQUEST_BATCH = 0x7f;
 
     static final int DONE = 0x81;
@@ -94,8 +94,8 @@ final class Opcode {
     static final int REGISTERED = 0xb8;
     static final int INHERITED = 0xb9;
     static final int LOCK_GRANTED = 0xbc;
-    static final int PIECES_MISSING = 0xbd;
-    static final int PIECE_IS = 0xbe;
+    static final int CHUNKS_MISSING = 0xbd;
+    static final int CHUNK_IS = 0xbe;
     static final int INPUT_IS = 0xbf;
     static final int FAREWELL = 0xc1;
     static final int EVENT = 0xc2;

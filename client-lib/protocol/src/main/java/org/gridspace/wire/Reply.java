@@ -286,23 +286,23 @@ public sealed interface Reply {
     }
 
     /** Lists the requested chunks that are missing. */
-    record PiecesMissing(long sequence, List<ChunkHash> names) implements Reply {
+    record ChunksMissing(long sequence, List<ChunkHash> names) implements Reply {
         /** Copies the list. */
-        public PiecesMissing {
+        public ChunksMissing {
             names = List.copyOf(names);
         }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.piecesMissing(this);
+            return visitor.chunksMissing(this);
         }
     }
 
     /** Returns a chunk. The receiver verifies it against its hash. */
-    record PieceIs(long sequence, byte[] bytes) implements Reply {
+    record ChunkIs(long sequence, byte[] bytes) implements Reply {
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.pieceIs(this);
+            return visitor.chunkIs(this);
         }
     }
 
@@ -465,9 +465,9 @@ public sealed interface Reply {
 
         R heapIs(HeapIs reply);
 
-        R piecesMissing(PiecesMissing reply);
+        R chunksMissing(ChunksMissing reply);
 
-        R pieceIs(PieceIs reply);
+        R chunkIs(ChunkIs reply);
 
         R inputIs(InputIs reply);
 

@@ -119,8 +119,8 @@ public final class ReplyCodec {
             case Opcode.ROUND_SYNCED -> new Reply.Synced(sequence, HeapReplyCodec.readNews(true, in));
             case Opcode.HEAP_READ -> new Reply.HeapRead(sequence, HeapReplyCodec.readStretch(in));
             case Opcode.HEAP_IS -> new Reply.HeapIs(sequence, HeapCodec.readHeap(in));
-            case Opcode.PIECES_MISSING -> new Reply.PiecesMissing(sequence, ChunkCodec.readHashes(in));
-            case Opcode.PIECE_IS -> new Reply.PieceIs(sequence, ChunkCodec.readChunk(in));
+            case Opcode.CHUNKS_MISSING -> new Reply.ChunksMissing(sequence, ChunkCodec.readHashes(in));
+            case Opcode.CHUNK_IS -> new Reply.ChunkIs(sequence, ChunkCodec.readChunk(in));
             case Opcode.INPUT_IS -> new Reply.InputIs(sequence, readDetail(in));
             case Opcode.ACCESS_IS -> new Reply.AccessIs(sequence, in.string(WireLimits.ACCESS_CHARS, "access rules"));
             case Opcode.FAREWELL -> new Reply.Farewell(sequence, CloseReason.of(in.u8()), readDetail(in));
@@ -410,15 +410,15 @@ public final class ReplyCodec {
         }
 
         @Override
-        public WireWriter piecesMissing(Reply.PiecesMissing reply) {
-            begin(Opcode.PIECES_MISSING, reply);
+        public WireWriter chunksMissing(Reply.ChunksMissing reply) {
+            begin(Opcode.CHUNKS_MISSING, reply);
             ChunkCodec.write(reply.names(), out);
             return out;
         }
 
         @Override
-        public WireWriter pieceIs(Reply.PieceIs reply) {
-            begin(Opcode.PIECE_IS, reply);
+        public WireWriter chunkIs(Reply.ChunkIs reply) {
+            begin(Opcode.CHUNK_IS, reply);
             out.bytes(reply.bytes());
             return out;
         }

@@ -25,7 +25,7 @@ import org.gridspace.wire.Operation.Waiting;
  * only one of them. The client chooses each sequence number, which is at least 1, is unique within the session and is
  * repeated in the reply.
  */
-public sealed interface Request permits Request.Plain, Operation, PieceRequest, AccessRequest {
+public sealed interface Request permits Request.Plain, Operation, ChunkRequest, AccessRequest {
     /** Returns the sequence number of this request within its session. */
     long sequence();
 

@@ -100,38 +100,38 @@ record RequestEncoder(WireWriter out) implements RequestVisitor<WireWriter> {
     }
 
     @Override
-    public WireWriter findPieces(PieceRequest.Find request) {
-        begin(Opcode.FIND_PIECES, request);
+    public WireWriter findChunks(ChunkRequest.Find request) {
+        begin(Opcode.FIND_CHUNKS, request);
         ChunkCodec.write(request.names(), out);
         return out;
     }
 
     @Override
-    public WireWriter putPiece(PieceRequest.Put request) {
-        begin(Opcode.PUT_PIECE, request);
+    public WireWriter putChunk(ChunkRequest.Put request) {
+        begin(Opcode.PUT_CHUNK, request);
         ChunkCodec.write(request.name(), out);
         out.bytes(request.bytes());
         return out;
     }
 
     @Override
-    public WireWriter getPiece(PieceRequest.Get request) {
-        begin(Opcode.GET_PIECE, request);
+    public WireWriter getChunk(ChunkRequest.Get request) {
+        begin(Opcode.GET_CHUNK, request);
         ChunkCodec.write(request.name(), out);
         return out;
     }
 
     @Override
-    public WireWriter getAnyPiece(PieceRequest.GetAny request) {
-        begin(Opcode.GET_ANY_PIECE, request);
+    public WireWriter getAnyChunk(ChunkRequest.GetAny request) {
+        begin(Opcode.GET_ANY_CHUNK, request);
         ChunkCodec.write(request.names(), out);
         out.number(request.minAgeMillis());
         return out;
     }
 
     @Override
-    public WireWriter dropPieces(PieceRequest.Drop request) {
-        begin(Opcode.DROP_PIECES, request);
+    public WireWriter dropChunks(ChunkRequest.Drop request) {
+        begin(Opcode.DROP_CHUNKS, request);
         ChunkCodec.write(request.names(), out);
         return out;
     }
@@ -144,7 +144,7 @@ record RequestEncoder(WireWriter out) implements RequestVisitor<WireWriter> {
     }
 
     @Override
-    public WireWriter openInput(PieceRequest.OpenInput request) {
+    public WireWriter openInput(ChunkRequest.OpenInput request) {
         begin(Opcode.OPEN_INPUT, request);
         out.string(request.input());
         return out;

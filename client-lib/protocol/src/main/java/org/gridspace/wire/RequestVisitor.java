@@ -31,17 +31,17 @@ public interface RequestVisitor<R> {
 
     R acknowledgeEvents(Request.AcknowledgeEvents request);
 
-    R findPieces(PieceRequest.Find request);
+    R findChunks(ChunkRequest.Find request);
 
-    R putPiece(PieceRequest.Put request);
+    R putChunk(ChunkRequest.Put request);
 
-    R getPiece(PieceRequest.Get request);
+    R getChunk(ChunkRequest.Get request);
 
-    R getAnyPiece(PieceRequest.GetAny request);
+    R getAnyChunk(ChunkRequest.GetAny request);
 
-    R dropPieces(PieceRequest.Drop request);
+    R dropChunks(ChunkRequest.Drop request);
 
-    R openInput(PieceRequest.OpenInput request);
+    R openInput(ChunkRequest.OpenInput request);
 
     R access(AccessRequest request);
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A master's request to take over the references that a worker added to chunks when it uploaded a result. The master
  * may then drop these references, and no others: a worker could name anybody's data as its result.
  *
- * <p>A claim is sent as a {@link PieceRequest.Find} whose first name is a mark that holds the worker's ID. The reply
+ * <p>A claim is sent as a {@link ChunkRequest.Find} whose first name is a mark that holds the worker's ID. The reply
  * lists the names that were not taken over. Immutable.
  *
  * @param worker the ID of the worker that has returned the result
@@ -30,8 +30,8 @@ public record UploadClaim(UUID worker, List<ChunkHash> names) {
     }
 
     /** Returns the claim that a request carries, or null if it carries none. */
-    public static @Nullable UploadClaim in(PieceRequest request) {
-        List<ChunkHash> all = request instanceof PieceRequest.Find find ? find.names() : List.of();
+    public static @Nullable UploadClaim in(ChunkRequest request) {
+        List<ChunkHash> all = request instanceof ChunkRequest.Find find ? find.names() : List.of();
         return all.isEmpty() || all.get(0).a() != MARK_HIGH || all.get(0).b() != MARK_LOW
                 ? null
                 : new UploadClaim(new UUID(all.get(0).c(), all.get(0).d()), all.subList(1, all.size()));
@@ -51,24 +51,24 @@ public record UploadClaim(UUID worker, List<ChunkHash> names) {
     }
 
     /** Returns the job that a lookup names with a {@link #jobMark}, or null if it names none. */
-    public static @Nullable UUID jobIn(PieceRequest.Find find) {
+    public static @Nullable UUID jobIn(ChunkRequest.Find find) {
         ChunkHash last =
                 find.names().isEmpty() ? null : find.names().get(find.names().size() - 1);
         return last == null || last.a() != MARK_HIGH || last.b() != JOB_MARK_LOW ? null : new UUID(last.c(), last.d());
     }
 
     /** Returns the request that carries this claim. */
-    public PieceRequest.Find toRequest(long sequence) {
+    public ChunkRequest.Find toRequest(long sequence) {
         var mark =
                 new ChunkHash(MARK_HIGH, MARK_LOW, worker.getMostSignificantBits(), worker.getLeastSignificantBits());
         List<ChunkHash> all = new ArrayList<>(List.of(mark));
         all.addAll(names);
-        return new PieceRequest.Find(sequence, all);
+        return new ChunkRequest.Find(sequence, all);
     }
 
     /** Returns the names whose references were taken over, according to a reply. */
     public List<ChunkHash> takenOverIn(Reply reply) {
-        return reply instanceof Reply.PiecesMissing rest
+        return reply instanceof Reply.ChunksMissing rest
                 ? names.stream().filter(name -> !rest.names().contains(name)).toList()
                 : List.of();
     }

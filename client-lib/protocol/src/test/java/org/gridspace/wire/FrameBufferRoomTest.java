@@ -29,7 +29,7 @@ class FrameBufferRoomTest {
     }
 
     @Test
-    void append_pieceOfTheLargestKind_takesHardlyMoreThanItsLength() throws WireFormatException {
+    void append_chunkOfTheLargestKind_takesHardlyMoreThanItsLength() throws WireFormatException {
         assertThat(receive(WireLimits.CHUNK_FRAME_BYTES)).isLessThan(WireLimits.CHUNK_FRAME_BYTES + 2 * AT_ONCE);
         WireReader frame = frames.nextFrame(WireLimits.CHUNK_FRAME_BYTES);
         assertThat(frame).isNotNull();

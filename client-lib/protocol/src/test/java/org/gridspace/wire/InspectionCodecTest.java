@@ -59,7 +59,7 @@ class InspectionCodecTest {
         return List.of(
                 new Answer.Figures(90_000, 1, 77, 1 << 20, 1 << 30, 5, 10, 3, 2, 1, 4, List.of(TYPE)),
                 new Answer.Page(List.of(ROW, ROW), 77, false),
-                new Answer.Piece(new byte[] {1, 2}),
+                new Answer.FieldChunk(new byte[] {1, 2}),
                 new Answer.Waiting(List.of(WAIT), true),
                 new Answer.Queues(5, List.of(new QueueFigures(2, 77, 6, 7, 8, List.of(4L), FAILURE, FAILURE))),
                 new Answer.Dead(List.of(new Answer.DeadGroup("no stock", List.of(7L, 77L))), 77, true),

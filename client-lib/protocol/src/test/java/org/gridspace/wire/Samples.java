@@ -38,7 +38,7 @@ final class Samples {
             new EntryType.Level("demo.Base", List.of(new EntryType.Field("name", "java.lang.String"))),
             new EntryType.Level("demo.Note", List.of())));
     private static final byte[] FIELDS = {3, 'h', 'i'};
-    private static final ChunkHash PIECE = ChunkHash.of(FIELDS);
+    private static final ChunkHash CHUNK = ChunkHash.of(FIELDS);
 
     private static final HeapId HEAP = new HeapId(0x0123456789abcdefL, 0xfedcba9876543210L);
     private static final List<HeapPart> PARTS =
@@ -135,11 +135,11 @@ final class Samples {
         add(all, new Request.CutShort(36, true, 300));
         add(all, new Request.Introduce(34, "billing 4711 pike"));
         add(all, new Request.Ask(35, new Question.Browse(Filter.ALL, 77, true, 100)));
-        add(all, new PieceRequest.Find(37, List.of(PIECE)));
-        add(all, new PieceRequest.Put(38, PIECE, FIELDS));
-        add(all, new PieceRequest.Get(39, PIECE));
-        add(all, new PieceRequest.Drop(40, List.of(PIECE)));
-        add(all, new PieceRequest.OpenInput(41, "terrain"));
+        add(all, new ChunkRequest.Find(37, List.of(CHUNK)));
+        add(all, new ChunkRequest.Put(38, CHUNK, FIELDS));
+        add(all, new ChunkRequest.Get(39, CHUNK));
+        add(all, new ChunkRequest.Drop(40, List.of(CHUNK)));
+        add(all, new ChunkRequest.OpenInput(41, "terrain"));
         add(all, new HeapRequest.Sync(42, step()));
         add(all, new HeapRequest.ReadHeap(43, new HeapReading(HEAP, 4, 300, 299, 1 << 20)));
         add(all, new HeapRequest.FindHeap(44, "scene", HEAP, 60_000));
@@ -148,7 +148,7 @@ final class Samples {
 
     /** Returns the requests that protocol version 4 added. */
     static Map<String, Request> requestsSince4() {
-        return Map.of("GetAny", new PieceRequest.GetAny(39, List.of(PIECE), 100));
+        return Map.of("GetAny", new ChunkRequest.GetAny(39, List.of(CHUNK), 100));
     }
 
     /** Returns the requests that protocol version 5 added. */
@@ -183,8 +183,8 @@ final class Samples {
         add(all, new Reply.Inherited(32, new long[] {6, 300}));
         add(all, new Reply.Told(35, new Answer.Page(List.of(), 12, true), false));
         add(all, new Reply.Version(0, 2));
-        add(all, new Reply.PiecesMissing(37, List.of(PIECE)));
-        add(all, new Reply.PieceIs(39, FIELDS));
+        add(all, new Reply.ChunksMissing(37, List.of(CHUNK)));
+        add(all, new Reply.ChunkIs(39, FIELDS));
         add(all, new Reply.InputIs(41, "/inputs/1x/terrain"));
         add(all, new Reply.Synced(42, news()));
         add(all, new Reply.HeapRead(43, new HeapStretch(HeapKind.BLOCK, "[D", 3 << 20, 2 << 20, PARTS)));

@@ -91,7 +91,7 @@ class WireFormatTest {
                         WireLimits.FRAME_BYTES,
                         ClientPreface.forChunks(true).flags())
                 .write(preface);
-        actual.put("client preface for pieces", HEX.formatHex(preface.toByteArray()));
+        actual.put("client preface for chunks", HEX.formatHex(preface.toByteArray()));
         assertThat(lines(actual)).isEqualTo(golden("golden-v2.txt"));
     }
 

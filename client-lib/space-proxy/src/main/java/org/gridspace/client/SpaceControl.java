@@ -20,8 +20,8 @@ public interface SpaceControl extends Remote, AttributeAdmin, DestroyAdmin {
      * Returns the next chunk of a backup, or the previous chunk again. An empty chunk marks the end.
      *
      * @param backup the number returned by {@link #beginBackup}
-     * @param piece the index of the chunk, starting at 0
+     * @param chunk the index of the chunk, starting at 0
      * @throws RemoteException if the backup is no longer in progress
      */
-    byte[] backup(long backup, long piece) throws RemoteException;
+    byte[] backup(long backup, long chunk) throws RemoteException;
 }

@@ -372,8 +372,8 @@ class GridJobIT {
         task.task = packed.bytes();
 
         client.write(entry, 60_000).get();
-        for (CodeEntry piece : CodeEntry.split(job, jar.sha256(), jar.bytes())) {
-            client.write(piece, 60_000).get();
+        for (CodeEntry chunk : CodeEntry.split(job, jar.sha256(), jar.bytes())) {
+            client.write(chunk, 60_000).get();
         }
         client.write(task, 60_000).get();
         ResultEntry result = client.take(ResultEntry.template(job), PATIENCE.toMillis())

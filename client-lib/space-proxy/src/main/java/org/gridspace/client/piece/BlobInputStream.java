@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.Objects;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.vocabulary.ChunkHash;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +106,7 @@ public final class BlobInputStream extends InputStream {
         at = 0;
         Reply reply = line.attempt(this::fetchFirstPending);
         PendingChunk wanted = ahead.remove();
-        if (!(reply instanceof Reply.PieceIs found)) {
+        if (!(reply instanceof Reply.ChunkIs found)) {
             throw new ChunkNotFoundException(wanted.name);
         }
         byte[] bytes = found.bytes();
@@ -134,7 +134,7 @@ public final class BlobInputStream extends InputStream {
     private Reply fetchFirstPending(ChunkConnection now) throws IOException {
         for (PendingChunk each : ahead) {
             if (each.line != now) {
-                each.asked = now.ask(number -> new PieceRequest.Get(number, each.name));
+                each.asked = now.ask(number -> new ChunkRequest.Get(number, each.name));
                 each.line = now;
             }
         }

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.vocabulary.ChunkHash;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -121,8 +121,8 @@ public final class BlobOutputStream extends OutputStream {
         names.addAll(marks);
         line.attempt(now -> {
             Reply found =
-                    now.ask(number -> new PieceRequest.Find(number, names)).answer();
-            if (!(found instanceof Reply.PiecesMissing missing)) {
+                    now.ask(number -> new ChunkRequest.Find(number, names)).answer();
+            if (!(found instanceof Reply.ChunksMissing missing)) {
                 throw new IOException(
                         "cannot upload the data: the host sent an unexpected reply when asked which chunks it lacks");
             }
@@ -134,7 +134,7 @@ public final class BlobOutputStream extends OutputStream {
                 } else if (bytes == null) {
                     throw new IOException("cannot upload the data: the host asks for a chunk that is not part of it");
                 }
-                uploads.add(now.ask(number -> new PieceRequest.Put(number, name, bytes)));
+                uploads.add(now.ask(number -> new ChunkRequest.Put(number, name, bytes)));
             }
             for (ChunkConnection.PendingReply each : uploads) {
                 each.answer();

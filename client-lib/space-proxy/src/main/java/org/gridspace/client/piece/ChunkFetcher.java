@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.vocabulary.ChunkHash;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Downloads single chunks from a space's hosts with pipelined {@link PieceRequest.GetAny} requests, and verifies them.
+ * Downloads single chunks from a space's hosts with pipelined {@link ChunkRequest.GetAny} requests, and verifies them.
  * Confined to one thread.
  */
 public final class ChunkFetcher implements AutoCloseable {
@@ -61,10 +61,10 @@ public final class ChunkFetcher implements AutoCloseable {
         PendingRequest request = pending.remove();
         if (reply instanceof Reply.Done && request.minAgeMillis > 0) {
             return null;
-        } else if (reply instanceof Reply.PiecesMissing missing
+        } else if (reply instanceof Reply.ChunksMissing missing
                 && !missing.names().isEmpty()) {
             throw new ChunkNotFoundException(missing.names().get(0));
-        } else if (reply instanceof Reply.PieceIs found) {
+        } else if (reply instanceof Reply.ChunkIs found) {
             int candidate = request.candidates.indexOf(ChunkHash.of(found.bytes()));
             if (candidate >= 0) {
                 return new Chunk(candidate, found.bytes());
@@ -76,7 +76,7 @@ public final class ChunkFetcher implements AutoCloseable {
     private Reply awaitOldest(ChunkConnection now) throws IOException {
         for (PendingRequest each : pending) {
             if (each.line != now) {
-                each.reply = now.ask(number -> new PieceRequest.GetAny(number, each.candidates, each.minAgeMillis));
+                each.reply = now.ask(number -> new ChunkRequest.GetAny(number, each.candidates, each.minAgeMillis));
                 each.line = now;
             }
         }

@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.function.LongPredicate;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.vocabulary.ChunkHash;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.UploadClaim;
 
@@ -113,7 +113,7 @@ public final class Pieces implements AutoCloseable {
         }
     }
 
-    /** Returns a client that downloads single chunks in any order. The space must support {@link PieceRequest.GetAny}. */
+    /** Returns a client that downloads single chunks in any order. The space must support {@link ChunkRequest.GetAny}. */
     public ChunkFetcher fetcher() {
         return new ChunkFetcher(line(retryPolicy));
     }
@@ -137,8 +137,8 @@ public final class Pieces implements AutoCloseable {
      */
     private static boolean renew(ReconnectingChannel line, List<ChunkHash> names) throws IOException {
         Reply reply = line.attempt(
-                now -> now.ask(number -> new PieceRequest.Find(number, names)).answer());
-        if (!(reply instanceof Reply.PiecesMissing missing)) {
+                now -> now.ask(number -> new ChunkRequest.Find(number, names)).answer());
+        if (!(reply instanceof Reply.ChunksMissing missing)) {
             throw new IOException("the host sent an unexpected reply to a chunk lookup");
         }
         List<ChunkHash> found = new ArrayList<>(names);
@@ -184,7 +184,7 @@ public final class Pieces implements AutoCloseable {
     private static void drop(ReconnectingChannel line, List<ChunkHash> names) throws IOException {
         if (!names.isEmpty()) {
             line.attemptOnce(now ->
-                    now.ask(number -> new PieceRequest.Drop(number, names)).answer());
+                    now.ask(number -> new ChunkRequest.Drop(number, names)).answer());
         }
     }
 

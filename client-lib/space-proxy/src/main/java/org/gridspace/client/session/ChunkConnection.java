@@ -11,8 +11,8 @@ import java.util.function.LongFunction;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.Identity;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.ClientPreface;
-import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +110,7 @@ public final class ChunkConnection implements AutoCloseable {
      *
      * @param question creates the request from its sequence number
      */
-    public PendingReply ask(LongFunction<PieceRequest> question) {
+    public PendingReply ask(LongFunction<ChunkRequest> question) {
         var asked = new PendingReply();
         open.add(asked);
         connection.add(question.apply(++sequence));

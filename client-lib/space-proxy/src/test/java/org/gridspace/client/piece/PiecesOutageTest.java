@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.gridspace.client.session.ScriptedHost;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -45,18 +45,18 @@ class PiecesOutageTest {
                 }
             });
 
-    private ScriptedHost host(Function<PieceRequest, @Nullable Reply> script) {
+    private ScriptedHost host(Function<ChunkRequest, @Nullable Reply> script) {
         var host = new ScriptedHost(nowNanos, script);
         hosts.add(host);
         return host;
     }
 
-    private static Reply healthy(PieceRequest request) {
-        if (request instanceof PieceRequest.Get) {
-            return new Reply.PieceIs(request.sequence(), SOME);
+    private static Reply healthy(ChunkRequest request) {
+        if (request instanceof ChunkRequest.Get) {
+            return new Reply.ChunkIs(request.sequence(), SOME);
         }
-        return request instanceof PieceRequest.Find
-                ? new Reply.PiecesMissing(request.sequence(), List.of())
+        return request instanceof ChunkRequest.Find
+                ? new Reply.ChunksMissing(request.sequence(), List.of())
                 : new Reply.Done(request.sequence());
     }
 

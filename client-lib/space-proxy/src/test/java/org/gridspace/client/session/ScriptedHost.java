@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -18,21 +18,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScriptedHost {
     private final AtomicLong nowNanos;
-    private final Function<PieceRequest, @Nullable Reply> script;
-    private final List<PieceRequest> heard = new ArrayList<>();
+    private final Function<ChunkRequest, @Nullable Reply> script;
+    private final List<ChunkRequest> heard = new ArrayList<>();
     private boolean broken;
 
     /**
      * @param script computes the reply to each request; returning null makes the client wait, and throwing
      *     {@link IllegalStateException} closes the connection
      */
-    public ScriptedHost(AtomicLong nowNanos, Function<PieceRequest, @Nullable Reply> script) {
+    public ScriptedHost(AtomicLong nowNanos, Function<ChunkRequest, @Nullable Reply> script) {
         this.nowNanos = nowNanos;
         this.script = script;
     }
 
     /** Returns the requests that this host has received. */
-    public List<PieceRequest> heard() {
+    public List<ChunkRequest> heard() {
         return heard;
     }
 
@@ -52,9 +52,9 @@ public final class ScriptedHost {
 
         @Override
         public void add(Request request) {
-            heard.add((PieceRequest) request);
+            heard.add((ChunkRequest) request);
             try {
-                Reply reply = script.apply((PieceRequest) request);
+                Reply reply = script.apply((ChunkRequest) request);
                 if (reply != null) {
                     replies.add(reply);
                 }

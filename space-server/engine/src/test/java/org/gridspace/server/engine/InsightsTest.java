@@ -375,15 +375,15 @@ class InsightsTest extends EngineScenario {
     }
 
     @Test
-    void field_isReadInPieces() {
+    void field_isReadInChunks() {
         write(base, "hello", null);
-        assertThat(ask(new Question.ReadField(1, 0, 2), Answer.Piece.class).bytes())
+        assertThat(ask(new Question.ReadField(1, 0, 2), Answer.FieldChunk.class).bytes())
                 .isEqualTo(bytes("llo"));
-        assertThat(ask(new Question.ReadField(1, 0, 5), Answer.Piece.class).bytes())
+        assertThat(ask(new Question.ReadField(1, 0, 5), Answer.FieldChunk.class).bytes())
                 .isEmpty();
-        assertThat(ask(new Question.ReadField(1, 1, 0), Answer.Piece.class).bytes())
+        assertThat(ask(new Question.ReadField(1, 1, 0), Answer.FieldChunk.class).bytes())
                 .isEmpty();
-        assertThat(ask(new Question.ReadField(1, 7, 0), Answer.Piece.class).bytes())
+        assertThat(ask(new Question.ReadField(1, 7, 0), Answer.FieldChunk.class).bytes())
                 .isEmpty();
         assertThat(ask(new Question.Inspect(1), Answer.Page.class).rows().get(0).cells())
                 .last()

@@ -8,9 +8,9 @@ import java.util.Set;
 import org.gridspace.insight.Question;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
-import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.UploadClaim;
 import org.jspecify.annotations.Nullable;
@@ -43,21 +43,21 @@ public final class RequiredRights {
                     ClaimRequest.ListDead.class,
                     Request.Ask.class,
                     HeapRequest.ReadHeap.class,
-                    PieceRequest.Get.class,
-                    PieceRequest.GetAny.class,
-                    PieceRequest.OpenInput.class,
-                    PieceRequest.Find.class),
+                    ChunkRequest.Get.class,
+                    ChunkRequest.GetAny.class,
+                    ChunkRequest.OpenInput.class,
+                    ChunkRequest.Find.class),
             EnumSet.of(Right.READ, Right.WRITE),
             List.of(HeapRequest.Sync.class, HeapRequest.FindHeap.class, HeapRequest.RenewHeap.class),
             Set.of(Right.WRITE),
             List.of(
                     ClaimRequest.WriteAfter.class,
-                    PieceRequest.Put.class,
+                    ChunkRequest.Put.class,
                     Request.AcquireLock.class,
                     Request.AwaitSignal.class,
                     Request.Signal.class),
             EnumSet.of(Right.WRITE, Right.SUBMIT_JOBS),
-            List.of(PieceRequest.Drop.class),
+            List.of(ChunkRequest.Drop.class),
             Set.of(Right.NOTIFY),
             List.of(Request.DeliverDirectly.class, Request.InheritRegistrations.class),
             Set.of(Right.TRANSACTIONS),
@@ -77,10 +77,10 @@ public final class RequiredRights {
     /** The requests that {@link Right#RUN_JOBS} also allows. Each names its object by a hash or a random ID. */
     private static final Set<Class<?>> ALLOWED_TO_WORKERS = Set.of(
             HeapRequest.ReadHeap.class,
-            PieceRequest.Get.class,
-            PieceRequest.GetAny.class,
-            PieceRequest.Find.class,
-            PieceRequest.Put.class,
+            ChunkRequest.Get.class,
+            ChunkRequest.GetAny.class,
+            ChunkRequest.Find.class,
+            ChunkRequest.Put.class,
             Request.InheritRegistrations.class);
 
     private RequiredRights() {}
@@ -93,8 +93,8 @@ public final class RequiredRights {
 
     /** Returns the first right that the request requires and that is not in {@code rights}, or null if there is none. */
     public static @Nullable Right missing(Request request, Set<Right> rights) {
-        if (request instanceof PieceRequest chunks && UploadClaim.in(chunks) != null) {
-            return missing(new PieceRequest.Drop(0, List.of()), rights);
+        if (request instanceof ChunkRequest chunks && UploadClaim.in(chunks) != null) {
+            return missing(new ChunkRequest.Drop(0, List.of()), rights);
         } else if (rights.contains(Right.RUN_JOBS) && ALLOWED_TO_WORKERS.contains(request.getClass())) {
             return null;
         }

@@ -42,12 +42,12 @@ public final class BackupStreamer {
                     MAX_CONCURRENT_BACKUPS + " backups of the space are already in progress; try again later");
         }
         long number = random.nextLong();
-        var pieces = new ChunkQueue();
-        open.put(number, pieces);
+        var chunks = new ChunkQueue();
+        open.put(number, chunks);
         DaemonThreads.start("gridspace-backup", () -> {
             try {
-                BackupWriter.write(info, image, pieces);
-                pieces.end();
+                BackupWriter.write(info, image, chunks);
+                chunks.end();
             } catch (IOException e) {
                 LOG.log(
                         Level.WARNING,
@@ -63,21 +63,21 @@ public final class BackupStreamer {
     /**
      * Returns the next chunk of a backup. An empty chunk marks the end.
      *
-     * @param piece the index of the chunk, starting at 0; the previous chunk may be requested again
+     * @param chunk the index of the chunk, starting at 0; the previous chunk may be requested again
      * @throws IOException if the backup is no longer in progress
      */
-    public byte[] piece(long number, long piece) throws IOException {
-        ChunkQueue pieces = open.get(number);
-        if (pieces == null) {
+    public byte[] chunk(long number, long chunk) throws IOException {
+        ChunkQueue chunks = open.get(number);
+        if (chunks == null) {
             throw new IOException("the backup is no longer in progress; start a new one");
         }
-        return pieces.get(piece);
+        return chunks.get(chunk);
     }
 
     /** Passes the chunks of one backup from the writing thread to the reading threads. */
     private static final class ChunkQueue extends OutputStream {
         private final BlockingQueue<byte[]> ready = new ArrayBlockingQueue<>(CHUNKS_AHEAD);
-        private final byte[] piece = new byte[CHUNK_BYTES];
+        private final byte[] chunk = new byte[CHUNK_BYTES];
         private int length;
         private byte[] last = {}; // guarded by this, like the fields below
         private long next;
@@ -92,11 +92,11 @@ public final class BackupStreamer {
         public void write(byte[] bytes, int from, int count) throws IOException {
             for (int done = 0; done < count; ) {
                 int some = Math.min(count - done, CHUNK_BYTES - length);
-                System.arraycopy(bytes, from + done, piece, length, some);
+                System.arraycopy(bytes, from + done, chunk, length, some);
                 length += some;
                 done += some;
                 if (length == CHUNK_BYTES) {
-                    enqueue(piece.clone());
+                    enqueue(chunk.clone());
                 }
             }
         }
@@ -116,7 +116,7 @@ public final class BackupStreamer {
         /** Queues the last chunks and waits until the client has read them, or until the timeout. */
         void end() throws IOException {
             if (length > 0) {
-                enqueue(Arrays.copyOf(piece, length));
+                enqueue(Arrays.copyOf(chunk, length));
             }
             enqueue(new byte[0]);
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import org.gridspace.client.session.ChunkConnection;
 import org.gridspace.vocabulary.ChunkHash;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 
 /**
@@ -18,15 +18,15 @@ record ChunkReplicator(ChunkStore localStore, ChunkConnection host) {
 
     /** Renews the given chunks on the other host and returns how many had to be uploaded. */
     int find(List<ChunkHash> names) throws IOException {
-        Reply reply = host.ask(number -> new PieceRequest.Find(number, names)).answer();
-        if (!(reply instanceof Reply.PiecesMissing missing)) {
+        Reply reply = host.ask(number -> new ChunkRequest.Find(number, names)).answer();
+        if (!(reply instanceof Reply.ChunksMissing missing)) {
             throw new IOException("another host sent an unexpected reply when asked which data chunks it lacks");
         }
         int given = 0;
         for (ChunkHash name : missing.names()) {
-            byte[] piece = localStore.get(name);
-            if (piece != null) {
-                host.ask(number -> new PieceRequest.Put(number, name, piece)).answer();
+            byte[] chunk = localStore.get(name);
+            if (chunk != null) {
+                host.ask(number -> new ChunkRequest.Put(number, name, chunk)).answer();
                 copyReferences(name);
                 given++;
             }
@@ -42,7 +42,7 @@ record ChunkReplicator(ChunkStore localStore, ChunkConnection host) {
         int earlier = Math.min(MAX_COPIED_REFERENCES, localStore.references(name) - 1);
         if (earlier > 0) {
             List<ChunkHash> references = Collections.nCopies(earlier, name);
-            host.ask(number -> new PieceRequest.Find(number, references)).answer();
+            host.ask(number -> new ChunkRequest.Find(number, references)).answer();
         }
     }
 }

@@ -25,7 +25,7 @@ import org.gridspace.server.chunk.MemberUploads.Uploader;
 import org.gridspace.server.memory.FatalErrors;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.UploadClaim;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +125,7 @@ public final class ChunkService implements AutoCloseable {
         try (Session session = openClientSession(lender::otherHosts)) {
             for (int from = 0; from < names.size(); from += DROPS_PER_REQUEST) {
                 session.answer(
-                        new PieceRequest.Drop(0, names.subList(from, Math.min(names.size(), from + DROPS_PER_REQUEST))),
+                        new ChunkRequest.Drop(0, names.subList(from, Math.min(names.size(), from + DROPS_PER_REQUEST))),
                         null);
             }
         }
@@ -149,12 +149,12 @@ public final class ChunkService implements AutoCloseable {
          * Executes a request asynchronously. The reply is delivered on a thread of the service, or on the calling
          * thread if the host is shutting down.
          */
-        public void ask(PieceRequest request, Consumer<Reply> receiver) {
+        public void ask(ChunkRequest request, Consumer<Reply> receiver) {
             ask(request, null, receiver);
         }
 
         /** @param member the sender, or null for another host, a mere reader, or a grid without credentials */
-        public void ask(PieceRequest request, @Nullable Uploader member, Consumer<Reply> receiver) {
+        public void ask(ChunkRequest request, @Nullable Uploader member, Consumer<Reply> receiver) {
             try {
                 threads.execute(() -> receiver.accept(answer(request, member)));
             } catch (RejectedExecutionException e) {
@@ -167,11 +167,11 @@ public final class ChunkService implements AutoCloseable {
          * would swallow the exception.
          */
         @SuppressWarnings("checkstyle:IllegalCatch")
-        private Reply answer(PieceRequest request, @Nullable Uploader member) {
+        private Reply answer(ChunkRequest request, @Nullable Uploader member) {
             try {
                 Reply reply = member == null ? reply(request) : reply(request, member);
-                if (reply instanceof Reply.PieceIs piece) {
-                    sentBytes.add(piece.bytes().length);
+                if (reply instanceof Reply.ChunkIs chunk) {
+                    sentBytes.add(chunk.bytes().length);
                 }
                 return closed ? shuttingDown(request) : reply; // the request may not have reached the other hosts
             } catch (ChunkStoreFullException e) {
@@ -191,38 +191,38 @@ public final class ChunkService implements AutoCloseable {
             }
         }
 
-        private static Reply refused(PieceRequest request, String why) {
+        private static Reply refused(ChunkRequest request, String why) {
             return new Reply.Refused(request.sequence(), Refusal.LIMIT, why);
         }
 
         /** Returns a refusal that lets the client try another host. */
-        private static Reply shuttingDown(PieceRequest request) {
+        private static Reply shuttingDown(ChunkRequest request) {
             return new Reply.Refused(request.sequence(), Refusal.UNREACHABLE, "the host is shutting down");
         }
 
         /** Executes a member's request. A member drops only the references that it has added or claimed here. */
-        private Reply reply(PieceRequest request, Uploader by) throws IOException {
+        private Reply reply(ChunkRequest request, Uploader by) throws IOException {
             ChunkStore here = store();
             UploadClaim claim = UploadClaim.in(request);
             if (claim != null) {
                 List<ChunkHash> rest = new ArrayList<>(claim.names());
                 rest.removeAll(here.uploads().claim(by, claim, here::length));
-                return new Reply.PiecesMissing(request.sequence(), rest);
-            } else if (request instanceof PieceRequest.Drop drop) {
+                return new Reply.ChunksMissing(request.sequence(), rest);
+            } else if (request instanceof ChunkRequest.Drop drop) {
                 List<ChunkHash> own = here.uploads()
                         .release(each -> each.member().name().equals(by.member().name()), drop.names());
                 return own.isEmpty()
                         ? new Reply.Done(drop.sequence())
-                        : reply(new PieceRequest.Drop(drop.sequence(), own));
-            } else if (request instanceof PieceRequest.Put put) {
+                        : reply(new ChunkRequest.Drop(drop.sequence(), own));
+            } else if (request instanceof ChunkRequest.Put put) {
                 return upload(request, by, List.of(put.name()), name -> put.bytes().length);
             }
-            return request instanceof PieceRequest.Find find
+            return request instanceof ChunkRequest.Find find
                     ? upload(request, by, find.names(), here::length)
                     : reply(request);
         }
 
-        private Reply upload(PieceRequest request, Uploader by, List<ChunkHash> names, ToIntFunction<ChunkHash> length)
+        private Reply upload(ChunkRequest request, Uploader by, List<ChunkHash> names, ToIntFunction<ChunkHash> length)
                 throws IOException {
             ChunkStore here = store();
             if (by.share() != Share.PROGRAM && !here.uploads().hasRoom(by, names, length, here.capacity())) {
@@ -233,7 +233,7 @@ public final class ChunkService implements AutoCloseable {
             }
             Reply reply = reply(request);
             if (!(reply instanceof Reply.Refused)) {
-                List<ChunkHash> missing = reply instanceof Reply.PiecesMissing some ? some.names() : List.of();
+                List<ChunkHash> missing = reply instanceof Reply.ChunksMissing some ? some.names() : List.of();
                 names.stream()
                         .filter(name -> !missing.contains(name))
                         .forEach(name -> here.uploads().add(by, name, length.applyAsInt(name)));
@@ -242,27 +242,27 @@ public final class ChunkService implements AutoCloseable {
             return reply;
         }
 
-        private Reply reply(PieceRequest request) throws IOException {
+        private Reply reply(ChunkRequest request) throws IOException {
             ChunkStore here = store();
             long sequence = request.sequence();
             UploadClaim claim = UploadClaim.in(request);
             if (claim != null) {
-                return new Reply.PiecesMissing(sequence, claim.names()); // only a member can take references over
-            } else if (request instanceof PieceRequest.Find find) {
+                return new Reply.ChunksMissing(sequence, claim.names()); // only a member can take references over
+            } else if (request instanceof ChunkRequest.Find find) {
                 List<ChunkHash> missing = here.missing(find.names());
                 others.broadcast(host -> new ChunkReplicator(here, host).find(find.names()));
-                return new Reply.PiecesMissing(sequence, missing);
-            } else if (request instanceof PieceRequest.Put put) {
+                return new Reply.ChunksMissing(sequence, missing);
+            } else if (request instanceof ChunkRequest.Put put) {
                 return put(here, put);
-            } else if (request instanceof PieceRequest.Get get) {
+            } else if (request instanceof ChunkRequest.Get get) {
                 return get(here, get);
-            } else if (request instanceof PieceRequest.GetAny any) {
+            } else if (request instanceof ChunkRequest.GetAny any) {
                 return getAny(here, any);
             }
-            if (request instanceof PieceRequest.Drop drop) {
+            if (request instanceof ChunkRequest.Drop drop) {
                 here.drop(drop.names());
                 sentChunks.forget(drop.names());
-                others.broadcastOnce(host -> host.ask(number -> new PieceRequest.Drop(number, drop.names()))
+                others.broadcastOnce(host -> host.ask(number -> new ChunkRequest.Drop(number, drop.names()))
                         .answer());
                 return new Reply.Done(sequence);
             }
@@ -270,25 +270,25 @@ public final class ChunkService implements AutoCloseable {
                     sequence, Refusal.BAD_REQUEST, "a host does not handle this kind of chunk request");
         }
 
-        private Reply getAny(ChunkStore here, PieceRequest.GetAny any) throws IOException {
+        private Reply getAny(ChunkStore here, ChunkRequest.GetAny any) throws IOException {
             ChunkHash name = sentChunks.select(any.names(), any.minAgeMillis(), System.nanoTime());
             if (name == null) {
                 return new Reply.Done(any.sequence());
             }
-            Reply reply = get(here, new PieceRequest.Get(any.sequence(), name));
-            if (!(reply instanceof Reply.PieceIs)) {
+            Reply reply = get(here, new ChunkRequest.Get(any.sequence(), name));
+            if (!(reply instanceof Reply.ChunkIs)) {
                 sentChunks.forget(List.of(name)); // otherwise the next worker would hear that a peer has the chunk
             }
             return reply;
         }
 
-        private Reply put(ChunkStore here, PieceRequest.Put put) throws IOException {
+        private Reply put(ChunkStore here, ChunkRequest.Put put) throws IOException {
             if (!ChunkHash.of(put.bytes()).equals(put.name())) {
                 return new Reply.Refused(
                         put.sequence(), Refusal.BAD_REQUEST, "the content of the chunk does not match its hash");
             }
             here.put(put.name(), put.bytes());
-            others.broadcast(host -> host.ask(number -> new PieceRequest.Put(number, put.name(), put.bytes()))
+            others.broadcast(host -> host.ask(number -> new ChunkRequest.Put(number, put.name(), put.bytes()))
                     .answer());
             return new Reply.Done(put.sequence());
         }
@@ -297,32 +297,32 @@ public final class ChunkService implements AutoCloseable {
          * Returns a chunk, fetching it from another host if it is missing here, for example because this host joined
          * later or lost its disk. A chunk is reported as missing only if every host confirms that.
          */
-        private Reply get(ChunkStore here, PieceRequest.Get get) throws IOException {
+        private Reply get(ChunkStore here, ChunkRequest.Get get) throws IOException {
             ChunkHash name = get.name();
             IOException problem = null;
             try {
                 byte[] own = here.get(name);
                 if (own != null) {
-                    return new Reply.PieceIs(get.sequence(), own);
+                    return new Reply.ChunkIs(get.sequence(), own);
                 }
             } catch (IOException e) {
                 problem = e; // only the local disk failed, so try the other hosts
             }
             ChunkRequestForwarder.Responses<Reply> responses = others.queryUntil(
-                    host -> host.ask(number -> new PieceRequest.Get(number, name))
+                    host -> host.ask(number -> new ChunkRequest.Get(number, name))
                             .answer(),
                     reply -> isChunk(reply, name));
             for (Reply reply : responses.answers()) {
-                if (reply instanceof Reply.PieceIs found && isChunk(found, name)) {
+                if (reply instanceof Reply.ChunkIs found && isChunk(found, name)) {
                     copy(here, name, found.bytes());
-                    return new Reply.PieceIs(get.sequence(), found.bytes());
+                    return new Reply.ChunkIs(get.sequence(), found.bytes());
                 }
             }
             if (problem != null) {
                 throw problem;
             }
             return responses.unreachable().isEmpty()
-                    ? new Reply.PiecesMissing(get.sequence(), List.of(name))
+                    ? new Reply.ChunksMissing(get.sequence(), List.of(name))
                     : new Reply.Refused(
                             get.sequence(),
                             Refusal.UNREACHABLE,
@@ -331,13 +331,13 @@ public final class ChunkService implements AutoCloseable {
         }
 
         private static boolean isChunk(Reply reply, ChunkHash name) {
-            return reply instanceof Reply.PieceIs found
+            return reply instanceof Reply.ChunkIs found
                     && ChunkHash.of(found.bytes()).equals(name);
         }
 
-        private static void copy(ChunkStore here, ChunkHash name, byte[] piece) {
+        private static void copy(ChunkStore here, ChunkHash name, byte[] chunk) {
             try {
-                here.copy(name, piece);
+                here.copy(name, chunk);
             } catch (IOException e) {
                 LOG.log(Level.DEBUG, "cannot store a local copy of a chunk fetched from another host: " + e.toString());
             }

@@ -181,9 +181,9 @@ public final class ChunkStore {
             if (kept.isVerified() && Files.exists(file)) {
                 return kept;
             }
-            byte[] piece = Files.readAllBytes(file);
-            if (ChunkHash.of(piece).equals(name)) {
-                return new StoredChunk(kept.length, kept.untilNanos, kept.references, checksum(piece));
+            byte[] chunk = Files.readAllBytes(file);
+            if (ChunkHash.of(chunk).equals(name)) {
+                return new StoredChunk(kept.length, kept.untilNanos, kept.references, checksum(chunk));
             }
             Files.deleteIfExists(file);
         } catch (NoSuchFileException e) {
@@ -207,25 +207,25 @@ public final class ChunkStore {
      *
      * @throws ChunkStoreFullException if the store would use more than half of the disk space available to it
      */
-    public void put(ChunkHash name, byte[] piece) throws IOException {
-        put(name, piece, 1);
+    public void put(ChunkHash name, byte[] chunk) throws IOException {
+        put(name, chunk, 1);
     }
 
     /**
      * Like {@link #put}, for a chunk copied from another host. Its reference count is unknown here, so it is retained
      * until it expires.
      */
-    void copy(ChunkHash name, byte[] piece) throws IOException {
-        put(name, piece, UNKNOWN_REFERENCES);
+    void copy(ChunkHash name, byte[] chunk) throws IOException {
+        put(name, chunk, UNKNOWN_REFERENCES);
     }
 
-    private void put(ChunkHash name, byte[] piece, int times) throws IOException {
+    private void put(ChunkHash name, byte[] chunk, int times) throws IOException {
         if (retain(name, times)) {
             return;
         }
-        if (!hasCapacity(piece.length)) {
+        if (!hasCapacity(chunk.length)) {
             removeExpired();
-            if (!hasCapacity(piece.length)) {
+            if (!hasCapacity(chunk.length)) {
                 throw new ChunkStoreFullException(bytes.get(), freeBytes.getAsLong());
             }
         }
@@ -233,12 +233,12 @@ public final class ChunkStore {
         Path fresh = folder.resolve(unfinished.incrementAndGet() + UNFINISHED);
         Files.createDirectories(file.getParent());
         try {
-            Files.write(fresh, piece);
-            long checksum = checksum(piece);
+            Files.write(fresh, chunk);
+            long checksum = checksum(chunk);
             all.compute(name, (key, kept) -> {
                 move(fresh, file);
-                bytes.addAndGet(piece.length - (kept == null ? 0 : kept.length));
-                return new StoredChunk(piece.length, expiryNanos(), kept == null ? 0 : kept.references, checksum)
+                bytes.addAndGet(chunk.length - (kept == null ? 0 : kept.length));
+                return new StoredChunk(chunk.length, expiryNanos(), kept == null ? 0 : kept.references, checksum)
                         .addReferences(times);
             });
         } catch (UncheckedIOException e) {
@@ -248,9 +248,9 @@ public final class ChunkStore {
         }
     }
 
-    private static long checksum(byte[] piece) {
+    private static long checksum(byte[] chunk) {
         var crc = new CRC32C();
-        crc.update(piece);
+        crc.update(chunk);
         return crc.getValue();
     }
 
@@ -280,14 +280,14 @@ public final class ChunkStore {
             return null;
         }
         try {
-            byte[] piece = Files.readAllBytes(file(name));
-            long checksum = checksum(piece);
-            if (known.checksum == checksum && known.length == piece.length) {
-                return piece;
-            } else if (ChunkHash.of(piece).equals(name)) {
+            byte[] chunk = Files.readAllBytes(file(name));
+            long checksum = checksum(chunk);
+            if (known.checksum == checksum && known.length == chunk.length) {
+                return chunk;
+            } else if (ChunkHash.of(chunk).equals(name)) {
                 all.computeIfPresent(
                         name, (key, kept) -> new StoredChunk(kept.length, kept.untilNanos, kept.references, checksum));
-                return piece;
+                return chunk;
             }
         } catch (NoSuchFileException e) {
             // dropped concurrently or deleted externally

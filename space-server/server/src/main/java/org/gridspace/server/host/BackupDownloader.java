@@ -41,7 +41,7 @@ public record BackupDownloader(SpaceControl host, long timeoutMillis) {
     public InputStream copyingTo(OutputStream copy) throws IOException {
         long number = callWithTimeout(host::beginBackup);
         return new InputStream() {
-            private byte[] piece = {};
+            private byte[] chunk = {};
             private int at;
             private long next;
             private boolean ended;
@@ -57,18 +57,18 @@ public record BackupDownloader(SpaceControl host, long timeoutMillis) {
                 if (count == 0) {
                     return 0;
                 }
-                if (at == piece.length && !ended) {
+                if (at == chunk.length && !ended) {
                     long wanted = next++;
-                    piece = callWithTimeout(() -> host.backup(number, wanted));
+                    chunk = callWithTimeout(() -> host.backup(number, wanted));
                     at = 0;
-                    ended = piece.length == 0;
-                    copy.write(piece);
+                    ended = chunk.length == 0;
+                    copy.write(chunk);
                 }
                 if (ended) {
                     return -1;
                 }
-                int some = Math.min(count, piece.length - at);
-                System.arraycopy(piece, at, bytes, from, some);
+                int some = Math.min(count, chunk.length - at);
+                System.arraycopy(chunk, at, bytes, from, some);
                 at += some;
                 return some;
             }

@@ -119,9 +119,9 @@ final class HostAdminService implements SpaceControl, AutoCloseable {
     }
 
     @Override
-    public byte[] backup(long backup, long piece) throws RemoteException {
+    public byte[] backup(long backup, long chunk) throws RemoteException {
         try {
-            return backups.piece(backup, piece);
+            return backups.chunk(backup, chunk);
         } catch (IOException e) {
             throw new RemoteException(e.getMessage());
         }

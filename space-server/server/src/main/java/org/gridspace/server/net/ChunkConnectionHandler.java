@@ -26,10 +26,10 @@ import org.gridspace.server.chunk.MemberUploads;
 import org.gridspace.server.chunk.MemberUploads.Share;
 import org.gridspace.server.memory.FatalErrors;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.FrameBuffer;
-import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.ReplyCodec;
 import org.gridspace.wire.Request;
@@ -127,7 +127,7 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
                 WireReader frame = received.nextFrame(WireLimits.CHUNK_FRAME_BYTES);
                 if (frame != null) {
                     busy = true;
-                    PieceRequest request = request(frame);
+                    ChunkRequest request = request(frame);
                     received.trim();
                     ask(request);
                 }
@@ -156,7 +156,7 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
         channel.close();
     }
 
-    private void ask(PieceRequest request) {
+    private void ask(ChunkRequest request) {
         Member member = channel.attr(ConnectionAuthenticator.MEMBER).get();
         if (member != null && !isFromHost && !loop.service().isOpen() && !loop.isLedElsewhere()) {
             answer(new Reply.Refused(
@@ -167,7 +167,7 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
             Set<Right> rights = permits.of(member);
             Right ofOthers = rights.contains(Right.REPLICATE) ? null : Right.REPLICATE;
             Right missing = isFromHost ? ofOthers : RequiredRights.missing(request, rights);
-            boolean isDrop = request instanceof PieceRequest.Drop;
+            boolean isDrop = request instanceof ChunkRequest.Drop;
             if (missing != null && (isFromHost || !isDrop || !rights.contains(Right.RUN_JOBS))) {
                 answer(new Reply.Refused(request.sequence(), Refusal.DENIED, permits.refusal(member, missing)));
                 return;
@@ -184,12 +184,12 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
      * Executes the request of a member that may upload. With a limit, it uploads only to the leader, because each host
      * counts for itself. A refusal is temporary, because a worker has no lease for a moment when its batch is split.
      */
-    private void ask(PieceRequest request, Member member, Share share) {
-        if (request instanceof PieceRequest.Find find) {
+    private void ask(ChunkRequest request, Member member, Share share) {
+        if (request instanceof ChunkRequest.Find find) {
             announcedJob = UploadClaim.jobIn(find);
         }
         Set<UUID> jobs = announcedJob == null ? Set.of() : Set.of(announcedJob);
-        if (share != Share.PROGRAM && (request instanceof PieceRequest.Find || request instanceof PieceRequest.Put)) {
+        if (share != Share.PROGRAM && (request instanceof ChunkRequest.Find || request instanceof ChunkRequest.Put)) {
             boolean mayUpload = loop.service().isOpen();
             if (mayUpload && share == Share.LENDER) {
                 Set<UUID> leased = loop.service().jobs().leasedBy(member);
@@ -231,9 +231,9 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
         }
     }
 
-    private static PieceRequest request(WireReader frame) throws WireFormatException {
+    private static ChunkRequest request(WireReader frame) throws WireFormatException {
         List<Request> requests = RequestCodec.read(frame);
-        if (requests.size() == 1 && requests.get(0) instanceof PieceRequest request) {
+        if (requests.size() == 1 && requests.get(0) instanceof ChunkRequest request) {
             return request;
         }
         throw new WireFormatException("a chunk connection accepts only chunk requests, one per frame");
@@ -249,7 +249,7 @@ final class ChunkConnectionHandler extends ChannelInboundHandlerAdapter
     }
 
     private void send(Reply reply) {
-        int length = reply instanceof Reply.PieceIs piece ? piece.bytes().length : 0;
+        int length = reply instanceof Reply.ChunkIs chunk ? chunk.bytes().length : 0;
         var out = new WireWriter(length + 64);
         ReplyCodec.write(reply, out);
         channel.writeAndFlush(Unpooled.wrappedBuffer(out.view()), channel.voidPromise());

@@ -141,7 +141,7 @@ public final class SpaceServer implements AutoCloseable {
             var space = new SpaceEventLoop(
                     config,
                     group.next(),
-                    new SpaceRegistry(new ChunkService(config.pieces(), config.identity()), config.identity()),
+                    new SpaceRegistry(new ChunkService(config.chunks(), config.identity()), config.identity()),
                     polling,
                     log,
                     port,

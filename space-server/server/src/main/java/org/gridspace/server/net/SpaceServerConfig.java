@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits the connection limits
  * @param callsListeners whether the space delivers events directly to listeners after the registering process has
  *     exited
- * @param pieces the directory for chunks of values that are too large for entries, or null for a temporary directory
+ * @param chunks the directory for chunks of values that are too large for entries, or null for a temporary directory
  * @param participants stores the address at which external transaction managers reach the space
  * @param identity the identity with which the server accepts and opens connections; the shorter constructors use the
  *     default credentials of the process
@@ -29,7 +29,7 @@ public record SpaceServerConfig(
         UUID spaceId,
         ConnectionLimits limits,
         boolean callsListeners,
-        @Nullable Path pieces,
+        @Nullable Path chunks,
         ParticipantAddressStore participants,
         Identity identity) {
     /** Creates a configuration without direct event delivery and with a temporary chunk directory. */
@@ -51,7 +51,7 @@ public record SpaceServerConfig(
             UUID spaceId,
             ConnectionLimits limits,
             boolean callsListeners,
-            @Nullable Path pieces) {
+            @Nullable Path chunks) {
         this(
                 name,
                 host,
@@ -59,13 +59,13 @@ public record SpaceServerConfig(
                 spaceId,
                 limits,
                 callsListeners,
-                pieces,
+                chunks,
                 ParticipantAddressStore.none(),
                 ProcessCredentials.identity());
     }
 
     /** Returns a copy with the given identity. */
     public SpaceServerConfig as(Identity other) {
-        return new SpaceServerConfig(name, host, port, spaceId, limits, callsListeners, pieces, participants, other);
+        return new SpaceServerConfig(name, host, port, spaceId, limits, callsListeners, chunks, participants, other);
     }
 }

@@ -5,8 +5,8 @@ import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Operation;
-import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.RequestVisitor;
 
@@ -82,32 +82,32 @@ record RequestTranslator(long session, String peer) implements RequestVisitor<Co
     }
 
     @Override
-    public Command findPieces(PieceRequest.Find request) {
+    public Command findChunks(ChunkRequest.Find request) {
         throw noCommand(request);
     }
 
     @Override
-    public Command putPiece(PieceRequest.Put request) {
+    public Command putChunk(ChunkRequest.Put request) {
         throw noCommand(request);
     }
 
     @Override
-    public Command getPiece(PieceRequest.Get request) {
+    public Command getChunk(ChunkRequest.Get request) {
         throw noCommand(request);
     }
 
     @Override
-    public Command getAnyPiece(PieceRequest.GetAny request) {
+    public Command getAnyChunk(ChunkRequest.GetAny request) {
         throw noCommand(request);
     }
 
     @Override
-    public Command dropPieces(PieceRequest.Drop request) {
+    public Command dropChunks(ChunkRequest.Drop request) {
         throw noCommand(request);
     }
 
     @Override
-    public Command openInput(PieceRequest.OpenInput request) {
+    public Command openInput(ChunkRequest.OpenInput request) {
         throw noCommand(request);
     }
 

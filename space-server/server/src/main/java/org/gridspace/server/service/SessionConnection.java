@@ -19,9 +19,9 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.CloseReason;
-import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireFormatException;
@@ -185,7 +185,7 @@ public final class SessionConnection {
             access(access);
             return;
         }
-        if (request instanceof PieceRequest) {
+        if (request instanceof ChunkRequest) {
             throw new WireFormatException(
                     "data chunks must be transferred on a connection of their own, not on a session's connection");
         }

@@ -52,11 +52,11 @@ import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.AccessRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.LeaseKind;
-import org.gridspace.wire.PieceRequest;
 import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -498,18 +498,18 @@ class LenderRightsTest extends JobScenario {
     private void requestsForChunks() throws Exception {
         RawSession worker = lender;
         lender = connect(Role.LENDER, ClientPreface.FOR_CHUNKS);
-        assertRefused(lender.ask(n -> new PieceRequest.Put(n, HASH, BYTES)), Refusal.UNREACHABLE);
-        assertRefused(lender.ask(n -> new PieceRequest.Find(n, List.of(HASH))), Refusal.UNREACHABLE);
+        assertRefused(lender.ask(n -> new ChunkRequest.Put(n, HASH, BYTES)), Refusal.UNREACHABLE);
+        assertRefused(lender.ask(n -> new ChunkRequest.Find(n, List.of(HASH))), Refusal.UNREACHABLE);
         submitAndLease(worker, task(job, 1));
         denied(new UploadClaim(UUID.fromString(workerOf(Role.LENDER)), List.of(HASH))::toRequest);
-        accepted(n -> new PieceRequest.Put(n, HASH, BYTES));
-        accepted(n -> new PieceRequest.Find(n, List.of(HASH)));
-        accepted(n -> new PieceRequest.Drop(n, List.of(HASH))); // only its own references
-        denied(n -> new PieceRequest.OpenInput(n, "input"));
-        assertThat(accepted(n -> new PieceRequest.Get(n, HASH))).isInstanceOf(Reply.PieceIs.class);
-        assertThat(accepted(n -> new PieceRequest.GetAny(n, List.of(HASH), 0))).isInstanceOf(Reply.PieceIs.class);
+        accepted(n -> new ChunkRequest.Put(n, HASH, BYTES));
+        accepted(n -> new ChunkRequest.Find(n, List.of(HASH)));
+        accepted(n -> new ChunkRequest.Drop(n, List.of(HASH))); // only its own references
+        denied(n -> new ChunkRequest.OpenInput(n, "input"));
+        assertThat(accepted(n -> new ChunkRequest.Get(n, HASH))).isInstanceOf(Reply.ChunkIs.class);
+        assertThat(accepted(n -> new ChunkRequest.GetAny(n, List.of(HASH), 0))).isInstanceOf(Reply.ChunkIs.class);
         lender = connect(Role.LENDER, ClientPreface.FOR_CHUNKS | ClientPreface.FROM_HOST);
-        denied(n -> new PieceRequest.Drop(n, List.of(HASH, HASH)));
+        denied(n -> new ChunkRequest.Drop(n, List.of(HASH, HASH)));
         lender = open(Role.LENDER);
     }
 

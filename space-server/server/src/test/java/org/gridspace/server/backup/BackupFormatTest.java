@@ -81,18 +81,18 @@ class BackupFormatTest {
     }
 
     @Test
-    void pieces_readOneAfterTheOther_areTheBackup() throws Exception {
+    void chunks_readOneAfterTheOther_areTheBackup() throws Exception {
         byte[] image = image(2_000_000);
         var backups = new BackupStreamer();
         long number = backups.begin(info, to -> to.write(image));
         var all = new ByteArrayOutputStream();
-        byte[] piece = backups.piece(number, 0);
-        for (int i = 1; piece.length > 0; i++) {
-            all.write(piece);
-            assertThat(backups.piece(number, i - 1)).as("asked for again").isSameAs(piece);
-            piece = backups.piece(number, i);
+        byte[] chunk = backups.chunk(number, 0);
+        for (int i = 1; chunk.length > 0; i++) {
+            all.write(chunk);
+            assertThat(backups.chunk(number, i - 1)).as("asked for again").isSameAs(chunk);
+            chunk = backups.chunk(number, i);
         }
         assertThat(Arrays.equals(read(all.toByteArray()), image)).isTrue();
-        assertThatThrownBy(() -> backups.piece(number + 1, 0)).hasMessageContaining("start a new one");
+        assertThatThrownBy(() -> backups.chunk(number + 1, 0)).hasMessageContaining("start a new one");
     }
 }

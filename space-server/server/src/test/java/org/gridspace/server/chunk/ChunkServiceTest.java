@@ -19,7 +19,7 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +31,7 @@ class ChunkServiceTest {
     @TempDir
     private Path folder;
 
-    private static CompletableFuture<Reply> ask(ChunkService.Session visitor, PieceRequest request) {
+    private static CompletableFuture<Reply> ask(ChunkService.Session visitor, ChunkRequest request) {
         var answer = new CompletableFuture<Reply>();
         visitor.ask(request, answer::complete);
         return answer;
@@ -53,7 +53,7 @@ class ChunkServiceTest {
         try (ChunkService desk = new ChunkService(unwritable, Identity.ANONYMOUS);
                 ChunkService.Session visitor = desk.openClientSession(List::of)) {
             assertRefused(
-                    ask(visitor, new PieceRequest.Put(1, NAME, SOME)).get(),
+                    ask(visitor, new ChunkRequest.Put(1, NAME, SOME)).get(),
                     Refusal.LIMIT,
                     "ReadOnlyFileSystemException");
         }
@@ -65,11 +65,11 @@ class ChunkServiceTest {
         ChunkService.Session visitor = desk.openClientSession(List::of);
         desk.close();
         assertRefused(
-                ask(visitor, new PieceRequest.Get(1, NAME)).get(), Refusal.UNREACHABLE, "the host is shutting down");
+                ask(visitor, new ChunkRequest.Get(1, NAME)).get(), Refusal.UNREACHABLE, "the host is shutting down");
     }
 
     @Test
-    void get_pieceMayBeAtAHostThatIsAway_isNotCalledGone() throws Exception {
+    void get_chunkMayBeAtAHostThatIsAway_isNotCalledGone() throws Exception {
         SpaceServer away = SpaceServer.start(
                 new SpaceServerConfig("away", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         away.close();
@@ -79,11 +79,11 @@ class ChunkServiceTest {
                 ChunkService.Session visitor = desk.openClientSession(() -> List.of(place));
                 ChunkService.Session alone = desk.openClientSession(List::of)) {
             assertRefused(
-                    ask(visitor, new PieceRequest.Get(1, NAME)).get(),
+                    ask(visitor, new ChunkRequest.Get(1, NAME)).get(),
                     Refusal.UNREACHABLE,
                     "other hosts are unreachable");
-            assertThat(ask(alone, new PieceRequest.Get(2, NAME)).get())
-                    .isEqualTo(new Reply.PiecesMissing(2, List.of(NAME)));
+            assertThat(ask(alone, new ChunkRequest.Get(2, NAME)).get())
+                    .isEqualTo(new Reply.ChunksMissing(2, List.of(NAME)));
         }
     }
 
@@ -91,15 +91,15 @@ class ChunkServiceTest {
     void getAny_chunkWasDropped_tellsEveryWorkerThatItIsMissing() throws Exception {
         try (ChunkService service = new ChunkService(folder, Identity.ANONYMOUS);
                 ChunkService.Session session = service.openClientSession(List::of)) {
-            var check = new PieceRequest.GetAny(2, List.of(NAME), 3_600_000);
-            ask(session, new PieceRequest.Put(1, NAME, SOME)).get();
-            assertThat(ask(session, check).get()).isInstanceOf(Reply.PieceIs.class);
+            var check = new ChunkRequest.GetAny(2, List.of(NAME), 3_600_000);
+            ask(session, new ChunkRequest.Put(1, NAME, SOME)).get();
+            assertThat(ask(session, check).get()).isInstanceOf(Reply.ChunkIs.class);
             assertThat(ask(session, check).get()).isInstanceOf(Reply.Done.class);
 
-            ask(session, new PieceRequest.Drop(3, List.of(NAME))).get();
+            ask(session, new ChunkRequest.Drop(3, List.of(NAME))).get();
 
-            assertThat(ask(session, check).get()).isInstanceOf(Reply.PiecesMissing.class);
-            assertThat(ask(session, check).get()).isInstanceOf(Reply.PiecesMissing.class);
+            assertThat(ask(session, check).get()).isInstanceOf(Reply.ChunksMissing.class);
+            assertThat(ask(session, check).get()).isInstanceOf(Reply.ChunksMissing.class);
         }
     }
 
@@ -119,9 +119,9 @@ class ChunkServiceTest {
                     }
                     return List.of();
                 });
-                waiting.add(ask(client, new PieceRequest.Put(1, NAME, SOME)));
+                waiting.add(ask(client, new ChunkRequest.Put(1, NAME, SOME)));
             }
-            assertThat(ask(host, new PieceRequest.Put(2, NAME, SOME)).get()).isEqualTo(new Reply.Done(2));
+            assertThat(ask(host, new ChunkRequest.Put(2, NAME, SOME)).get()).isEqualTo(new Reply.Done(2));
             assertThat(waiting).noneMatch(CompletableFuture::isDone);
             released.countDown();
             for (CompletableFuture<Reply> each : waiting) {
@@ -132,7 +132,7 @@ class ChunkServiceTest {
 
     /** The new host learns of both references to the chunk, so the chunk remains when one of them is dropped. */
     @Test
-    void find_otherHostIsNew_getsThePieceAndTheWishesForIt() throws Exception {
+    void find_otherHostIsNew_getsTheChunkAndTheWishesForIt() throws Exception {
         SpaceServer other = SpaceServer.start(
                 new SpaceServerConfig("new", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
         Endpoint place = new Endpoint(
@@ -141,14 +141,14 @@ class ChunkServiceTest {
                 ChunkService.Session before = desk.openClientSession(List::of);
                 ChunkService.Session after = desk.openClientSession(() -> List.of(place));
                 ChunkConnection line = ChunkConnection.openBetweenHosts(place, Identity.ANONYMOUS)) {
-            ask(before, new PieceRequest.Put(1, NAME, SOME)).get();
-            ask(after, new PieceRequest.Find(2, List.of(NAME))).get();
-            ask(after, new PieceRequest.Drop(3, List.of(NAME))).get();
-            assertThat(line.ask(number -> new PieceRequest.Get(number, NAME)).answer())
-                    .isInstanceOf(Reply.PieceIs.class);
-            ask(after, new PieceRequest.Drop(4, List.of(NAME))).get();
-            assertThat(line.ask(number -> new PieceRequest.Get(number, NAME)).answer())
-                    .isInstanceOf(Reply.PiecesMissing.class);
+            ask(before, new ChunkRequest.Put(1, NAME, SOME)).get();
+            ask(after, new ChunkRequest.Find(2, List.of(NAME))).get();
+            ask(after, new ChunkRequest.Drop(3, List.of(NAME))).get();
+            assertThat(line.ask(number -> new ChunkRequest.Get(number, NAME)).answer())
+                    .isInstanceOf(Reply.ChunkIs.class);
+            ask(after, new ChunkRequest.Drop(4, List.of(NAME))).get();
+            assertThat(line.ask(number -> new ChunkRequest.Get(number, NAME)).answer())
+                    .isInstanceOf(Reply.ChunksMissing.class);
         } finally {
             other.close();
         }
@@ -162,12 +162,12 @@ class ChunkServiceTest {
                 "127.0.0.1", other.address().port(), other.address().spaceId(), "good");
         try (ChunkService desk = new ChunkService(folder, Identity.ANONYMOUS);
                 ChunkService.Session visitor = desk.openClientSession(() -> List.of(place))) {
-            ask(visitor, new PieceRequest.Put(1, NAME, SOME)).get();
+            ask(visitor, new ChunkRequest.Put(1, NAME, SOME)).get();
             String hex = NAME.toString();
             Path file = folder.resolve(hex.substring(0, 2)).resolve(hex);
             Files.delete(file);
             Files.createDirectory(file); // a directory cannot be read as a file
-            assertThat(ask(visitor, new PieceRequest.Get(2, NAME)).get()).isInstanceOf(Reply.PieceIs.class);
+            assertThat(ask(visitor, new ChunkRequest.Get(2, NAME)).get()).isInstanceOf(Reply.ChunkIs.class);
         } finally {
             other.close();
         }

@@ -47,7 +47,7 @@ class ChunkStoreTest {
     }
 
     @Test
-    void tidy_nobodyAsksForAPiece_removesItFromTheDisk() throws IOException {
+    void tidy_nobodyAsksForAChunk_removesItFromTheDisk() throws IOException {
         shelf.put(NAME, SOME);
         pass(1);
         assertThat(shelf.get(NAME)).isNull();
@@ -92,7 +92,7 @@ class ChunkStoreTest {
     }
 
     @Test
-    void open_folderOfAnEarlierProcess_hasItsPiecesForTheirWholeTime() throws IOException {
+    void open_folderOfAnEarlierProcess_hasItsChunksForTheirWholeTime() throws IOException {
         shelf.put(NAME, SOME);
         Files.write(folder.resolve("7.new"), new byte[10]);
         shelf = new ChunkStore(folder, () -> nowNanos, () -> freeBytes);
@@ -102,7 +102,7 @@ class ChunkStoreTest {
     }
 
     @Test
-    void get_pieceDamagedOnTheDisk_isMissingFromThenOn() throws IOException {
+    void get_chunkDamagedOnTheDisk_isMissingFromThenOn() throws IOException {
         shelf.put(NAME, SOME);
         String hex = NAME.toString();
         Files.write(folder.resolve(hex.substring(0, 2)).resolve(hex), new byte[] {1, 2});
@@ -121,7 +121,7 @@ class ChunkStoreTest {
 
     /** After a power failure, a file may have the right name and length but not its contents. */
     @Test
-    void missing_pieceOfAnEarlierProcessWithOtherBytes_isMissingAndCanBeBroughtAgain() throws IOException {
+    void missing_chunkOfAnEarlierProcessWithOtherBytes_isMissingAndCanBeBroughtAgain() throws IOException {
         shelf.put(NAME, SOME);
         Files.write(file(), new byte[SOME.length]);
         openAgain();
@@ -132,7 +132,7 @@ class ChunkStoreTest {
     }
 
     @Test
-    void put_pieceOfAnEarlierProcessWithOtherBytes_replacesIt() throws IOException {
+    void put_chunkOfAnEarlierProcessWithOtherBytes_replacesIt() throws IOException {
         shelf.put(NAME, SOME);
         Files.write(file(), new byte[1]);
         openAgain();
@@ -142,7 +142,7 @@ class ChunkStoreTest {
     }
 
     @Test
-    void open_filesThatAreNoPieces_areLeftAlone() throws IOException {
+    void open_filesThatAreNoChunks_areLeftAlone() throws IOException {
         Path other = Files.write(folder.resolve("Z".repeat(2 * ChunkHash.BYTES)), SOME);
         openAgain();
         assertThat(shelf.bytes()).isZero();
@@ -164,7 +164,7 @@ class ChunkStoreTest {
     }
 
     @Test
-    void get_pieceThatIsBeingRead_staysForAnotherHour() throws IOException {
+    void get_chunkThatIsBeingRead_staysForAnotherHour() throws IOException {
         shelf.put(NAME, SOME);
         pass(0.9);
         assertThat(shelf.get(NAME)).isEqualTo(SOME);
@@ -173,7 +173,7 @@ class ChunkStoreTest {
     }
 
     @Test
-    void copy_pieceOfAnotherHost_outlivesWhoDropsIt() throws IOException {
+    void copy_chunkOfAnotherHost_outlivesWhoDropsIt() throws IOException {
         shelf.copy(NAME, SOME);
         shelf.drop(List.of(NAME));
         assertThat(shelf.get(NAME)).isEqualTo(SOME);

@@ -17,7 +17,7 @@ import org.gridspace.keys.Role;
 import org.gridspace.keys.ServiceIds;
 import org.gridspace.server.chunk.MemberUploads.Share;
 import org.gridspace.vocabulary.ChunkHash;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.UploadClaim;
 import org.junit.jupiter.api.AfterEach;
@@ -66,8 +66,8 @@ class MemberUploadsTest {
     void start(@TempDir Path folder) {
         service = new ChunkService(folder, Identity.ANONYMOUS);
         session = service.openClientSession(List::of);
-        ask(new PieceRequest.Put(1, INPUT, new byte[] {1}), null);
-        ask(new PieceRequest.Put(2, RESULT, new byte[] {2}), attic);
+        ask(new ChunkRequest.Put(1, INPUT, new byte[] {1}), null);
+        ask(new ChunkRequest.Put(2, RESULT, new byte[] {2}), attic);
     }
 
     @AfterEach
@@ -79,14 +79,14 @@ class MemberUploadsTest {
         return ChunkHash.of(new byte[] {(byte) content});
     }
 
-    private Reply ask(PieceRequest request, Sender lender) {
+    private Reply ask(ChunkRequest request, Sender lender) {
         var reply = new CompletableFuture<Reply>();
         session.ask(request, lender, reply::complete);
         return reply.join();
     }
 
     private boolean has(ChunkHash name) {
-        return ask(new PieceRequest.Get(1, name), null) instanceof Reply.PieceIs;
+        return ask(new ChunkRequest.Get(1, name), null) instanceof Reply.ChunkIs;
     }
 
     private List<ChunkHash> claim(Sender from) {
@@ -103,19 +103,19 @@ class MemberUploadsTest {
 
     @Test
     void drop_byALender_removesOnlyItsOwnReferences() {
-        ask(new PieceRequest.Drop(1, List.of(INPUT, RESULT)), cellar);
+        ask(new ChunkRequest.Drop(1, List.of(INPUT, RESULT)), cellar);
         assertThat(List.of(INPUT, RESULT)).allMatch(this::has);
 
-        ask(new PieceRequest.Drop(1, List.of(INPUT, RESULT)), attic);
+        ask(new ChunkRequest.Drop(1, List.of(INPUT, RESULT)), attic);
         assertThat(List.of(has(INPUT), has(RESULT))).containsExactly(true, false);
     }
 
     @Test
     void drop_afterALookupOfAMissingChunk_sparesALaterUpload() {
-        ask(new PieceRequest.Find(1, List.of(name(3))), cellar);
-        ask(new PieceRequest.Put(1, name(3), new byte[] {3}), attic);
+        ask(new ChunkRequest.Find(1, List.of(name(3))), cellar);
+        ask(new ChunkRequest.Put(1, name(3), new byte[] {3}), attic);
 
-        ask(new PieceRequest.Drop(1, List.of(name(3))), cellar);
+        ask(new ChunkRequest.Drop(1, List.of(name(3))), cellar);
 
         assertThat(has(name(3))).isTrue();
     }
@@ -126,19 +126,19 @@ class MemberUploadsTest {
             service.close();
             service = new ChunkService(folder, Identity.ANONYMOUS);
             session = service.openClientSession(List::of);
-            ask(new PieceRequest.Put(1, INPUT, new byte[] {1}), member);
+            ask(new ChunkRequest.Put(1, INPUT, new byte[] {1}), member);
         }
 
-        ask(new PieceRequest.Drop(1, List.of(INPUT, INPUT)), new Sender("eve", Share.PROGRAM));
+        ask(new ChunkRequest.Drop(1, List.of(INPUT, INPUT)), new Sender("eve", Share.PROGRAM));
 
         assertThat(has(INPUT)).isTrue();
     }
 
     @Test
     void uploads_whenTheirJobHasEnded_areDeletedUnlessOthersHoldThem() {
-        ask(new PieceRequest.Find(1, List.of(INPUT, RESULT, name(4))), attic);
-        ask(new PieceRequest.Put(1, name(3), new byte[] {3}), cellar);
-        ask(new PieceRequest.Put(1, name(4), new byte[] {4}), null);
+        ask(new ChunkRequest.Find(1, List.of(INPUT, RESULT, name(4))), attic);
+        ask(new ChunkRequest.Put(1, name(3), new byte[] {3}), cellar);
+        ask(new ChunkRequest.Put(1, name(4), new byte[] {4}), null);
 
         attic.isJobOver.set(true);
 
@@ -211,7 +211,7 @@ class MemberUploadsTest {
             store.uploads().add(rack, new ChunkHash(0, 0, 0, i), Integer.MAX_VALUE);
             store.uploads().add(ada, new ChunkHash(0, 0, 0, i), Integer.MAX_VALUE);
         }
-        var put = new PieceRequest.Put(1, name(3), new byte[] {3});
+        var put = new ChunkRequest.Put(1, name(3), new byte[] {3});
 
         assertThat(ask(put, rack))
                 .isInstanceOfSatisfying(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SpacePolicyTest {
     @Test
     @NeedsSecurityManager
-    void policy_hostWithoutData_mayKeepPiecesInATemporaryFolder(@TempDir Path home) throws Exception {
+    void policy_hostWithoutData_mayKeepChunksInATemporaryFolder(@TempDir Path home) throws Exception {
         System.setProperty("gridspace.home", home.toString());
         Policy policy = Policy.getInstance(
                 "JavaPolicy",

@@ -51,10 +51,10 @@ public record FullFieldValue(String name, byte[] value) {
             return CompletableFuture.completedFuture(read.toByteArray());
         }
         return space.onlooker()
-                .look(new Question.ReadField(entry, place, read.size()), Answer.Piece.class)
-                .thenCompose(piece -> {
-                    read.writeBytes(piece.bytes());
-                    return piece.bytes().length == 0
+                .look(new Question.ReadField(entry, place, read.size()), Answer.FieldChunk.class)
+                .thenCompose(chunk -> {
+                    read.writeBytes(chunk.bytes());
+                    return chunk.bytes().length == 0
                             ? CompletableFuture.failedFuture(entryNotFound(entry))
                             : readRemaining(space, entry, place, length, read);
                 });

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.gridspace.job.InputEntry;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 
 /** Gives one running task access to the inputs of its job. Thread-safe. */
@@ -19,7 +19,7 @@ public interface InputProvider {
      * Makes an input available and asynchronously replies with its path. Never throws: a failure is returned to the
      * task as the reply.
      */
-    CompletableFuture<Reply> open(PieceRequest.OpenInput request);
+    CompletableFuture<Reply> open(ChunkRequest.OpenInput request);
 
     /** Sets the listener for the faults that keep this worker from providing an input, and returns this object. */
     default InputProvider reportingTo(Consumer<WorkerFault> listener) {

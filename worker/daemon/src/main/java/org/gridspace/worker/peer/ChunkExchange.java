@@ -27,7 +27,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +82,7 @@ public final class ChunkExchange implements AutoCloseable {
 
     /** Returns whether a list of blobs is suitable for {@link #download}, by its size and by the space's version. */
     public static boolean canShare(SpaceClient client, List<BlobReference> blobs) {
-        return client.version() >= PieceRequest.GetAny.SINCE
+        return client.version() >= ChunkRequest.GetAny.SINCE
                 && !client.isNear()
                 && blobs.stream().mapToDouble(BlobReference::chunkCount).sum() <= MAX_CHUNKS
                 && blobs.stream().mapToLong(BlobReference::length).sum() >= MIN_BYTES;

@@ -35,7 +35,7 @@ import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.task.file.FolderArchiver;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.worker.input.InputCache.InputKey;
 import org.gridspace.worker.input.InputCache.Loan;
@@ -197,7 +197,7 @@ class InputCacheTest {
                 UUID.randomUUID(),
                 name -> CompletableFuture.completedFuture(Optional.empty()));
         String captured = stored(1).content().toString();
-        assertThat(inputs.open(new PieceRequest.OpenInput(7, captured)).get())
+        assertThat(inputs.open(new ChunkRequest.OpenInput(7, captured)).get())
                 .isInstanceOfSatisfying(
                         Reply.Refused.class, said -> assertThat(said.detail()).contains("getFileStoreAttributes"));
     }
@@ -432,10 +432,10 @@ class InputCacheTest {
 
         for (long invented : new long[] {SIZE + 1, 1L << 30, 1L << 55}) {
             String name = new BlobReference(invented, real.root()).toString();
-            assertThat(inputs.open(new PieceRequest.OpenInput(1, name)).get()).isInstanceOf(Reply.Refused.class);
+            assertThat(inputs.open(new ChunkRequest.OpenInput(1, name)).get()).isInstanceOf(Reply.Refused.class);
         }
         assertThat(faults).isEmpty();
-        inputs.open(new PieceRequest.OpenInput(2, real.toString())).get();
+        inputs.open(new ChunkRequest.OpenInput(2, real.toString())).get();
         assertThat(faults).singleElement().returns(true, WorkerFault::persists);
     }
 

@@ -70,7 +70,7 @@ public final class SpaceInspector {
                     there ? List.of(rowFactory.of(inspect.entry(), EntryRowFactory.DETAIL_FIELD_BYTES)) : List.of();
             return new Answer.Page(found, inspect.entry(), true);
         } else if (question instanceof Question.ReadField read) {
-            return new Answer.Piece(fieldChunk(read));
+            return new Answer.FieldChunk(fieldChunk(read));
         } else if (question instanceof Question.Waits waits) {
             List<BlockedRequest> page = page(state.waits().all(), BlockedRequest::order, waits.after());
             return new Answer.Waiting(

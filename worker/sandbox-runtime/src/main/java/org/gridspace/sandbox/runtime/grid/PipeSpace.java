@@ -28,7 +28,7 @@ import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -140,7 +140,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
 
     @Override
     public Path input(String name) {
-        Reply reply = link().requester().call(n -> new PieceRequest.OpenInput(n, name));
+        Reply reply = link().requester().call(n -> new ChunkRequest.OpenInput(n, name));
         if (reply instanceof Reply.InputIs found) {
             return Path.of(found.path());
         }

@@ -8,7 +8,7 @@ import org.gridspace.vocabulary.ChunkHash;
  * space's state. These requests use a dedicated connection without a session ({@link ClientPreface#FOR_CHUNKS}) and are
  * answered in order.
  */
-public sealed interface PieceRequest extends Request {
+public sealed interface ChunkRequest extends Request {
     @Override
     default int since() {
         return 2;
@@ -16,9 +16,9 @@ public sealed interface PieceRequest extends Request {
 
     /**
      * Asks which of the given chunks are missing, and retains the others for some time. Reply:
-     * {@link Reply.PiecesMissing}.
+     * {@link Reply.ChunksMissing}.
      */
-    record Find(long sequence, List<ChunkHash> names) implements PieceRequest {
+    record Find(long sequence, List<ChunkHash> names) implements ChunkRequest {
         /** Copies the list. */
         public Find {
             names = List.copyOf(names);
@@ -26,23 +26,23 @@ public sealed interface PieceRequest extends Request {
 
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.findPieces(this);
+            return visitor.findChunks(this);
         }
     }
 
     /** Uploads a chunk of 1 to {@link WireLimits#CHUNK_BYTES} bytes. Reply: {@link Reply.Done}. */
-    record Put(long sequence, ChunkHash name, byte[] bytes) implements PieceRequest {
+    record Put(long sequence, ChunkHash name, byte[] bytes) implements ChunkRequest {
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.putPiece(this);
+            return visitor.putChunk(this);
         }
     }
 
-    /** Downloads a chunk. Reply: {@link Reply.PieceIs} or {@link Reply.PiecesMissing}. */
-    record Get(long sequence, ChunkHash name) implements PieceRequest {
+    /** Downloads a chunk. Reply: {@link Reply.ChunkIs} or {@link Reply.ChunksMissing}. */
+    record Get(long sequence, ChunkHash name) implements ChunkRequest {
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.getPiece(this);
+            return visitor.getChunk(this);
         }
     }
 
@@ -51,7 +51,7 @@ public sealed interface PieceRequest extends Request {
      * share chunks thus get different ones. Reply: as for {@link Get}, or {@link Reply.Done} ("busy") if the host has
      * sent all of them within the last {@code minAgeMillis}.
      */
-    record GetAny(long sequence, List<ChunkHash> names, long minAgeMillis) implements PieceRequest {
+    record GetAny(long sequence, List<ChunkHash> names, long minAgeMillis) implements ChunkRequest {
         /** The first protocol version that has this request. */
         public static final int SINCE = 4;
 
@@ -67,7 +67,7 @@ public sealed interface PieceRequest extends Request {
 
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.getAnyPiece(this);
+            return visitor.getAnyChunk(this);
         }
     }
 
@@ -75,7 +75,7 @@ public sealed interface PieceRequest extends Request {
      * Releases the chunks retained by one {@link Find} or {@link Put}. Chunks that no other request retains may be
      * deleted. Reply: {@link Reply.Done}.
      */
-    record Drop(long sequence, List<ChunkHash> names) implements PieceRequest {
+    record Drop(long sequence, List<ChunkHash> names) implements ChunkRequest {
         /** Copies the list. */
         public Drop {
             names = List.copyOf(names);
@@ -83,7 +83,7 @@ public sealed interface PieceRequest extends Request {
 
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
-            return visitor.dropPieces(this);
+            return visitor.dropChunks(this);
         }
     }
 
@@ -94,7 +94,7 @@ public sealed interface PieceRequest extends Request {
      * @param sequence the sequence number
      * @param input the name of the input, at most {@link WireLimits#INPUT_NAME} characters
      */
-    record OpenInput(long sequence, String input) implements PieceRequest {
+    record OpenInput(long sequence, String input) implements ChunkRequest {
         @Override
         public <R> R accept(RequestVisitor<R> visitor) {
             return visitor.openInput(this);

@@ -21,7 +21,7 @@ import org.gridspace.keys.Identity;
 import org.gridspace.server.chunk.ChunkService;
 import org.gridspace.testkit.LiveDirectoryReader;
 import org.gridspace.vocabulary.ChunkHash;
-import org.gridspace.wire.PieceRequest;
+import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireLimits;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PiecesOverTheWireTest {
+class ChunksOverTheWireTest {
     @TempDir
     private Path folder;
 
@@ -84,8 +84,8 @@ class PiecesOverTheWireTest {
 
     @Test
     void read_whatWasStoredOfAnyLength_isTheSame() throws IOException {
-        int piece = WireLimits.CHUNK_BYTES;
-        for (int length : new int[] {0, 1, piece - 1, piece, piece + 1, 2 * piece, 9 * piece + 5}) {
+        int chunk = WireLimits.CHUNK_BYTES;
+        for (int length : new int[] {0, 1, chunk - 1, chunk, chunk + 1, 2 * chunk, 9 * chunk + 5}) {
             byte[] bytes = random(length);
             BlobReference stored = store(bytes);
             assertThat(stored.length()).isEqualTo(length);
@@ -131,18 +131,18 @@ class PiecesOverTheWireTest {
     void put_underAnotherName_isRefused() throws IOException {
         try (ChunkConnection line = ChunkConnection.openBetweenHosts(endpoint(server), Identity.ANONYMOUS)) {
             ChunkHash name = ChunkHash.of(new byte[] {1});
-            assertThatThrownBy(() -> line.ask(n -> new PieceRequest.Put(n, name, new byte[] {2}))
+            assertThatThrownBy(() -> line.ask(n -> new ChunkRequest.Put(n, name, new byte[] {2}))
                             .answer())
                     .isInstanceOf(ChunkConnection.Refused.class);
-            assertThat(line.ask(n -> new PieceRequest.Find(n, List.of(name))).answer())
-                    .isEqualTo(new Reply.PiecesMissing(2, List.of(name)));
+            assertThat(line.ask(n -> new ChunkRequest.Find(n, List.of(name))).answer())
+                    .isEqualTo(new Reply.ChunksMissing(2, List.of(name)));
         }
     }
 
     @Test
-    void pieceRequest_inASession_endsTheConnection() throws IOException {
+    void chunkRequest_inASession_endsTheConnection() throws IOException {
         try (RawClient raw = new RawClient(server.address()).greet().open()) {
-            raw.send((Request) new PieceRequest.Get(2, ChunkHash.of(new byte[1])));
+            raw.send((Request) new ChunkRequest.Get(2, ChunkHash.of(new byte[1])));
             assertThat(raw.isClosedByServer()).isTrue();
         }
     }
@@ -153,7 +153,7 @@ class PiecesOverTheWireTest {
 
     /** Simulates two hosts that replicate one space. */
     @Test
-    void pieceOfAReplicatedSpace_isAtTheOtherHostToo_andFoundThere(@TempDir Path others) throws Exception {
+    void chunkOfAReplicatedSpace_isAtTheOtherHostToo_andFoundThere(@TempDir Path others) throws Exception {
         SpaceServer other = server(others);
         byte[] bytes = random(1000);
         ChunkHash name = ChunkHash.of(bytes);
@@ -161,16 +161,16 @@ class PiecesOverTheWireTest {
                 ChunkService.Session visitor = desk.openClientSession(() -> List.of(endpoint(other)));
                 ChunkService late = new ChunkService(null, Identity.ANONYMOUS);
                 ChunkService.Session visitorOfLate = late.openClientSession(() -> List.of(endpoint(other)))) {
-            assertThat(ask(visitor, new PieceRequest.Put(1, name, bytes))).isEqualTo(new Reply.Done(1));
-            Reply found = ask(visitorOfLate, new PieceRequest.Get(2, name));
+            assertThat(ask(visitor, new ChunkRequest.Put(1, name, bytes))).isEqualTo(new Reply.Done(1));
+            Reply found = ask(visitorOfLate, new ChunkRequest.Get(2, name));
             assertThat(found)
                     .isInstanceOfSatisfying(
-                            Reply.PieceIs.class,
-                            piece -> assertThat(piece.bytes()).isEqualTo(bytes));
+                            Reply.ChunkIs.class,
+                            chunk -> assertThat(chunk.bytes()).isEqualTo(bytes));
         }
     }
 
-    private static Reply ask(ChunkService.Session visitor, PieceRequest request) throws Exception {
+    private static Reply ask(ChunkService.Session visitor, ChunkRequest request) throws Exception {
         var answer = new CompletableFuture<Reply>();
         visitor.ask(request, answer::complete);
         return answer.get();
