@@ -5,8 +5,8 @@ import java.io.StringWriter;
 import java.util.List;
 
 /** The exit code and output of a command that ran in the test's own process. */
-record Ran(int exitCode, String out, String err) {
-    static Ran gridspace(String... args) {
+public record Ran(int exitCode, String out, String err) {
+    public static Ran gridspace(String... args) {
         var out = new StringWriter();
         var err = new StringWriter();
         int code = GridspaceCommand.execute(new PrintWriter(out, true), new PrintWriter(err, true), args);

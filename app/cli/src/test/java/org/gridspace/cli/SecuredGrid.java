@@ -30,8 +30,8 @@ import org.gridspace.worker.WorkerConfig;
 import org.gridspace.worker.WorkerNode;
 
 /** A certificate authority, a tracker and a space named {@code main}, all in this process. */
-final class SecuredGrid {
-    static final Duration TIMEOUT = Duration.ofSeconds(120);
+public final class SecuredGrid {
+    public static final Duration TIMEOUT = Duration.ofSeconds(120);
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
@@ -41,7 +41,7 @@ final class SecuredGrid {
     private final Identity admin;
     private final TrackerServer tracker;
 
-    SecuredGrid(String name, Path parent) throws Exception {
+    public SecuredGrid(String name, Path parent) throws Exception {
         this.name = name;
         folder = parent.resolve(name);
         authority = CertificateAuthority.create(
@@ -54,7 +54,7 @@ final class SecuredGrid {
         host("main");
     }
 
-    GridNetwork network(Identity identity) {
+    public GridNetwork network(Identity identity) {
         return GridNetwork.loopback(identity, tracker.address());
     }
 
@@ -66,11 +66,11 @@ final class SecuredGrid {
         return proxy;
     }
 
-    Path issue(String member, Role role) throws Exception {
+    public Path issue(String member, Role role) throws Exception {
         return issue(member, role, member);
     }
 
-    Path issue(String member, Role role, String owner) throws Exception {
+    public Path issue(String member, Role role, String owner) throws Exception {
         authority.exportCredentials(
                 new Member(name, member, Set.of(role), owner),
                 new CredentialsDirectory(folder.resolve(member)),
@@ -78,18 +78,18 @@ final class SecuredGrid {
         return folder.resolve(member);
     }
 
-    void revoke(String member) throws Exception {
+    public void revoke(String member) throws Exception {
         assertThat(authority.revoke(member)).isTrue();
     }
 
-    WorkerNode worker(String member, String owner) throws Exception {
+    public WorkerNode worker(String member, String owner) throws Exception {
         Identity identity = Identity.load(issue(member, Role.WORKER, owner));
         return WorkerNode.start(WorkerConfig.of(network(identity), SourceCheckout.file("policy/worker.policy"))
                 .withSlots(1));
     }
 
     /** Starts a worker that outlasts pauses of a loaded machine, and waits until it is registered. */
-    WorkerNode worker(String member, Role role, String owner) throws Exception {
+    public WorkerNode worker(String member, Role role, String owner) throws Exception {
         Identity identity = Identity.load(issue(member, role, owner));
         WorkerNode worker =
                 WorkerNode.start(WorkerConfig.of(network(identity), SourceCheckout.file("policy/worker.policy"))
@@ -99,17 +99,17 @@ final class SecuredGrid {
         return worker;
     }
 
-    Grid connect(Path credentials) throws Exception {
+    public Grid connect(Path credentials) throws Exception {
         return connect(credentials, "main");
     }
 
-    Grid connect(Path credentials, String space) throws Exception {
+    public Grid connect(Path credentials, String space) throws Exception {
         return opened(Grid.connect(
                 "jini://" + tracker.address() + "/" + space,
                 options(credentials).build()));
     }
 
-    Identity admin() {
+    public Identity admin() {
         return admin;
     }
 
@@ -126,12 +126,12 @@ final class SecuredGrid {
         return closing(grid);
     }
 
-    <T extends AutoCloseable> T closing(T resource) {
+    public <T extends AutoCloseable> T closing(T resource) {
         open.push(resource);
         return resource;
     }
 
-    void close() throws Exception {
+    public void close() throws Exception {
         while (!open.isEmpty()) {
             open.pop().close();
         }

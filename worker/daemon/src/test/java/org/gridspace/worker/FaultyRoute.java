@@ -12,14 +12,14 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 
 /** An address on the loopback interface that forwards to a space, and that a test can cut off. */
-final class FaultyRoute implements AutoCloseable {
+public final class FaultyRoute implements AutoCloseable {
     private final SpaceAddress target;
     private final ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicLong bytesLeft = new AtomicLong(Long.MAX_VALUE);
     private volatile State state = State.OPEN;
 
-    enum State {
+    public enum State {
         OPEN,
         /** Closes every connection. */
         REFUSING,
@@ -27,16 +27,16 @@ final class FaultyRoute implements AutoCloseable {
         SILENT
     }
 
-    FaultyRoute(SpaceAddress target) throws IOException {
+    public FaultyRoute(SpaceAddress target) throws IOException {
         this.target = target;
         DaemonThreads.start("route", this::accept);
     }
 
-    SpaceAddress address() {
+    public SpaceAddress address() {
         return new SpaceAddress(target.host(), listening.getLocalPort(), target.spaceId(), target.name());
     }
 
-    void set(State next) {
+    public void set(State next) {
         state = next;
         if (next == State.REFUSING) {
             sockets.forEach(this::close);
@@ -44,7 +44,7 @@ final class FaultyRoute implements AutoCloseable {
     }
 
     /** Starts refusing as soon as the space has sent the given number of further bytes. */
-    void refuseAfterSending(long bytes) {
+    public void refuseAfterSending(long bytes) {
         bytesLeft.set(bytes);
     }
 

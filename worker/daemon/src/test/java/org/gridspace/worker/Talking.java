@@ -8,15 +8,15 @@ import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridRunnable;
 
 /** Tasks that print. They are in a separate class so that no test library is shipped with them. */
-final class Talking {
+public final class Talking {
     private Talking() {}
 
-    static List<String> expected(int count) {
+    public static List<String> expected(int count) {
         return IntStream.range(0, count).mapToObj(n -> "line " + n + " ä€").toList();
     }
 
     /** Prints {@code count} lines, alternating between standard output and standard error. */
-    static GridRunnable lines(int count) {
+    public static GridRunnable lines(int count) {
         return () -> {
             PrintStream out = System.out;
             PrintStream err = System.err;
@@ -27,7 +27,7 @@ final class Talking {
         };
     }
 
-    static GridCallable<Object> endless() {
+    public static GridCallable<Object> endless() {
         return () -> {
             PrintStream out = System.out;
             out.println("still here");
@@ -36,7 +36,7 @@ final class Talking {
         };
     }
 
-    static GridCallable<String> much(int bytes) {
+    public static GridCallable<String> much(int bytes) {
         return () -> {
             PrintStream out = System.out;
             String line = "x".repeat(99);

@@ -17,22 +17,22 @@ import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridRunnable;
 
 /** Tasks that the tests submit. They are in a separate class so that no test library is shipped with them. */
-final class Tasks {
+public final class Tasks {
     private Tasks() {}
 
-    record Point(int x, int y) implements Serializable {}
+    public record Point(int x, int y) implements Serializable {}
 
     /** A task that is a named class, not a lambda. */
-    record Square(long number) implements Callable<Long>, Serializable {
+    public record Square(long number) implements Callable<Long>, Serializable {
         @Override
         public Long call() {
             return number * number;
         }
     }
 
-    static final class Trouble extends Exception {
+    public static final class Trouble extends Exception {
         private static final long serialVersionUID = 1L;
-        final int code;
+        public final int code;
 
         Trouble(String message, int code) {
             super(message);
@@ -41,7 +41,7 @@ final class Tasks {
     }
 
     /** An exception that holds an object that cannot be sent to another process. */
-    static final class Burdened extends RuntimeException {
+    public static final class Burdened extends RuntimeException {
         private static final long serialVersionUID = 1L;
         private final Object burden = Thread.currentThread();
 
@@ -56,7 +56,7 @@ final class Tasks {
     }
 
     /** Returns the Java version on which the task runs and the isolation that it detects. */
-    static GridCallable<String> runtime() {
+    public static GridCallable<String> runtime() {
         return () -> {
             StringBuilder found = new StringBuilder().append(Runtime.version().feature());
             try {
@@ -75,11 +75,11 @@ final class Tasks {
         };
     }
 
-    static Future<Integer> submitCapturing(GridExecutor pool, int captured) {
+    public static Future<Integer> submitCapturing(GridExecutor pool, int captured) {
         return pool.submit(() -> captured * 2 + 2);
     }
 
-    static Future<Map<String, Integer>> submitBlock(GridExecutor pool, List<String> texts) {
+    public static Future<Map<String, Integer>> submitBlock(GridExecutor pool, List<String> texts) {
         return pool.submit(() -> {
             Map<String, Integer> result = new HashMap<>();
             texts.forEach(text -> result.put(text, text.length()));
@@ -88,21 +88,21 @@ final class Tasks {
         });
     }
 
-    static Future<Point> submitPoint(GridExecutor pool, int x, int y) {
+    public static Future<Point> submitPoint(GridExecutor pool, int x, int y) {
         return pool.submit(() -> new Point(x, y));
     }
 
-    static Future<Integer> submitReference(GridExecutor pool) {
+    public static Future<Integer> submitReference(GridExecutor pool) {
         return pool.submit(Tasks::answer);
     }
 
-    static Future<?> submitWithoutValue(GridExecutor pool) {
+    public static Future<?> submitWithoutValue(GridExecutor pool) {
         return pool.submit(() -> {
             answer();
         });
     }
 
-    static Future<String> submitWithGivenValue(GridExecutor pool, String value) {
+    public static Future<String> submitWithGivenValue(GridExecutor pool, String value) {
         return pool.submit(() -> {}, value);
     }
 
@@ -110,19 +110,19 @@ final class Tasks {
         return 42;
     }
 
-    static GridCallable<Long> square(long number) {
+    public static GridCallable<Long> square(long number) {
         return () -> number * number;
     }
 
-    static GridCallable<Integer> multiple(int number, int factor) {
+    public static GridCallable<Integer> multiple(int number, int factor) {
         return () -> number * factor;
     }
 
-    static GridCallable<String> text(String text) {
+    public static GridCallable<String> text(String text) {
         return () -> text;
     }
 
-    static GridCallable<Integer> trouble(int code) {
+    public static GridCallable<Integer> trouble(int code) {
         return () -> makeTrouble(code);
     }
 
@@ -130,11 +130,11 @@ final class Tasks {
         throw new Trouble("as ordered", code);
     }
 
-    static GridCallable<Object> outOfBounds() {
+    public static GridCallable<Object> outOfBounds() {
         return () -> new ArrayList<>().get(3);
     }
 
-    static GridCallable<Object> burdened() {
+    public static GridCallable<Object> burdened() {
         return Tasks::throwBurdened;
     }
 
@@ -142,16 +142,16 @@ final class Tasks {
         throw new Burdened("heavy");
     }
 
-    static GridCallable<Integer> holding(Object captured) {
+    public static GridCallable<Integer> holding(Object captured) {
         return () -> captured.hashCode();
     }
 
-    static Callable<Integer> plainLambda() {
+    public static Callable<Integer> plainLambda() {
         return () -> 1;
     }
 
     /** Allocates more memory than a sandbox process has. */
-    static GridCallable<Integer> hungry() {
+    public static GridCallable<Integer> hungry() {
         return () -> {
             List<byte[]> hoard = new ArrayList<>();
             while (hoard.size() < 1 << 20) {
@@ -161,7 +161,7 @@ final class Tasks {
         };
     }
 
-    static GridCallable<String> resource(String name) {
+    public static GridCallable<String> resource(String name) {
         return () -> read(name);
     }
 
@@ -172,11 +172,11 @@ final class Tasks {
     }
 
     /** Runs until it is killed. */
-    static GridRunnable endless() {
+    public static GridRunnable endless() {
         return Tasks::spin;
     }
 
-    static GridCallable<String> endlessText() {
+    public static GridCallable<String> endlessText() {
         return () -> {
             spin();
             return "never";
@@ -191,7 +191,7 @@ final class Tasks {
     }
 
     /** Computes a checksum in the given number of steps, to take some time. */
-    static GridCallable<Long> work(int seed, int steps) {
+    public static GridCallable<Long> work(int seed, int steps) {
         return () -> {
             long value = seed;
             for (int i = 0; i < steps; i++) {

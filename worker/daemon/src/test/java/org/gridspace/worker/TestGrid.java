@@ -34,9 +34,9 @@ import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 
 /** A test grid with a tracker and a space in this process, and real worker processes with real sandboxes. */
-final class TestGrid implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(120);
-    static final String SPACE = "test";
+public final class TestGrid implements AutoCloseable {
+    public static final Duration PATIENCE = Duration.ofSeconds(120);
+    public static final String SPACE = "test";
 
     /** Not resolved here, because processes that cannot read the checkout use this class's constants. */
     private static final String POLICY = "policy/worker.policy";
@@ -50,49 +50,49 @@ final class TestGrid implements AutoCloseable {
         this.space = space;
     }
 
-    static TestGrid start() throws Exception {
+    public static TestGrid start() throws Exception {
         TrackerServer tracker = TrackerServer.start(TrackerConfig.loopback());
         return new TestGrid(tracker, TestSpace.start(GridNetwork.loopback(tracker.address()), SPACE));
     }
 
     /** Starts another space, which the caller must close. */
-    TestSpace anotherSpace(String name) throws Exception {
+    public TestSpace anotherSpace(String name) throws Exception {
         return TestSpace.start(network(), name);
     }
 
-    GridNetwork network() {
+    public GridNetwork network() {
         return GridNetwork.loopback(tracker.address());
     }
 
-    String uri() {
+    public String uri() {
         return uri(SPACE);
     }
 
-    String uri(String name) {
+    public String uri(String name) {
         return "jini://" + tracker.address() + "/" + name;
     }
 
-    Grid connect() {
+    public Grid connect() {
         return Grid.connect(uri());
     }
 
-    SpaceClient client() throws IOException {
+    public SpaceClient client() throws IOException {
         return SpaceClients.shared(space.address());
     }
 
-    static WorkerConfig config(GridNetwork network) {
+    public static WorkerConfig config(GridNetwork network) {
         return WorkerConfig.of(network, SourceCheckout.file(POLICY))
                 .withSlots(1)
                 .withHold(Duration.ofSeconds(2));
     }
 
     /** Starts worker processes with one slot each and task leases of 2 seconds, and waits until they are ready. */
-    void startWorkers(int count) throws IOException {
+    public void startWorkers(int count) throws IOException {
         startWorkers(count, SourceCheckout.file(POLICY));
     }
 
     /** Starts worker processes with the given policy file and extra JVM options, and waits until they are ready. */
-    void startWorkers(int count, Path policy, String... jvmOptions) throws IOException {
+    public void startWorkers(int count, Path policy, String... jvmOptions) throws IOException {
         List<Process> fresh = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             fresh.add(java(
@@ -117,7 +117,7 @@ final class TestGrid implements AutoCloseable {
     }
 
     /** Starts a worker process of the previous release with one slot, and waits until it is ready. */
-    void startPreviousWorker() throws Exception {
+    public void startPreviousWorker() throws Exception {
         Path dist = PreviousRelease.dist();
         startWorkers(
                 1,
@@ -128,7 +128,7 @@ final class TestGrid implements AutoCloseable {
     }
 
     /** Starts a JVM with the test class path and redirects its standard error to a file. */
-    static Process java(Class<?> main, String... arguments) throws IOException {
+    public static Process java(Class<?> main, String... arguments) throws IOException {
         return java(List.of(), main, arguments);
     }
 
@@ -139,7 +139,7 @@ final class TestGrid implements AutoCloseable {
     }
 
     /** Returns the command for a JVM with the test class path. The given options override the usual ones. */
-    static ProcessBuilder command(List<String> jvmOptions, Class<?> main, String... arguments) {
+    public static ProcessBuilder command(List<String> jvmOptions, Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-XX:+UseSerialGC"));
         command.addAll(Compiling.options());
@@ -153,18 +153,18 @@ final class TestGrid implements AutoCloseable {
         return new ProcessBuilder(command);
     }
 
-    static String firstLine(Process process) throws IOException {
+    public static String firstLine(Process process) throws IOException {
         var lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
         String line = lines.readLine();
         return line == null ? "nothing but its end" : line;
     }
 
-    List<Process> workers() {
+    public List<Process> workers() {
         return List.copyOf(workers);
     }
 
     /** Kills a worker process, like {@code kill -9}. */
-    void kill(Process worker) throws InterruptedException {
+    public void kill(Process worker) throws InterruptedException {
         workers.remove(worker);
         worker.destroyForcibly().waitFor();
     }
@@ -173,7 +173,7 @@ final class TestGrid implements AutoCloseable {
      * Returns the number of job entries in the space, except for those that are kept for users, and those that workers
      * remove when they notice the end of the job.
      */
-    long jobEntries() throws IOException {
+    public long jobEntries() throws IOException {
         return countJobEntries(client(), type -> !type.equals(ChunkHolderEntry.class.getName()));
     }
 
@@ -197,7 +197,7 @@ final class TestGrid implements AutoCloseable {
     }
 
     /** Waits until only the entries that are kept for users remain. */
-    void awaitEmpty() {
+    public void awaitEmpty() {
         await().atMost(PATIENCE).until(() -> countJobEntries(client(), type -> true) == 0);
     }
 

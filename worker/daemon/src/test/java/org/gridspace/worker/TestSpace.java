@@ -42,7 +42,7 @@ public record TestSpace(SpaceServer server, GridMember member) implements AutoCl
     }
 
     /** Registers a space without its demand, as the level 3 release does. */
-    static GridMember register(GridNetwork network, SpaceAddress at) throws Exception {
+    public static GridMember register(GridNetwork network, SpaceAddress at) throws Exception {
         return register(network, at, info(at, Map.of()));
     }
 
@@ -52,7 +52,7 @@ public record TestSpace(SpaceServer server, GridMember member) implements AutoCl
         return member;
     }
 
-    SpaceAddress address() {
+    public SpaceAddress address() {
         return server.address();
     }
 

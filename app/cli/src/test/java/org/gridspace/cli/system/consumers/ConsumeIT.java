@@ -1,0 +1,341 @@
+package org.gridspace.cli.system.consumers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.BufferedOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.gridspace.cli.system.Launched;
+import org.gridspace.client.Query;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.keys.Identity;
+import org.gridspace.server.host.SpaceHost;
+import org.gridspace.server.host.SpaceHostConfig;
+import org.gridspace.testkit.SourceCheckout;
+import org.gridspace.tracker.TrackerConfig;
+import org.gridspace.tracker.TrackerServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs {@code gridspace consume} and {@code write --stdin} as processes, against a space in this process. */
+class ConsumeIT {
+    private static final Duration LONG = Duration.ofMinutes(2);
+    private static final Query<Work> WORK = Query.of(Work.class);
+    private static final Query<Done> DONE = Query.of(Done.class);
+
+    private final List<Launched> all = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private TrackerServer tracker;
+    private SpaceHost host;
+    private TypedSpace space;
+
+    record Work(long number, String action) {}
+
+    record Half(long number, List<Integer> parts) {}
+
+    record Done(long number, int sum) {}
+
+    @BeforeEach
+    void start() throws Exception {
+        tracker = TrackerServer.start(
+                new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("shop"), false, Identity.ANONYMOUS));
+        host = SpaceHost.start(
+                new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0));
+        assertThat(host.awaitRegistered(LONG)).isTrue();
+        space = new RemoteSpace(host.address(), null, Identity.ANONYMOUS).typed();
+        space.read(DONE, Duration.ZERO);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        all.forEach(Launched::close);
+        space.standard().client().close();
+        host.close();
+        tracker.close();
+    }
+
+    private Launched launch(List<String> options, String command, String... arguments) {
+        Launched launched = Launched.gridspaceIn(
+                folder,
+                options,
+                Stream.concat(
+                                Stream.of(
+                                        command, "--tracker", tracker.address().toString(), "shop"),
+                                Stream.of(arguments))
+                        .toArray(String[]::new));
+        all.add(launched);
+        return launched;
+    }
+
+    private Launched consume(Class<?> type, String... arguments) {
+        return launch(
+                List.of("-Dgridspace.timeout.session-lease=5s"),
+                "consume",
+                Stream.concat(Stream.of(type.getName()), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    private void takeResults(List<Done> results, int upTo) throws InterruptedException {
+        while (results.size() < upTo) {
+            List<Done> taken = space.takeAll(DONE, upTo - results.size(), LONG);
+            assertThat(taken)
+                    .as("more results; %s", all.stream().map(Launched::err).toList())
+                    .isNotEmpty();
+            results.addAll(taken);
+        }
+    }
+
+    @Test
+    void pipeline_ofPythonAndJqThatAreKilled_givesEachEntryOneExactResult() throws Exception {
+        Files.writeString(folder.resolve("half.py"), """
+                import json, os, signal, sys
+                number = int(json.load(sys.stdin)["fields"]["number"])
+                print(json.dumps({"class": sys.argv[1], "fields": {"number": number, "parts": [1, 2]},
+                                  "types": {"number": "long", "parts": "list", "parts[]": "int"}}), flush=True)
+                if number % 10 == 0 and not os.path.exists(str(number)):
+                    open(str(number), "w").close()
+                    os.kill(os.getpid(), signal.SIGKILL)
+                """);
+        Supplier<List<Launched>> stages = () -> List.of(
+                consume(Work.class, "--backoff", "10ms", "--", "/usr/bin/python3", "half.py", Half.class.getName()),
+                consume(
+                        Half.class,
+                        "--",
+                        "jq",
+                        "--arg",
+                        "c",
+                        Done.class.getName(),
+                        "{class: $c, fields: {number: .fields.number, sum: (.fields.parts | add)}}"));
+        List<Long> numbers =
+                LongStream.range(0, 60).map(n -> Long.MAX_VALUE - n).boxed().toList();
+        space.writeAll(numbers.stream().map(n -> new Work(n, "")).toList(), TypedSpace.FOREVER);
+        List<Done> results = new ArrayList<>();
+
+        List<Launched> first = stages.get();
+        takeResults(results, 10);
+        first.forEach(Launched::kill);
+        List<Launched> second = stages.get();
+        takeResults(results, numbers.size());
+
+        assertThat(results)
+                .containsExactlyInAnyOrderElementsOf(
+                        numbers.stream().map(n -> new Done(n, 3)).toList());
+        assertThat(space.readIfExists(WORK, LONG)).isEmpty();
+        assertThat(space.readIfExists(Query.of(Half.class), LONG)).isEmpty();
+        assertThat(space.read(DONE, Duration.ZERO)).isEmpty();
+        assertThat(second).allMatch(stage -> stage.process().isAlive());
+    }
+
+    @Test
+    void consume_commandsThatFail_giveReasonsAndWriteNothing() throws Exception {
+        String good = "echo '{\"class\":\"" + Done.class.getName() + "\",\"fields\":{\"number\":1,\"sum\":1}}'; ";
+        Map<String, String> reasons = Map.of(
+                good + "seq 9999 >&2; echo no such street >&2; exit 3",
+                        "exit code 3: no such street \\(earlier lines: .* 9999\\)",
+                good + "echo done", "line 2 of the command's output: malformed JSON.*",
+                good + good.replace("\"sum", "\"total"), "line 2 .* no field 'total'.*",
+                good + "yes", ".*more than 32 MiB",
+                good + "tail -f /dev/null", ".*timed out");
+        reasons.keySet().forEach(action -> space.write(new Work(1, action), TypedSpace.FOREVER));
+        space.write(new Work(0, good), TypedSpace.FOREVER);
+
+        consume(
+                Work.class,
+                "number>0",
+                "--attempts",
+                "1",
+                "-j",
+                "5",
+                "--timeout",
+                "8",
+                "--",
+                "sh",
+                "-c",
+                "eval \"$(jq -r .fields.action)\"");
+
+        await().atMost(LONG).until(() -> space.dead(WORK).count() == reasons.size());
+        space.dead(WORK)
+                .forEach(dead -> assertThat(dead.reason())
+                        .matches(reasons.get(dead.entry().action())));
+        assertThat(space.contents(DONE)).isEmpty();
+        assertThat(space.contents(WORK)).containsExactly(new Work(0, good));
+    }
+
+    @Test
+    void consume_interruptedWithItsCommands_returnsTheEntriesUncounted() throws Exception {
+        space.writeAll(List.of(new Work(1, "x".repeat(200_000)), new Work(2, "")), TypedSpace.FOREVER);
+        Launched consumer = consume(
+                Work.class, "--attempts", "1", "-j2", "--", "sh", "-c", "echo started >&2; exec tail -f /dev/null");
+        await().atMost(LONG).until(() -> Collections.frequency(consumer.err(), "started") == 2);
+        List<ProcessHandle> commands = consumer.descendants();
+
+        consumer.signal("INT");
+        commands.get(0).destroy();
+
+        consumer.awaitExit(LONG);
+        await().atMost(LONG).until(() -> commands.stream().noneMatch(ProcessHandle::isAlive));
+        await().atMost(LONG).until(() -> space.contents(WORK).count() == 2);
+    }
+
+    @Test
+    void consume_outputThatArrivesAfterTheExit_isCommittedWhole() throws Exception {
+        space.write(new Work(1, ""), TypedSpace.FOREVER);
+        String result = "{\"class\":\"" + Done.class.getName() + "\",\"fields\":{\"number\":1,\"sum\":1}}";
+
+        consume(
+                Work.class,
+                "--",
+                "sh",
+                "-c",
+                "(tail --pid=$$ -s0.1 -f /dev/null; yes \"$0\" | head -n 5000) &",
+                result);
+
+        assertThat(space.takeAll(DONE, 9_000, LONG)).hasSize(5_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pyhton3, pyhton3", "/usr/bin/python3, ship.py"})
+    void consume_programOrScriptThatDoesNotExist_claimsNothing(String program, String missing) throws Exception {
+        space.write(new Work(1, ""), TypedSpace.FOREVER);
+
+        Launched consumer = consume(Work.class, "--", program, "ship.py");
+
+        assertThat(consumer.awaitExit(LONG)).isEqualTo(2);
+        assertThat(consumer.err()).singleElement().asString().contains(missing);
+        assertThat(space.contents(WORK)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void consume_commandThatCannotStart_stopsWithoutUsingAnAttempt(boolean hasPolicy) throws Exception {
+        Path script = Files.writeString(folder.resolve("ship"), "#!/bin/sh\r\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        String policy = "--policy=" + SourceCheckout.file("policy/programs.policy");
+        space.writeAll(Collections.nCopies(9, new Work(1, "")), TypedSpace.FOREVER);
+
+        Launched consumer = hasPolicy
+                ? consume(Work.class, "--attempts=1", "-j1", policy, "--", "sh", "-c", "no-such-shipper")
+                : consume(Work.class, "--attempts=1", "-j2", "--", "./ship");
+
+        assertThat(consumer.awaitExit(LONG)).isEqualTo(2);
+        assertThat(consumer.err()).anyMatch(line -> line.matches(".*cannot start: exit code 12.*ship.*"));
+        assertThat(space.dead(WORK)).isEmpty();
+        await().atMost(LONG).until(() -> space.contents(WORK).count() == 9);
+    }
+
+    @Test
+    void consume_exitCode127AfterASuccess_isAFailedAttempt() {
+        space.writeAll(List.of(new Work(0, ""), new Work(127, ""), new Work(126, "")), TypedSpace.FOREVER);
+
+        consume(Work.class, "--attempts=1", "-j1", "--", "sh", "-c", "exit $(jq .fields.number)");
+
+        await().atMost(LONG).until(() -> space.dead(WORK).count() == 2);
+    }
+
+    @Test
+    void consume_withAPolicy_runsTheCommandInItsSandbox() throws Exception {
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Path secret = Files.writeString(folder.resolve("secret"), "5");
+        Path scripts = Files.createDirectory(folder.resolve("scripts"));
+        Path script = Files.writeString(scripts.resolve("run.sh"), """
+                set -e
+                sum=$(eval "$(jq -r .fields.action)")
+                echo '{"class":"%s","fields":{"number":1,"sum":'$sum'}}'
+                """.formatted(Done.class.getName()));
+        Path policy = Files.copy(SourceCheckout.file("policy/programs.policy"), folder.resolve("tasks.policy"));
+        space.writeAll(List.of(new Work(1, "echo 7"), new Work(2, "cat " + secret)), TypedSpace.FOREVER);
+        String[] arguments = {"--policy", policy.toString(), "-j1", "--attempts", "1", "--", "sh", script.toString()};
+
+        Launched refused = consume(Work.class, arguments);
+        assertThat(refused.awaitExit(LONG)).isEqualTo(3);
+        assertThat(String.join("\n", refused.err())).contains("run.sh", "FilePermission");
+        Files.writeString(
+                policy,
+                Files.readString(policy) + "grant { permission java.io.FilePermission \"" + scripts
+                        + "/-\", \"read\"; };");
+        consume(Work.class, arguments);
+
+        List<Done> results = new ArrayList<>();
+        takeResults(results, 1);
+        assertThat(results).containsExactly(new Done(1, 7));
+        await().atMost(LONG).until(() -> space.dead(WORK).count() == 1);
+        assertThat(space.dead(WORK).toList().get(0).reason()).contains("exit code 1", "secret");
+    }
+
+    @Test
+    void write_aMillionLinesInASmallHeap_writesThemAll() throws Exception {
+        int lines = 1_000_000;
+        Launched writer = launch(List.of("-Xmx48m"), "write", Done.class.getName(), "--stdin");
+        CompletableFuture<Void> fed = CompletableFuture.runAsync(() -> {
+            try (var in = new PrintStream(
+                    new BufferedOutputStream(writer.process().getOutputStream()), false, StandardCharsets.UTF_8)) {
+                IntStream.range(0, lines).forEach(n -> in.println("{\"number\":" + n + ",\"sum\":1}"));
+                in.println("{\"number\":");
+            }
+        });
+
+        long sum = 0;
+        List<Done> some = new ArrayList<>();
+        for (int count = 0; count < lines; count += some.size()) {
+            some.clear();
+            takeResults(some, 10_000);
+            sum += some.stream().mapToLong(Done::number).sum();
+        }
+
+        fed.get();
+        assertThat(sum).isEqualTo((long) lines * (lines - 1) / 2);
+        assertThat(writer.awaitExit(LONG)).isEqualTo(1);
+        assertThat(String.join("\n", writer.err())).contains("line 1000001: ", "1000000 entries were written");
+    }
+
+    @Test
+    void consume_thePythonWorkerOfOrders_shipsOrRejects() throws Exception {
+        String orders = "org.gridspace.examples.orders.";
+        launch(
+                        List.of(),
+                        "consume",
+                        orders + "PaidOrder",
+                        "--attempts=1",
+                        "--",
+                        "/usr/bin/python3",
+                        SourceCheckout.file("examples/orders/ship.py").toString())
+                .awaitErr("The space has no class");
+        for (String address : List.of("", "4 Fir Way")) {
+            launch(
+                    List.of(),
+                    "write",
+                    orders + "PaidOrder",
+                    "shop=string:mine",
+                    "id=string:B-1",
+                    "address=string:" + address);
+        }
+
+        launch(List.of(), "take", orders + "Shipment", "--timeout=2m").awaitOut("  order=\"B-1\"");
+        Launched dead = launch(List.of(), "dead", "--timeout=2m");
+        assertThat(dead.awaitExit(LONG)).isZero();
+        assertThat(String.join("\n", dead.out())).contains("exit code 1: the address is empty");
+    }
+}

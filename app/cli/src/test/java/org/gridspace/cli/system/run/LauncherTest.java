@@ -1,0 +1,215 @@
+package org.gridspace.cli.system.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.gridspace.disk.Os;
+import org.gridspace.testkit.SourceCheckout;
+import org.gridspace.worker.JitOptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests which Java the launcher chooses and which options it passes. The Java installations are fake scripts that print
+ * their version and arguments.
+ */
+class LauncherTest {
+    private static final String UNSAFE = "--sun-misc-unsafe-memory-access=allow";
+
+    @TempDir
+    private Path folder;
+
+    private Path launcher;
+
+    @BeforeEach
+    void unpack() throws IOException {
+        Files.createDirectories(folder.resolve("archive/lib"));
+        launcher = Files.createDirectories(folder.resolve("archive/bin")).resolve("gridspace");
+        Files.copy(SourceCheckout.file("gridspace"), launcher, StandardCopyOption.COPY_ATTRIBUTES);
+    }
+
+    private Path java(int version) throws IOException {
+        Path home = folder.resolve("java " + version);
+        script(home.resolve("bin/java"), "echo \"Java " + version + ": $*\"");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + ".0.1\"\n");
+        return home;
+    }
+
+    private static Path script(Path file, String line) throws IOException {
+        Files.createDirectories(file.getParent());
+        return Os.setMode(Files.writeString(file, "#!/bin/sh\n" + line + "\n"), "rwx------");
+    }
+
+    private String launch(Path onPath, Map<String, String> environment) throws IOException {
+        return launch("tracker", onPath, environment);
+    }
+
+    private String launch(String command, Path onPath, Map<String, String> environment) throws IOException {
+        var builder = new ProcessBuilder(launcher.toString(), command).redirectErrorStream(true);
+        builder.environment().remove("JAVA_HOME");
+        builder.environment().merge("PATH", onPath + "/bin", (path, first) -> first + ":" + path);
+        builder.environment().putAll(environment);
+        return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"space", "worker"})
+    void service_hasTheCompilerOptionsThatLocalGridsAndBenchmarksUse(String command) throws IOException {
+        assertThat(launch(command, java(17), Map.of()))
+                .contains(command.equals("worker") ? JitOptions.WORKER : JitOptions.HOST);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {17, 21, 24, 25, 26})
+    void javaOnThePath_from17On_isUsedWithTheOptionsThatItKnows(int version) throws IOException {
+        String started = launch(java(version), Map.of());
+
+        assertThat(started).startsWith("Java " + version + ":");
+        assertThat(started.contains(UNSAFE)).isEqualTo(version >= 24);
+        assertThat(started.contains("--enable-final-field-mutation")).isEqualTo(version >= 26);
+    }
+
+    /** Java 17.0.10 and 21.0.2 reject an experimental option even with {@code IgnoreUnrecognizedVMOptions}. */
+    @Test
+    void node_javaWithExperimentalHeapTrimming_starts() throws IOException {
+        Path home = java(21);
+        script(home.resolve("bin/java"), """
+                case "$*" in
+                  *-XX:+UnlockExperimentalVMOptions*-XX:TrimNativeHeapInterval=*) echo "Started with trimming" ;;
+                  *-XX:TrimNativeHeapInterval=*) echo "VM option 'TrimNativeHeapInterval' is experimental" ;;
+                esac""");
+
+        assertThat(launch("node", home, Map.of())).startsWith("Started with trimming");
+    }
+
+    @Test
+    void controlGroup_withAMemoryLimit_determinesTheDefaultHeap() throws IOException {
+        Files.writeString(
+                launcher,
+                Files.readString(launcher)
+                        .replace("/proc/", folder + "/proc/")
+                        .replace("/sys/fs/cgroup", folder + "/cgroup"));
+        Files.writeString(Files.createDirectories(folder.resolve("proc/self")).resolve("cgroup"), "0::/pod/space\n");
+        Files.writeString(folder.resolve("proc/meminfo"), "MemTotal:  4000000 kB\n");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("cgroup/pod/space")).resolve("memory.max"), "max\n");
+        Files.writeString(folder.resolve("cgroup/memory.max"), "9000000000\n");
+        assertThat(launch("space", java(17), Map.of())).startsWith("Java 17:").doesNotContain("MaxRAM");
+
+        Files.writeString(folder.resolve("cgroup/pod/memory.max"), "536870912\n");
+        assertThat(launch("space", java(17), Map.of())).startsWith("Java 17:").contains("-XX:MaxRAM=536870912 ");
+        assertThat(launch("space", java(25), Map.of())).doesNotContain("MaxRAM");
+        assertThat(launch("space", java(17), Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxRAM=1g")))
+                .doesNotContain("MaxRAM");
+    }
+
+    @Test
+    void temporaryFolder_followsTheVariable_unlessItIsUnusableOrThePropertyIsSet() throws IOException {
+        String scratch = folder.toRealPath().toString();
+
+        assertThat(launch("each", java(17), Map.of("TMPDIR", scratch))).contains("-Djava.io.tmpdir=" + scratch + " ");
+        assertThat(launch("each", java(17), Map.of("TMPDIR", scratch + "/missing")))
+                .contains("ignoring TMPDIR")
+                .doesNotContain("-Djava.io.tmpdir");
+        assertThat(launch("run", java(17), Map.of("TMPDIR", scratch, "JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=/own")))
+                .doesNotContain("-Djava.io.tmpdir");
+    }
+
+    @Test
+    void javaHome_comesBeforeThePath_unlessItIsTooOld() throws IOException {
+        assertThat(launch(java(17), Map.of("JAVA_HOME", java(25).toString()))).startsWith("Java 25:");
+        assertThat(launch(java(21), Map.of("JAVA_HOME", java(11).toString()))).startsWith("Java 21:");
+    }
+
+    @Test
+    void scriptOfAVersionManager_isAskedWhereItsJavaIs() throws IOException {
+        script(folder.resolve("shims/bin/java"), "echo '    java.home = " + java(21) + "'");
+        assertThat(launch(folder.resolve("shims"), Map.of())).startsWith("Java 21:");
+    }
+
+    @Test
+    void securityManager_takesAJavaThatHasOne() throws IOException {
+        assertThat(launch(java(21), Map.of("JAVA_HOME", java(25).toString(), "GRIDSPACE_SECURITY", "1")))
+                .startsWith("Java 21:")
+                .contains("-Djava.security.manager");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/bin/sh", "/bin/bash", "/usr/bin/busybox sh"})
+    void environment_withEveryNameOfTheLauncher_reachesJavaUnchanged(String shell) throws IOException {
+        assumeTrue(Os.isLinux() && Files.isExecutable(Path.of(shell.split(" ", -1)[0])));
+        Path home = java(17);
+        script(home.resolve("bin/java"), "/bin/cat /proc/$$/environ; :");
+        var builder =
+                new ProcessBuilder(Stream.concat(Stream.of(shell.split(" ")), Stream.of(launcher.toString(), "run"))
+                        .toList());
+        Map<String, String> exported = new TreeMap<>(EnvironmentIT.variables());
+        exported.putAll(Map.of("PATH", home + "/bin:" + System.getenv("PATH"), "HOME", folder.toString()));
+        builder.environment().clear();
+        builder.environment().putAll(exported);
+
+        String printed = new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        Map<String, String> received = EnvironmentIT.parse(printed);
+        received.keySet().removeAll(List.of("PWD", "SHLVL", "_")); // every shell sets these
+        assertThat(received).isEqualTo(exported);
+    }
+
+    @Test
+    void securityManager_withAGridspaceDirectory_usesItsCredentialsAndSecret() throws IOException {
+        Path own = folder.toRealPath().resolve("it's mine");
+
+        assertThat(launch(
+                        "worker",
+                        java(17),
+                        Map.of("GRIDSPACE_SECURITY", "1", "GRIDSPACE_DIR", own.toString(), "GRIDSPACE_KEYS", "")))
+                .contains("-Dgridspace.directory=" + own + " ", "-Dgridspace.keys=" + own + "/keys ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gridspace", "gridspace/launcher"})
+    void classArchive_behindALink_isNeitherUsedNorEvicted(String link) throws IOException {
+        Files.writeString(launcher.resolveSibling("share-classes.sh"), "");
+        Path old = oldArchive(link.equals("gridspace") ? "work/launcher/1234567-890" : "work/1234567-890");
+        Files.createDirectories(folder.resolve("cache/" + link).getParent());
+        Files.createSymbolicLink(folder.resolve("cache/" + link), folder.resolve("work"));
+
+        assertThat(launch("run", java(17), Map.of("XDG_CACHE_HOME", folder + "/cache")))
+                .startsWith("Java 17:")
+                .doesNotContain("SharedArchiveFile");
+        assertThat(old).exists();
+        assertThat(old.getParent().getParent().toFile().list()).hasSize(1);
+    }
+
+    @Test
+    void classArchive_old_isEvictedWithoutTheUsersFiles() throws IOException {
+        Files.writeString(launcher.resolveSibling("share-classes.sh"), "");
+        Path ours = oldArchive("cache/gridspace/launcher/1234567-890");
+        Path users = oldArchive("cache/gridspace/launcher/thesis");
+
+        launch("run", java(17), Map.of("XDG_CACHE_HOME", folder + "/cache"));
+
+        assertThat(ours.getParent()).doesNotExist();
+        assertThat(users).exists();
+    }
+
+    private Path oldArchive(String directory) throws IOException {
+        Path archive = Files.createFile(
+                Files.createDirectories(folder.resolve(directory)).resolve("classes.jsa"));
+        Files.setLastModifiedTime(archive.getParent(), FileTime.fromMillis(0));
+        return archive;
+    }
+}

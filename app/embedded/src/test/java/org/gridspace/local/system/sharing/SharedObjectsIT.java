@@ -1,0 +1,201 @@
+package org.gridspace.local.system.sharing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.GridHandle;
+import org.gridspace.task.SharedObject;
+import org.gridspace.task.heap.HeapFailure;
+import org.gridspace.weaving.WeavingLoader;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a program's tasks share the same objects that its threads would share. */
+class SharedObjectsIT {
+    private static final String PROGRAMS = "org.gridspace.local.programs.";
+
+    /** Loads the program as {@code gridspace run} does. */
+    private static final class Program extends WeavingLoader {
+        Program() {
+            super(
+                    new URL[] {
+                        SharedObjectsIT.class
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                    },
+                    SharedObjectsIT.class.getClassLoader());
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            synchronized (getClassLoadingLock(name)) {
+                Class<?> loaded = findLoadedClass(name);
+                if (loaded != null) {
+                    return loaded;
+                }
+                return name.startsWith(PROGRAMS) ? findClass(name) : super.loadClass(name, resolve);
+            }
+        }
+    }
+
+    @SuppressWarnings("unchecked") // every test program implements this function type
+    private static Function<ExecutorService, String> program(String name) throws ReflectiveOperationException {
+        return (Function<ExecutorService, String>)
+                new Program().loadClass(PROGRAMS + name).getConstructor().newInstance();
+    }
+
+    private static String asThreads(String name) throws ReflectiveOperationException {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            return program(name).apply(threads);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static String asTasks(String name, Supplier<Grid> grids) throws ReflectiveOperationException {
+        try (Grid grid = grids.get();
+                GridExecutor pool = grid.executor(name)) {
+            return program(name).apply(pool);
+        }
+    }
+
+    @Test
+    void threadedProgram_asTasksOfThisProcess_hasTheSameResult() throws ReflectiveOperationException {
+        assertThat(asTasks("Table", Grid::inProcess)).isEqualTo(asThreads("Table"));
+    }
+
+    @Test
+    void threadedProgram_asTasksInSandboxes_hasTheSameResult() throws ReflectiveOperationException {
+        assertThat(asTasks("Table", () -> Grid.local(2))).isEqualTo(asThreads("Table"));
+    }
+
+    @Test
+    void lambda_thatATaskStoresInASharedField_canBeCalledElsewhere() throws ReflectiveOperationException {
+        assertThat(asTasks("SharedLambda", () -> Grid.local(1))).isEqualTo("12 42");
+    }
+
+    @Test
+    void tasksThatLookAtFlags_moreThanThereAreSlots_areAllBegun() throws ReflectiveOperationException {
+        assertThat(asTasks("Flags", () -> Grid.local(1))).isEqualTo(asThreads("Flags"));
+    }
+
+    @Test
+    void objects_thatTasksWereGivenAndHaveReturned_goWhenTheProgramForgetsThem() throws ReflectiveOperationException {
+        assertThat(asTasks("Parcels", () -> Grid.local(1))).isEqualTo("1 80 3240");
+    }
+
+    /** A shared object whose class is not woven in this test. */
+    static class Scene extends SharedObject {
+        private final List<String> things = new ArrayList<>();
+        private int frame;
+    }
+
+    @Test
+    void handle_ofAClassThatIsntWoven_keepsWhatIsChanged() {
+        try (Grid grid = Grid.inProcess()) {
+            GridHandle<Scene> scene = grid.handle("scene", Scene.class, Scene::new);
+
+            scene.update(its -> its.frame++);
+            scene.update(its -> its.things.add("ball"));
+
+            GridHandle<Scene> again = grid.handle("scene", Scene.class, Scene::new);
+            assertThat(again.<String>read(its -> its.frame + " " + its.things)).isEqualTo("1 [ball]");
+        }
+    }
+
+    @Test
+    void handle_whoseFunctionThrows_keepsWhatWasChangedBefore() {
+        try (Grid first = Grid.inProcess()) {
+            GridHandle<Scene> scene = first.handle("broken", Scene.class, Scene::new);
+
+            assertThatThrownBy(() -> scene.update(its -> {
+                        its.frame = 5;
+                        throw new IllegalStateException("after that");
+                    }))
+                    .hasMessage("after that");
+
+            scene.update(its -> its.frame++);
+            assertThat(scene.<Integer>read(its -> its.frame)).isEqualTo(6);
+        }
+    }
+
+    @Test
+    void handle_ofAnyClass_keepsWhatIsChanged() {
+        try (Grid grid = Grid.inProcess()) {
+            GridHandle<StringBuilder> text = grid.handle("text", StringBuilder.class, StringBuilder::new);
+
+            text.update(its -> its.append("one "));
+            text.update(its -> its.append("two"));
+
+            assertThat(text.<String>read(StringBuilder::toString)).isEqualTo("one two");
+        }
+    }
+
+    @Test
+    void handle_twoWhoseFirstValuesNeedEachOther_isRefusedToOneThread() throws Exception {
+        try (Grid grid = Grid.inProcess()) {
+            var bothMake = new CyclicBarrier(2);
+            CompletableFuture<Boolean> there =
+                    CompletableFuture.supplyAsync(() -> isRefused(grid, "second", "first", bothMake));
+
+            boolean isRefused = isRefused(grid, "first", "second", bothMake);
+
+            assertThat(there.get(10, TimeUnit.SECONDS)).isNotEqualTo(isRefused);
+            assertThat(grid.handle("first", List.class, List::of).<Integer>read(List::size))
+                    .isLessThan(2);
+        }
+    }
+
+    private static boolean isRefused(Grid grid, String name, String needed, CyclicBarrier bothMake) {
+        try {
+            grid.handle(name, List.class, () -> {
+                try {
+                    bothMake.await(10, TimeUnit.SECONDS);
+                } catch (Exception e) {
+                    throw new AssertionError(e);
+                }
+                grid.handle(needed, List.class, List::of);
+                return List.of("made");
+            });
+            return false;
+        } catch (HeapFailure e) {
+            assertThat(e).hasMessageContaining("would cause a deadlock").hasMessageContaining("share:first");
+            return true;
+        }
+    }
+
+    @Test
+    void handle_whoseFirstValueNeedsItself_saysSo() {
+        try (Grid grid = Grid.inProcess()) {
+            assertThatThrownBy(() -> grid.handle(
+                            "self",
+                            List.class,
+                            () -> grid.handle("self", List.class, List::of).<List<?>>read(its -> its)))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("self");
+        }
+    }
+
+    @Test
+    void share_ofAClassThatIsntWoven_saysHowToStartTheProgram() {
+        try (Grid grid = Grid.inProcess()) {
+            assertThatThrownBy(() -> grid.share("scene", Scene.class, Scene::new))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("gridspace run")
+                    .hasMessageContaining("-javaagent");
+        }
+    }
+}
