@@ -180,7 +180,9 @@ class FilePermissionMergerTest {
     @Test
     @RestoreSystemProperties
     void read_whenTheHomeDirectoryIsALink_refusesItsHiddenFiles() throws Exception {
-        System.setProperty("user.home", Files.createSymbolicLink(root.resolve("home"), data).toString());
+        System.setProperty(
+                "user.home",
+                Files.createSymbolicLink(root.resolve("home"), data).toString());
         Path hidden = Files.createDirectory(data.resolve(".ssh"));
         assertThatThrownBy(() -> readGranting(hidden)).hasMessageContaining("hidden files in a home directory");
         assertThat(readGranting(inner).paths()).hasSize(1);

@@ -139,7 +139,8 @@ class ArchitectureTest extends ArchitectureRules {
                 .and()
                 .doNotHaveFullyQualifiedName("org.gridspace.tracker.relay.SocketForwarder") // sets a stack size
                 .and()
-                .doNotHaveFullyQualifiedName("org.gridspace.sandbox.runtime.TaskThread") // a subclass in the job's thread group
+                .doNotHaveFullyQualifiedName(
+                        "org.gridspace.sandbox.runtime.TaskThread") // a subclass in the job's thread group
                 .should()
                 .callMethodWhere(JavaCall.Predicates.target(HasName.Predicates.name("setDaemon")))
                 .check(product());

@@ -26,8 +26,6 @@ final class CompletedTaskSpliterator<T extends @Nullable Object>
         extends Spliterators.AbstractSpliterator<GridFuture<T>> {
     private static final long WINDOW_CHECK_SECONDS = 1;
 
-    
-
     private final Spliterator<? extends Callable<T>> tasks;
     private final Function<Callable<T>, ExecutorFuture<T>> submission;
     private final Set<ExecutorFuture<T>> pending = ConcurrentHashMap.newKeySet();

@@ -38,7 +38,8 @@ public abstract class ArchitectureRules {
         /** Reads the client's modules instead of its jar, in which ArchUnit cannot find the owners of lambdas. */
         private static Set<Location> locations() {
             Set<Location> all = new HashSet<>(Locations.ofPackage("org.gridspace"));
-            for (String module : List.of("protocol", "codec", "task-api", "task-shipping", "space-proxy", "discovery", "grid")) {
+            for (String module :
+                    List.of("protocol", "codec", "task-api", "task-shipping", "space-proxy", "discovery", "grid")) {
                 all.add(Location.of(SourceCheckout.file("client-lib/" + module + "/target/classes")));
             }
             return all;

@@ -190,7 +190,9 @@ class MasterWorkerTest {
         if (event == Event.OUTAGE_WITH_CANCELLATION) {
             cancelAround(running);
         } else if (event == Event.OUTAGE_WITH_LOSS_OF_JOB) {
-            assertThat(observer.take(JobEntry.template(pool.jobId()), 0).future().get())
+            assertThat(observer.take(JobEntry.template(pool.jobId()), 0)
+                            .future()
+                            .get())
                     .isPresent();
         } else {
             running.script.mayEnd().complete(null);

@@ -79,7 +79,8 @@ public final class Machines implements AutoCloseable {
     }
 
     /** Creates a bridge with the given address on a machine. */
-    public static void bridge(List<String> machine, String bridge, String address) throws IOException, InterruptedException {
+    public static void bridge(List<String> machine, String bridge, String address)
+            throws IOException, InterruptedException {
         on(
                 machine,
                 "ip link add %s type bridge; ip addr add %s/24 dev %s; ip link set %s up"

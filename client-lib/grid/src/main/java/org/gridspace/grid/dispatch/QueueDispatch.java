@@ -243,7 +243,8 @@ final class QueueDispatch implements TaskDispatch {
     public void tick() {
         watched(Kind.CONTINUED).forEach(this::resendWhenReturned); // in case the connection was lost
         long now = clock.getAsLong();
-        if (now - checkedAtMillis >= CHECK_MILLIS && watched(Kind.AVOIDING).findAny().isPresent()) {
+        if (now - checkedAtMillis >= CHECK_MILLIS
+                && watched(Kind.AVOIDING).findAny().isPresent()) {
             checkedAtMillis = now;
             threads.execute(() -> watched(Kind.AVOIDING).forEach(attempt -> reconsider(attempt, now)));
         }

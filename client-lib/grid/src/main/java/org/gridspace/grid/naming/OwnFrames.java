@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 public final class OwnFrames {
     private static final String AT = "\\s+at (?:app//)?";
     // Workers of feature level 5 have the sandbox runtime in the package child.
-    private static final Pattern CALLER = Pattern.compile(AT
-            + "org\\.gridspace\\.(?:travel\\.batch|sandbox\\.runtime|child|cli\\.replay)\\..*|" + AT + ".*\\.ThreadTaskRunner\\..*");
+    private static final Pattern CALLER =
+            Pattern.compile(AT + "org\\.gridspace\\.(?:travel\\.batch|sandbox\\.runtime|child|cli\\.replay)\\..*|" + AT
+                    + ".*\\.ThreadTaskRunner\\..*");
     private static final Pattern BELOW = Pattern.compile(AT + "(?:org\\.gridspace\\.|java\\.base[/@]).*");
 
     private OwnFrames() {}

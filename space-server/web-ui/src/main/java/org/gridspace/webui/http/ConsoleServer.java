@@ -78,8 +78,8 @@ public final class ConsoleServer implements AutoCloseable {
                 uri, names(GridNetwork.advertised(host), uri.getPort()), keys, identity.isPrivate(), Clock.systemUTC());
         var metrics = new MetricsRoute(
                 new ScrapeAuthenticator(keys, metricsToken, host, listener.requiresTls()),
-                (scrape, who) -> GridMetrics.report(
-                        scrape, publisher.grid(), api.grid().visibleTo(who)));
+                (scrape, who) ->
+                        GridMetrics.report(scrape, publisher.grid(), api.grid().visibleTo(who)));
         listener.accept(
                 authenticator::login,
                 () -> new ConsoleHandler(authenticator, api, resources, publisher, metrics, workers));

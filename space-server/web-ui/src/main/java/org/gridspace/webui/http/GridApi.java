@@ -54,7 +54,8 @@ final class GridApi {
         if (path.size() > 1 && !path.get(0).equals("jobs")) {
             throw ConsoleApi.notFound();
         }
-        GridOverview view = path.get(0).equals("jobs") ? withJobs(path.size() == 1 ? null : path.get(1), who) : visibleTo(who);
+        GridOverview view =
+                path.get(0).equals("jobs") ? withJobs(path.size() == 1 ? null : path.get(1), who) : visibleTo(who);
         if (path.size() == 1) {
             return switch (path.get(0)) {
                 case "grid" -> grid(view);
@@ -150,7 +151,8 @@ final class GridApi {
                     HttpResponseStatus.SERVICE_UNAVAILABLE, "A space has not listed its jobs yet. Try again.");
         } else if (whole.spaces().isEmpty() && !whole.hasTracker()) {
             throw new HttpStatusException(
-                    HttpResponseStatus.SERVICE_UNAVAILABLE, "No tracker is responding. Try again, or run `gridspace doctor`.");
+                    HttpResponseStatus.SERVICE_UNAVAILABLE,
+                    "No tracker is responding. Try again, or run `gridspace doctor`.");
         }
         return view;
     }

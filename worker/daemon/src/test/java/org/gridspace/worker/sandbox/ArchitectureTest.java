@@ -27,8 +27,10 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.gridspace.travel.value",
                         "org.gridspace.code.stored",
                         "org.gridspace.weaving",
-                        "org.gridspace.sandbox.runtime", "org.gridspace.child",
-                        "org.gridspace.sandbox.runtime.grid", "org.gridspace.child.protocol",
+                        "org.gridspace.sandbox.runtime",
+                        "org.gridspace.child",
+                        "org.gridspace.sandbox.runtime.grid",
+                        "org.gridspace.child.protocol",
                         "org.gridspace.sandbox.runtime.protocol")
                 .check(product());
     }

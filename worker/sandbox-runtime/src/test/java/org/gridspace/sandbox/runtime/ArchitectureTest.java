@@ -28,8 +28,10 @@ class ArchitectureTest extends ArchitectureRules {
         "org.gridspace.travel.value",
         "org.gridspace.code.stored",
         "org.gridspace.weaving",
-        "org.gridspace.sandbox.runtime", "org.gridspace.child",
-        "org.gridspace.sandbox.runtime.grid", "org.gridspace.child.protocol",
+        "org.gridspace.sandbox.runtime",
+        "org.gridspace.child",
+        "org.gridspace.sandbox.runtime.grid",
+        "org.gridspace.child.protocol",
         "org.gridspace.sandbox.runtime.protocol"
     };
 
@@ -98,7 +100,8 @@ class ArchitectureTest extends ArchitectureRules {
                         "org.gridspace.vocabulary.heap",
                         "org.gridspace.wire",
                         "org.gridspace.wire.heap",
-                        "org.gridspace.sandbox.runtime.grid", "org.gridspace.child.protocol",
+                        "org.gridspace.sandbox.runtime.grid",
+                        "org.gridspace.child.protocol",
                         "org.gridspace.sandbox.runtime.protocol")
                 .check(classesToCheck());
     }

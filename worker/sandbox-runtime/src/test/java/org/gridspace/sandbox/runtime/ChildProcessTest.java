@@ -179,7 +179,8 @@ class ChildProcessTest {
             assertThat(fresh.waitFor(20, TimeUnit.SECONDS)).isTrue();
             assertThat(Files.readString(log))
                     .contains("org.gridspace.sandbox.runtime.JobSpaceProvider")
-                    .doesNotContain("org.gridspace.codec.", "org.gridspace.wire.", "org.gridspace.sandbox.runtime.grid.");
+                    .doesNotContain(
+                            "org.gridspace.codec.", "org.gridspace.wire.", "org.gridspace.sandbox.runtime.grid.");
         } finally {
             fresh.destroyForcibly();
         }

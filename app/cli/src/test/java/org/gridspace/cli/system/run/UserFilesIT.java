@@ -130,7 +130,8 @@ class UserFilesIT {
     }
 
     private void failAndReplay() throws Exception {
-        try (InputStream source = UserFilesIT.class.getResourceAsStream("/org/gridspace/cli/system/failures/Failing.java")) {
+        try (InputStream source =
+                UserFilesIT.class.getResourceAsStream("/org/gridspace/cli/system/failures/Failing.java")) {
             Files.copy(source, folder.resolve("work/Failing.java"));
         }
         // With Grid.connect(), the program could find the grid of another test, and would then start no worker.

@@ -42,7 +42,10 @@ final class SandboxRuntimeClasses {
     private static final List<String> RUNTIME = List.of(
             "org/gridspace/sandbox/runtime/",
             "org/gridspace/child/LimitReached",
-            "org/gridspace/child/protocol/UntrustedDataException", "org/gridspace/code/stored/", "org/gridspace/graph/", "org/gridspace/travel/");
+            "org/gridspace/child/protocol/UntrustedDataException",
+            "org/gridspace/code/stored/",
+            "org/gridspace/graph/",
+            "org/gridspace/travel/");
 
     private static final String EXCLUDED_PACKAGE = "org/gridspace/sandbox/runtime/image/";
     private static final String GRID_PACKAGE = "org/gridspace/sandbox/runtime/grid/";
