@@ -151,7 +151,7 @@ class ChildProcessTest {
         SandboxImage image = SandboxImage.find(folder, false);
         try (var jar = new java.util.zip.ZipFile(image.childJar().toFile())) {
             assertThat(jar.stream().map(ZipEntry::getName))
-                    .allMatch(n -> n.matches("org/gridspace/(child|code/stored|graph|travel)/.*"))
+                    .allMatch(n -> n.matches("org/gridspace/(sandbox/runtime|child|code/stored|graph|travel)/.*"))
                     .noneMatch(n -> n.startsWith("org/gridspace/sandbox/runtime/image/"))
                     .noneMatch(n -> n.startsWith("org/gridspace/sandbox/runtime/grid/"));
         }
