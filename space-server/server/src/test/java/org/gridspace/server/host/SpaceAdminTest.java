@@ -34,10 +34,12 @@ import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import stranger.Sign;
 
 /** Tests the host's admin operations, called by a client that found the space by standard Jini lookup. */
+@Tag("alone") // a host that joins all groups also registers with the trackers of other tests
 class SpaceAdminTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
