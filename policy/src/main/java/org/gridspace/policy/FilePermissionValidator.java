@@ -218,9 +218,14 @@ final class FilePermissionValidator {
                 UserFolder.base().resolve(".gridspace"),
                 UserFolder.systemDirectory(),
                 UserFolder.cache()));
-        String keys = System.getProperty("gridspace.keys", System.getenv("GRIDSPACE_KEYS"));
-        if (keys != null && !keys.isEmpty() && !keys.equals("none")) {
-            own.add(Path.of(keys));
+        // A variable that a property overrides in this process still names the folder of the user's other processes.
+        for (String named : Arrays.asList(
+                System.getProperty("gridspace.keys"),
+                System.getenv("GRIDSPACE_KEYS"),
+                System.getenv("GRIDSPACE_DIR"))) {
+            if (named != null && !named.isEmpty() && !named.equals("none")) {
+                own.add(Path.of(named));
+            }
         }
         for (Path folder : own) {
             if (overlaps(path, folder)) {

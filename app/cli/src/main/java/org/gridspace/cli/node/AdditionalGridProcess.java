@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.keys.Sockets;
 
@@ -32,8 +33,15 @@ final class AdditionalGridProcess implements AutoCloseable {
                 List.of(
                         "-Dgridspace.home=" + files.home(),
                         "-D" + ProcessCredentials.PROPERTY + "=" + files.keys().path()));
-        process = new ProcessBuilder(words)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        var builder = new ProcessBuilder(words);
+        // The properties take precedence. The variables keep a task policy from granting this node's own folders.
+        builder.environment()
+                .put("GRIDSPACE_DIR", UserFolder.gridspaceDirectory().toString());
+        builder.environment()
+                .compute(
+                        ProcessCredentials.VARIABLE,
+                        (name, inherited) -> System.getProperty(ProcessCredentials.PROPERTY, inherited));
+        process = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }
