@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -51,6 +53,7 @@ final class HeapWatcher implements Runnable {
 
     private final LocalHeap heap;
     private final Map<Long, Monitor> kept = new ConcurrentHashMap<>();
+    private final Queue<List<HeapStep.Monitor>> refusedReturns = new ConcurrentLinkedQueue<>();
     private volatile @Nullable DualClockTime lastContact;
     private volatile @Nullable Thread thread; // written under this, as are the next two fields
     private @Nullable Object session;
@@ -224,6 +227,11 @@ final class HeapWatcher implements Runnable {
         }
     }
 
+    /** Returns monitors after the next periodic renewal of the heap's lease that the space accepts. */
+    void returnLater(List<HeapStep.Monitor> monitors) {
+        refusedReturns.add(monitors);
+    }
+
     /** Removes a returned monitor from the cache, unless a thread has acquired it again in the meantime. */
     void givenBack(long node) {
         kept.computeIfPresent(node, (number, monitor) -> monitor.token() == 0 ? null : monitor);
@@ -269,15 +277,19 @@ final class HeapWatcher implements Runnable {
     /** Schedules a periodic check that renews the heap's lease if no recent request has done so. */
     private synchronized void renew() {
         if (renewal == null && heap.leaseMillis() > 0 && !stopped) {
-            renewal = HeapLeaseTimer.every(heap.leaseMillis() / CHECKS_PER_LEASE, this::renewIfQuiet);
+            renewal = HeapLeaseTimer.every(heap.leaseMillis() / CHECKS_PER_LEASE, this::renewIfNeeded);
         }
     }
 
-    private void renewIfQuiet() {
+    private void renewIfNeeded() {
         DualClockTime last = lastContact;
         long intervalNanos = TimeUnit.MILLISECONDS.toNanos(heap.leaseMillis() / CHECKS_PER_LEASE);
-        if (!stopped && last != null && heap.now().nanosSince(last) > intervalNanos / 2) {
+        boolean isQuiet = last != null && heap.now().nanosSince(last) > intervalNanos / 2;
+        if (!stopped && (isQuiet || !refusedReturns.isEmpty())) {
             heap.ask(new HeapStep.Nothing(), 0);
+            for (int left = refusedReturns.size(); left > 0; left--) {
+                heap.giveBack(refusedReturns.remove());
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package org.gridspace.server.access;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jini.core.transaction.TransactionFactory;
+import org.gridspace.client.HeapCalls;
 import org.gridspace.client.Held;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
@@ -32,6 +34,8 @@ import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
+import org.gridspace.task.heap.Cell;
+import org.gridspace.task.heap.SharedHeap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,6 +144,37 @@ class RightsTest {
                 }
                 space.client().close();
             }
+        }
+    }
+
+    @Test
+    void monitor_whoseReturnWasRefused_isFreeOnceTheRightIsBack() throws Exception {
+        start("127.0.0.2");
+        allowAllBut();
+        RemoteSpace space = keyed.proxy(ada);
+        keyed.closing(space.client());
+        HeapCalls calls = HeapCalls.named(space, RightsTest.class);
+        SharedHeap heap = SharedHeap.open(calls.find("counter", LONG), calls, 600); // renewed every 200 ms
+        try {
+            var cell = (Cell) heap.root(1, Cell::new);
+            cell.enter();
+            cell.number(1);
+            allowAllBut(Right.WRITE);
+            await().untilAsserted(() -> assertThatThrownBy(() -> calls.find("counter", LONG))
+                    .hasMessageContaining("lacks the right 'write'"));
+            assertThatThrownBy(cell::exit).hasMessageContaining("lacks the right 'write'");
+
+            allowAllBut();
+            await().ignoreExceptions().until(() -> calls.find("counter", LONG) != null);
+
+            assertThat(CompletableFuture.runAsync(() -> {
+                        cell.enter();
+                        cell.exit();
+                    }))
+                    .succeedsWithin(1, MINUTES);
+        } finally {
+            calls.close();
+            heap.forget();
         }
     }
 
