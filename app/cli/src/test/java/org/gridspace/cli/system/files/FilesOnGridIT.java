@@ -187,6 +187,44 @@ class FilesOnGridIT {
         }
     }
 
+    private static final class ConversionException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+        private final GridFile output = new Noise(1, BYTES).call().get(0);
+    }
+
+    private record FailWithFile() implements GridCallable<String> {
+        @Override
+        public String call() {
+            throw new ConversionException();
+        }
+    }
+
+    @Test
+    void exception_withALargeFile_bringsItBack() {
+        byte[] expected = new byte[BYTES];
+        new Random(1).nextBytes(expected);
+        try (GridExecutor pool = grid.executor("exception")) {
+            assertThatThrownBy(pool.submit(new FailWithFile())::get)
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            ConversionException.class,
+                            e -> assertThat(e.output.path()).hasBinaryContent(expected));
+        }
+    }
+
+    @Test
+    void exception_withMoreThanTheJobAcceptsFromLenders_saysWhyItsFileIsMissing() {
+        try (GridExecutor pool = grid.executor(
+                "large-exception", JobOptions.builder().acceptResultSize("1m").build())) {
+            assertThatThrownBy(pool.submit(new FailWithFile())::get)
+                    .cause()
+                    .hasStackTraceContaining("acceptResultSize")
+                    .isInstanceOfSatisfying(
+                            ConversionException.class,
+                            e -> assertThatThrownBy(e.output::path).hasMessageContaining("not on this machine"));
+        }
+    }
+
     private record EmptyFolders(int count) implements GridCallable<GridFile> {
         @Override
         public GridFile call() throws IOException {
