@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * with its first task that one of its Java versions is unusable. Thread-safe.
  */
 public final class WorkerAvailabilityMonitor {
-    private static final System.Logger LOG = System.getLogger(WorkerAvailabilityMonitor.class.getName());
+    // Logging configurations may use this name.
+    private static final System.Logger LOG = System.getLogger("org.gridspace.grid.space.WorkerAvailabilityMonitor");
 
     private static final int MAX_SLOTS_PER_WORKER = 512;
     private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(30);
