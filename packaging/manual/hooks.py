@@ -3,8 +3,10 @@
 import json
 import posixpath
 import re
+import shutil
 from pathlib import Path
 
+from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -45,11 +47,17 @@ def on_config(config):
     ]
 
 
+def on_pre_build(config):
+    if Path(config.site_dir).is_symlink():
+        raise PluginError(f"{config.site_dir} is a link, and the build would empty its target; remove the link")
+
+
 def on_files(files, config):
     """Adds all files that can be reached from the README. MkDocs reports the links to missing ones."""
     paths = ["README.md"]
     for path in paths:
-        if (ROOT / path).is_file() and not files.get_file_from_path(path):
+        is_in_checkout = not path.startswith(("../", "/")) and ROOT in (ROOT / path).resolve().parents
+        if is_in_checkout and (ROOT / path).is_file() and not files.get_file_from_path(path):
             files.append(File(path, str(ROOT), config.site_dir, config.use_directory_urls))
             if path.endswith(".md"):
                 paths += [target for _, target in links(path, read(path))]
@@ -78,3 +86,4 @@ def on_post_build(config):
     """
     (site / SEARCH_SCRIPT).write_text(script, encoding="utf-8")
     (site / "404.html").unlink()  # has absolute links, which need a server
+    shutil.rmtree(site / "assets/javascripts/lunr")  # for other languages, and under a licence of its own

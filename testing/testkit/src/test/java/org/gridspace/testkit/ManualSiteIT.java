@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
@@ -75,6 +76,27 @@ class ManualSiteIT {
                     .filteredOn(target -> !isInSite(target))
                     .isEmpty();
         }
+    }
+
+    @Test
+    void build_intoALink_isRefusedAndDeletesNothing(@TempDir Path folder) throws Exception {
+        Path page =
+                Files.writeString(Files.createDirectory(folder.resolve("www")).resolve("own.html"), "own");
+        Path link = Files.createSymbolicLink(folder.resolve("manual"), page.getParent());
+        String settings = SourceCheckout.file("packaging/manual/mkdocs.yml").toString();
+        Process build = new ProcessBuilder(
+                        "env", "PYTHONDONTWRITEBYTECODE=1", "mkdocs", "build", "-f", settings, "-d", link.toString())
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(build.getInputStream()).asString(StandardCharsets.UTF_8).contains("is a link");
+        assertThat(build.waitFor()).isNotZero();
+        assertThat(page).hasContent("own");
+    }
+
+    @Test
+    void scripts_thatTheNoticeDoesNotCover_areLeftOut() {
+        assertThat(SITE.resolve("assets/javascripts/lunr")).doesNotExist();
     }
 
     private static List<URI> references(Path page) throws IOException {
