@@ -199,9 +199,16 @@ class GridApiTest {
         final AtomicInteger attempts = new AtomicInteger();
         volatile CompletableFuture<?> farmReady = CompletableFuture.completedFuture(null);
 
+        volatile boolean hasTracker = true;
+
         @Override
         public List<String> names() {
-            return List.of("attic", "farm");
+            return hasTracker ? List.of("attic", "farm") : List.of();
+        }
+
+        @Override
+        public boolean isCurrent() {
+            return hasTracker;
         }
 
         @Override
@@ -288,6 +295,21 @@ class GridApiTest {
                                 HttpStatusException.class,
                                 e -> assertThat(e.status().code()).isEqualTo(503));
             }
+        }
+    }
+
+    @Test
+    void jobs_withoutATracker_areUnavailableInsteadOfMissing() {
+        try (var directory = new WithHangingSpace();
+                var monitor = new GridMonitor(directory, JobAdvisor.NONE)) {
+            directory.hasTracker = false;
+            var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
+
+            assertThatThrownBy(() -> api.get(List.of("jobs"), Map.of(), null))
+                    .hasMessageContaining("No tracker is responding")
+                    .isInstanceOfSatisfying(
+                            HttpStatusException.class,
+                            e -> assertThat(e.status().code()).isEqualTo(503));
         }
     }
 
