@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.rmi.RemoteException;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.common.StackTraces;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ public final class RequestRefused extends RemoteException {
      * itself threw is ignored.
      */
     public static @Nullable PolicyDenied denialOf(Throwable failure) {
-        for (Throwable e = failure; e != null; e = e.getCause()) {
+        for (Throwable e : StackTraces.causes(failure)) {
             if (e instanceof RequestRefused refused && refused.denial != null) {
                 return refused.denial;
             } else if (e instanceof PolicyDenied denied) {

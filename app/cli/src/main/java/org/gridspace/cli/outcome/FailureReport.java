@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import org.gridspace.client.RequestRefused;
+import org.gridspace.common.StackTraces;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
@@ -67,8 +68,10 @@ public record FailureReport(ExitCode exitCode, String line, List<String> more) {
 
     /** Returns the access denial that caused a failure, or null if there is none. Denials inside a task are ignored. */
     private static @Nullable Throwable denial(Throwable thrown) {
-        for (Throwable e = thrown; e != null && !(e instanceof TaskFailed); e = e.getCause()) {
-            if (e instanceof PolicyDenied || e instanceof NotAdmitted) {
+        for (Throwable e : StackTraces.causes(thrown)) {
+            if (e instanceof TaskFailed) {
+                break;
+            } else if (e instanceof PolicyDenied || e instanceof NotAdmitted) {
                 return e;
             }
         }
@@ -151,21 +154,16 @@ public record FailureReport(ExitCode exitCode, String line, List<String> more) {
     }
 
     private static boolean isOutOfMemory(Throwable thrown) {
-        for (Throwable e = thrown; e != null; e = e.getCause()) {
-            if (e instanceof OutOfMemoryError) {
-                return true;
-            }
-        }
-        return false;
+        return StackTraces.causes(thrown).stream().anyMatch(OutOfMemoryError.class::isInstance);
     }
 
     /** Returns the underlying exception, without the wrapper exceptions that futures add. */
     public static Throwable unwrapped(Throwable thrown) {
-        Throwable e = thrown;
-        while ((e instanceof ExecutionException || e instanceof CompletionException) && e.getCause() != null) {
-            e = e.getCause();
-        }
-        return e;
+        return StackTraces.causes(thrown).stream()
+                .dropWhile(e ->
+                        (e instanceof ExecutionException || e instanceof CompletionException) && e.getCause() != null)
+                .findFirst()
+                .orElse(thrown);
     }
 
     private static ExitCode codeOf(GridException e) {

@@ -46,4 +46,12 @@ class FailureReportTest {
         assertThat(FailureReport.of(new IllegalStateException()).line())
                 .isEqualTo("IllegalStateException; for details, add --verbose");
     }
+
+    @Test
+    void of_circularCauses_describesTheOutermost() {
+        var outer = new IllegalStateException("outer");
+        outer.initCause(new IllegalArgumentException("inner", outer));
+
+        assertThat(FailureReport.of(new ExecutionException(outer)).line()).startsWith("IllegalStateException: outer");
+    }
 }

@@ -3,8 +3,8 @@ package org.gridspace.grid.space;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.gridspace.client.SpaceAddress;
+import org.gridspace.common.StackTraces;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.keys.NotAdmitted;
@@ -16,7 +16,6 @@ import org.gridspace.vocabulary.Timeout;
  */
 public final class OutageWait {
     private static final long REMINDER_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final int MAX_CAUSES = 20;
 
     private final long limitNanos;
     private final Consumer<String> out;
@@ -77,17 +76,14 @@ public final class OutageWait {
                 "the connection to the space " + space + " is lost: " + reason(failure) + ending, failure);
     }
 
-    private static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
-    }
-
     private static boolean isRevocation(Throwable failure) {
-        return causes(failure).anyMatch(cause -> cause instanceof NotAdmitted refusal && refusal.isForGood());
+        return StackTraces.causes(failure).stream()
+                .anyMatch(cause -> cause instanceof NotAdmitted refusal && refusal.isForGood());
     }
 
     /** Returns the innermost message, which may contain text from another process. */
     private static String reason(Throwable failure) {
-        String message = causes(failure)
+        String message = StackTraces.causes(failure).stream()
                 .map(Throwable::getMessage)
                 .filter(Objects::nonNull)
                 .reduce((outer, inner) -> inner)

@@ -1,6 +1,7 @@
 package org.gridspace.grid.space;
 
 import net.jini.core.entry.UnusableEntryException;
+import org.gridspace.common.StackTraces;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,11 +14,6 @@ public final class UnusableEntryDetector {
 
     /** Returns whether a failure was caused by an entry that cannot be decoded. */
     public static boolean caused(@Nullable Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof UnusableEntryException) {
-                return true;
-            }
-        }
-        return false;
+        return StackTraces.causes(failure).stream().anyMatch(UnusableEntryException.class::isInstance);
     }
 }
