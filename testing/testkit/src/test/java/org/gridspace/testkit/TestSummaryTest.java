@@ -51,7 +51,7 @@ class TestSummaryTest {
     static class FailingIT {
         @Test
         void seeds_areRight() {
-            throw new AssertionError("[gridspace verify --seed 7]\n\ntaken twice");
+            throw new AssertionError("[gridspace verify --seed 7]\n\ntaken twice", new IOException("disk full"));
         }
     }
 
@@ -145,6 +145,7 @@ class TestSummaryTest {
                 FailingIT.seeds_areRight
                     java.lang.AssertionError: [gridspace verify --seed 7]
                     taken twice
+                    Caused by: java.io.IOException: disk full
                 1 passed, 1 failed, 1 skipped""");
         assertThat(run.exitCode()).isEqualTo(1);
     }

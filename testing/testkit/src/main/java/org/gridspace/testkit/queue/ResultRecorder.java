@@ -1,11 +1,14 @@
 package org.gridspace.testkit.queue;
 
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.gridspace.testkit.queue.TestClassResult.Outcome;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.reporting.ReportEntry;
@@ -15,6 +18,8 @@ import org.junit.platform.launcher.TestIdentifier;
 
 /** Collects the outcomes of one class's tests, and writes each with its duration and stack trace to the class's log. Thread-safe. */
 final class ResultRecorder implements TestExecutionListener {
+    private static final Pattern FRAME = Pattern.compile("\\R\\t+(at |\\.{3} ).*");
+
     private final String className;
     private final PrintStream log;
     private final List<TestClassResult.Test> tests = new CopyOnWriteArrayList<>();
@@ -47,7 +52,7 @@ final class ResultRecorder implements TestExecutionListener {
             case FAILED -> Outcome.FAILED;
         };
         if (test.isTest() || outcome != Outcome.PASSED) {
-            add(test, outcome, result.getThrowable().map(String::valueOf).orElse(""));
+            add(test, outcome, result.getThrowable().map(ResultRecorder::reason).orElse(""));
             result.getThrowable().ifPresent(thrown -> thrown.printStackTrace(log));
         }
     }
@@ -55,6 +60,14 @@ final class ResultRecorder implements TestExecutionListener {
     @Override
     public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
         log.println(entry.getKeyValuePairs());
+    }
+
+    /** Returns an exception with its causes and suppressed exceptions, but without the stack frames. */
+    private static String reason(Throwable thrown) {
+        var trace = new StringWriter();
+        thrown.printStackTrace(new PrintWriter(trace));
+        String heading = thrown.toString(); // may contain a thread dump, whose frames are kept
+        return heading + FRAME.matcher(trace.toString().replace(heading, "")).replaceAll("");
     }
 
     private void add(TestIdentifier test, Outcome outcome, String reason) {
