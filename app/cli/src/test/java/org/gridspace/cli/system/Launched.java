@@ -278,6 +278,7 @@ public final class Launched implements AutoCloseable {
         List<ProcessHandle> all = descendants();
         process.destroyForcibly();
         all.forEach(ProcessHandle::destroyForcibly);
+        process.onExit().join(); // until then, it may still write to a folder that the test deletes
     }
 
     private void read(InputStream from, List<String> lines) {

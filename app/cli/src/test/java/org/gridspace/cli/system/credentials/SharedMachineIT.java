@@ -80,7 +80,8 @@ class SharedMachineIT {
     @TempDir
     private Path folder;
 
-    private List<String> machine;
+    /** The ID of the process that holds the namespace, or 0 until the namespace exists. */
+    private long holder;
 
     @BeforeEach
     void createMachine() throws Exception {
@@ -98,21 +99,41 @@ class SharedMachineIT {
                 """.formatted(folder, OWNER, NEIGHBOUR));
         started.add(namespace);
         namespace.awaitReady();
-        machine = List.of(
-                "nsenter",
-                "--net",
-                "--mount",
-                "--target",
-                Long.toString(namespace.process().pid()));
+        holder = namespace.process().pid();
     }
 
     @AfterEach
     void stop() {
-        started.forEach(Launched::close);
+        try {
+            await().until(() -> {
+                List<ProcessHandle> running =
+                        ProcessHandle.allProcesses().filter(this::isOnMachine).toList();
+                for (ProcessHandle process : running) {
+                    List<ProcessHandle> descendants = process.descendants().toList(); // sandboxes have other namespaces
+                    process.destroyForcibly();
+                    descendants.forEach(ProcessHandle::destroyForcibly);
+                }
+                return running.isEmpty();
+            });
+        } finally {
+            started.forEach(Launched::close);
+        }
+    }
+
+    /** Returns whether a process runs in the machine, even if it is detached. Excludes the one that holds the namespace. */
+    private boolean isOnMachine(ProcessHandle process) {
+        try {
+            return holder != 0
+                    && process.pid() != holder
+                    && Files.isSameFile(
+                            Path.of("/proc/" + process.pid() + "/ns/net"), Path.of("/proc/" + holder + "/ns/net"));
+        } catch (IOException exited) {
+            return false;
+        }
     }
 
     private Launched as(int user, String script) {
-        var prefix = new ArrayList<>(machine);
+        var prefix = new ArrayList<>(List.of("nsenter", "--net", "--mount", "--target", Long.toString(holder)));
         Path home = folder.resolve("home" + user);
         prefix.addAll(List.of(
                 "setpriv",
@@ -140,7 +161,7 @@ class SharedMachineIT {
     private List<String[]> sockets(String... tables) throws IOException {
         var rows = new ArrayList<String[]>();
         for (String table : tables) {
-            Files.readAllLines(Path.of("/proc", machine.get(machine.size() - 1), "net", table)).stream()
+            Files.readAllLines(Path.of("/proc", Long.toString(holder), "net", table)).stream()
                     .skip(1)
                     .forEach(row -> rows.add(row.strip().split(" +")));
         }
@@ -246,6 +267,7 @@ class SharedMachineIT {
         tracker.awaitReady();
         space.awaitReady();
         open.awaitReady();
+        as(OWNER, "exec gridspace logs --follow Sum.java").awaitOut("sum 110");
 
         assertThat(outputOf(as(NEIGHBOUR, "find ../home" + OWNER + " -type f -readable ! -path '*/.cache/*' || true")))
                 .isEmpty();
