@@ -4,9 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -130,8 +131,8 @@ public final class RunWriter {
         synchronized (this) {
             isSyncDue = false;
         }
-        try (var file = new RandomAccessFile(run.resolve(ResultLog.FILE).toFile(), "rw")) {
-            file.getFD().sync();
+        try (FileChannel file = FileChannel.open(run.resolve(ResultLog.FILE), StandardOpenOption.WRITE)) {
+            file.force(true);
         } catch (IOException e) {
             fail(e);
         }
