@@ -80,60 +80,50 @@ class SharedMachineIT {
     @TempDir
     private Path folder;
 
-    /** The ID of the process that holds the namespace, or 0 until the namespace exists. */
-    private long holder;
+    private Launched namespace;
+    private List<String> machine;
 
     @BeforeEach
     void createMachine() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can act as two users");
         Unpacked.into(folder);
         Files.writeString(folder.resolve("Sum.java"), PROGRAM);
-        Launched namespace =
-                Launched.shell(List.of("unshare", "--net", "--mount"), """
+        namespace = Launched.shell(
+                List.of("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"),
+                """
                 set -e
                 cd %s
                 ip link set lo up
                 for user in %d %d; do install -d -m 755 -o $user home$user; done
                 echo READY machine
-                exec cat
+                cat; exit # the shell stays, to reap orphans
                 """.formatted(folder, OWNER, NEIGHBOUR));
         started.add(namespace);
         namespace.awaitReady();
-        holder = namespace.process().pid();
+        machine = List.of(
+                "nsenter",
+                "--net",
+                "--mount",
+                "--pid",
+                "--target",
+                Long.toString(
+                        namespace.process().children().findFirst().orElseThrow().pid()));
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws Exception {
         try {
-            await().until(() -> {
-                List<ProcessHandle> running =
-                        ProcessHandle.allProcesses().filter(this::isOnMachine).toList();
-                for (ProcessHandle process : running) {
-                    List<ProcessHandle> descendants = process.descendants().toList(); // sandboxes have other namespaces
-                    process.destroyForcibly();
-                    descendants.forEach(ProcessHandle::destroyForcibly);
-                }
-                return running.isEmpty();
-            });
+            if (namespace != null) { // its end kills all processes in it, including detached ones
+                namespace.process().getOutputStream().close();
+                namespace.awaitExit(Launched.LONGEST);
+            }
         } finally {
             started.forEach(Launched::close);
         }
     }
 
-    /** Returns whether a process runs in the machine, even if it is detached. Excludes the one that holds the namespace. */
-    private boolean isOnMachine(ProcessHandle process) {
-        try {
-            return holder != 0
-                    && process.pid() != holder
-                    && Files.isSameFile(
-                            Path.of("/proc/" + process.pid() + "/ns/net"), Path.of("/proc/" + holder + "/ns/net"));
-        } catch (IOException exited) {
-            return false;
-        }
-    }
-
     private Launched as(int user, String script) {
-        var prefix = new ArrayList<>(List.of("nsenter", "--net", "--mount", "--target", Long.toString(holder)));
+        var prefix = new ArrayList<>(machine);
         Path home = folder.resolve("home" + user);
         prefix.addAll(List.of(
                 "setpriv",
@@ -161,7 +151,7 @@ class SharedMachineIT {
     private List<String[]> sockets(String... tables) throws IOException {
         var rows = new ArrayList<String[]>();
         for (String table : tables) {
-            Files.readAllLines(Path.of("/proc", Long.toString(holder), "net", table)).stream()
+            Files.readAllLines(Path.of("/proc", machine.get(machine.size() - 1), "net", table)).stream()
                     .skip(1)
                     .forEach(row -> rows.add(row.strip().split(" +")));
         }
@@ -267,7 +257,7 @@ class SharedMachineIT {
         tracker.awaitReady();
         space.awaitReady();
         open.awaitReady();
-        as(OWNER, "exec gridspace logs --follow Sum.java").awaitOut("sum 110");
+        assertThat(outputOf(as(OWNER, "exec gridspace logs --follow Sum.java"))).contains("sum 110");
 
         assertThat(outputOf(as(NEIGHBOUR, "find ../home" + OWNER + " -type f -readable ! -path '*/.cache/*' || true")))
                 .isEmpty();
