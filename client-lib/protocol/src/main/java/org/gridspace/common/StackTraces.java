@@ -2,13 +2,8 @@ package org.gridspace.common;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +17,11 @@ public final class StackTraces {
             Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\r\\n\\t]]|\\r(?!\\n)");
 
     private static final int MAX_CAUSES = 32;
-    /** The limit on the causes and suppressed exceptions of an exception that is safe to print. */
-    private static final int MAX_NESTED = 10_000;
+    /**
+     * The limit on the causes of an exception that is safe to print, including the causes of its suppressed exceptions. Printing is
+     * recursive, so causes that are created on demand get ever deeper stack traces, and become ever slower.
+     */
+    private static final int MAX_PRINTED_CAUSES = 1_000;
 
     private StackTraces() {}
 
@@ -39,39 +37,27 @@ public final class StackTraces {
     /** Returns null if an exception is safe to print, and otherwise as much of its stack trace as there is, uncleaned. */
     @SuppressWarnings("checkstyle:IllegalCatch") // it may override its methods, or be malformed
     public static @Nullable String ifUnsafe(Throwable thrown) {
-        var trace = new StringWriter() {
-            @Override
-            public void write(String text, int from, int length) {
-                super.write(text, from, Math.min(length, MAX_LENGTH));
-                if (getBuffer().length() >= MAX_LENGTH) {
-                    throw new IllegalStateException("the stack trace is too long");
-                }
-            }
-        };
+        var trace = new BoundedTrace();
         try {
-            if (hasTooManyNested(thrown)) {
-                return summary(thrown);
-            }
             thrown.printStackTrace(new PrintWriter(trace));
             return TERMINAL_CONTROL.matcher(trace.getBuffer()).find() ? trace.toString() : null;
         } catch (RuntimeException | StackOverflowError e) {
-            return trace.toString();
+            return trace.causes > MAX_PRINTED_CAUSES ? summary(thrown) : trace.toString();
         }
     }
 
-    /** Counts without recursion. While they are printed, causes that are created on demand get ever deeper stack traces. */
-    private static boolean hasTooManyNested(Throwable thrown) {
-        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        Deque<Throwable> open = new ArrayDeque<>(List.of(thrown));
-        while (!open.isEmpty()) {
-            for (Throwable each = open.remove(); each != null && seen.add(each); each = each.getCause()) {
-                Collections.addAll(open, each.getSuppressed());
-                if (seen.size() + open.size() > MAX_NESTED) {
-                    return true;
-                }
+    /** Collects a stack trace, of which each line is one write. Throws an exception to end a trace that exceeds a limit. */
+    private static final class BoundedTrace extends StringWriter {
+        private int causes;
+
+        @Override
+        public void write(String text, int from, int length) {
+            super.write(text, from, Math.min(length, MAX_LENGTH));
+            causes += text.stripLeading().startsWith("Caused by: ") ? 1 : 0;
+            if (getBuffer().length() >= MAX_LENGTH || causes > MAX_PRINTED_CAUSES) {
+                throw new IllegalStateException("the stack trace is too long");
             }
         }
-        return false;
     }
 
     /**

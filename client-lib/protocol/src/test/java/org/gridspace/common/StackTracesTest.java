@@ -2,6 +2,8 @@ package org.gridspace.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests exceptions with unusual chains of causes. */
@@ -35,6 +37,21 @@ class StackTracesTest {
         }
 
         assertThat(StackTraces.ifUnsafe(outer)).isNull();
+    }
+
+    @Test
+    void ifUnsafe_safeException_asksForItsCauseOnce() {
+        var calls = new AtomicInteger();
+        var counting = new IllegalStateException() {
+            @Override
+            public synchronized @Nullable Throwable getCause() {
+                calls.incrementAndGet();
+                return null;
+            }
+        };
+
+        assertThat(StackTraces.ifUnsafe(counting)).isNull();
+        assertThat(calls).hasValue(1);
     }
 
     @Test

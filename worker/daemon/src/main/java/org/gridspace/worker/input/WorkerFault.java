@@ -2,6 +2,7 @@ package org.gridspace.worker.input;
 
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import org.gridspace.common.StackTraces;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +11,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkerFault extends IOException {
     private static final long serialVersionUID = 1L;
-
-    private static final int MAX_CAUSE_DEPTH = 10;
 
     private final transient @Nullable BooleanSupplier check;
 
@@ -28,14 +27,12 @@ public final class WorkerFault extends IOException {
 
     /** Returns the fault that has caused a failure in the worker's process, or null if the job has caused it. */
     public static @Nullable WorkerFault in(Throwable failure) {
-        Throwable cause = failure;
-        for (int depth = 0; cause != null && depth < MAX_CAUSE_DEPTH; depth++) {
+        for (Throwable cause : StackTraces.causes(failure)) {
             if (cause instanceof WorkerFault fault) {
                 return fault;
             } else if (cause instanceof OutOfMemoryError) {
                 return new WorkerFault("the worker's process has run out of memory", cause);
             }
-            cause = cause.getCause();
         }
         return null;
     }
