@@ -222,7 +222,7 @@ final class FilePermissionValidator {
         for (String named : Arrays.asList(
                 System.getProperty("gridspace.keys"),
                 System.getenv("GRIDSPACE_KEYS"),
-                System.getenv("GRIDSPACE_DIR"))) {
+                System.getenv(UserFolder.VARIABLE))) {
             if (named != null && !named.isEmpty() && !named.equals("none")) {
                 own.add(Path.of(named));
             }

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Locates the user's home directory and the directories in which Gridspace stores data and caches. */
 public final class UserFolder {
+    /** The environment variable that names the directory for this user's Gridspace data. */
+    public static final String VARIABLE = "GRIDSPACE_DIR";
+
     private static final String MACHINES = "machines";
 
     private UserFolder() {}
@@ -92,7 +95,7 @@ public final class UserFolder {
         // The policy files of the services use gridspace.home for the installation, so the launcher then sets the first
         // property.
         String configuredPath = System.getProperty(
-                "gridspace.directory", System.getProperty("gridspace.home", System.getenv("GRIDSPACE_DIR")));
+                "gridspace.directory", System.getProperty("gridspace.home", System.getenv(VARIABLE)));
         return configuredPath == null || configuredPath.isEmpty() ? null : configuredPath;
     }
 

@@ -43,7 +43,7 @@ public final class MachineChecks {
     public static void run(
             Path policy, Function<Path, Node.Settings> settings, Duration timeout, Consumer<Finding> report) {
         report.accept(java());
-        report.accept(disk(UserFolder.gridspaceDirectory(), "set GRIDSPACE_DIR"));
+        report.accept(disk(UserFolder.gridspaceDirectory(), "set " + UserFolder.VARIABLE));
         report.accept(disk(UserFolder.cache(), "set XDG_CACHE_HOME"));
         report.accept(disk(Path.of(System.getProperty("java.io.tmpdir")), "set the property java.io.tmpdir"));
         report.accept(address());

@@ -36,7 +36,7 @@ final class AdditionalGridProcess implements AutoCloseable {
         var builder = new ProcessBuilder(words);
         // The properties take precedence. The variables keep a task policy from granting this node's own folders.
         builder.environment()
-                .put("GRIDSPACE_DIR", UserFolder.gridspaceDirectory().toString());
+                .put(UserFolder.VARIABLE, UserFolder.gridspaceDirectory().toString());
         builder.environment()
                 .compute(
                         ProcessCredentials.VARIABLE,

@@ -85,7 +85,7 @@ public record NodeFiles(Path home) {
         throw new CommandFailedException(
                 ExitCode.TAKEN,
                 "a node is already running in " + home + ExclusiveFileLock.describeOwner(file)
-                        + "; to run another one, set GRIDSPACE_DIR to a different directory");
+                        + "; to run another one, set " + UserFolder.VARIABLE + " to a different directory");
     }
 
     /** Returns the saved pause and limit overrides. */
