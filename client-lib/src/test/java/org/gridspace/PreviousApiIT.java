@@ -84,6 +84,7 @@ class PreviousApiIT {
                 .extracting(JApiClass::getFullyQualifiedName)
                 .contains("org.gridspace.task.sync.GridMap", "org.gridspace.task.heap.SharedMemory")
                 .hasSizeGreaterThan(150);
+        assertThat(releasedTypes()).contains("org.gridspace.client.Claim", "org.gridspace.client.EntryConsumer");
         List<JApiClass> broken = incompatible(compared);
         assertThat(broken).withFailMessage(() -> report(broken)).isEmpty();
     }

@@ -33,6 +33,9 @@ public final class Goods {
     /** An entry for the typed API. */
     public record Bill(String customer, int amount, State state) {}
 
+    /** An entry that is claimed, delayed or dead. */
+    public record Order(String name) {}
+
     /** An entry with a kind and a number. */
     public static class Item implements Entry {
         private static final long serialVersionUID = 1L;

@@ -222,7 +222,7 @@ class SecuredSessionTest {
     }
 
     @Test
-    void memberOfThePreviousRelease_discoversAndChecksTheTracker() throws Exception {
+    void memberOfTheLevel3Release_discoversAndChecksTheTracker() throws Exception {
         Identity old = member("old", Role.WORKER);
         var locator = new LookupLocator(place.host(), place.port(), GridSockets.toServers(old));
         assertThat(locator.getRegistrar().getServiceID()).isNotNull();

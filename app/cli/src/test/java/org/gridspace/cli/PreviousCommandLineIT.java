@@ -18,8 +18,9 @@ class PreviousCommandLineIT {
     @Test
     void commandsAndOptions_areStillThere() throws Exception {
         try (URLClassLoader release = PreviousRelease.classes()) {
-            Set<String> previous = words(release.loadClass("org.gridspace.console.Gridspace"));
-            assertThat(previous).contains("gridspace space --data", "gridspace verify processes --faults");
+            Set<String> previous = words(release.loadClass("org.gridspace.cli.GridspaceCommand"));
+            assertThat(previous)
+                    .contains("gridspace space --data", "gridspace verify processes --faults", "gridspace consume");
             assertThat(words(GridspaceCommand.class)).containsAll(previous);
         }
     }

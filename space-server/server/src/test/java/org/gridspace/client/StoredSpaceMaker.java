@@ -59,15 +59,21 @@ public final class StoredSpaceMaker {
         start("space", "stored", "--data", folder.resolve("data").toString(), "--tracker", place);
         Process host = processes.get(1);
         Grid grid = Grid.connect(tracker + "/stored");
+        if (has(TypedSpace.class, "claim")) {
+            StoredClaims.create(grid.typedSpace()); // first, so that a snapshot contains them
+        }
         fill(grid);
-        if (Stream.of(Grid.class.getMethods())
-                .anyMatch(method -> method.getName().equals("handle"))) {
+        if (has(Grid.class, "handle")) {
             run(Sharing.class.getName(), tracker + "/stored").waitFor(); // the first release lacks sharing and backups
             run(PRODUCT, "backup", "stored", folder.resolve("backup").toString(), "--tracker", place)
                     .waitFor();
         }
         useMeanwhile(grid, grid.space());
         host.destroyForcibly().waitFor(); // kill -9
+    }
+
+    private static boolean has(Class<?> type, String method) {
+        return Stream.of(type.getMethods()).anyMatch(each -> each.getName().equals(method));
     }
 
     /** Starts a command in a new process and returns the words of its first line of output. */

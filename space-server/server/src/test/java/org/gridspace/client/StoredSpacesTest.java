@@ -46,6 +46,9 @@ class StoredSpacesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     /** The first release, which has no shared objects. */
     private static final String FIRST_RELEASE = "cc73fb3";
+    /** The releases before feature level 6. */
+    private static final List<String> WITHOUT_CLAIMS =
+            List.of(FIRST_RELEASE, "f6e3296b", "95a6a2da", "f395b423", "b8e9f51d", "31b1f00d");
 
     @TempDir
     private Path folder;
@@ -82,7 +85,9 @@ class StoredSpacesTest {
                 "b8e9f51d-log",
                 "b8e9f51d-snapshot",
                 "31b1f00d-log",
-                "31b1f00d-snapshot"
+                "31b1f00d-snapshot",
+                "96e9383a-log",
+                "96e9383a-snapshot"
             })
     void directoryOfAKilledHost_opensWhole_alsoAfterTheNextHostWasKilled(String name) throws Exception {
         unpack(name);
@@ -97,10 +102,18 @@ class StoredSpacesTest {
         Files.move(killed, data);
         try (SpaceHost host = open(data)) {
             var space = new RemoteSpace(host.address());
+            if (hasClaims(name)) {
+                StoredClaims.requireOpenClaimAndAbortIt(space);
+                StoredClaims.requireEntries(space);
+            }
             requireInUse(space, !name.startsWith(FIRST_RELEASE));
             requireGoods(space);
             space.client().close();
         }
+    }
+
+    private static boolean hasClaims(String name) {
+        return WITHOUT_CLAIMS.stream().noneMatch(name::startsWith);
     }
 
     private static boolean hasRisen(Path data) throws IOException {
@@ -119,7 +132,9 @@ class StoredSpacesTest {
         "b8e9f51d-snapshot, data",
         "b8e9f51d-log, backup",
         "31b1f00d-snapshot, data",
-        "31b1f00d-log, backup"
+        "31b1f00d-log, backup",
+        "96e9383a-snapshot, data",
+        "96e9383a-log, backup"
     })
     void anotherSpace_beginsWithWhatAnEarlierReleaseHasLeft(String name, String source) throws Exception {
         unpack(name);
@@ -128,6 +143,10 @@ class StoredSpacesTest {
         try (SpaceHost host = SpaceHost.start(config, restoring.seed())) {
             var space = new RemoteSpace(host.address());
             requireGoods(space);
+            if (hasClaims(name)) {
+                StoredClaims.requireReturnedClaim(space);
+                StoredClaims.requireEntries(space);
+            }
             space.client().close();
         }
     }
@@ -182,7 +201,7 @@ class StoredSpacesTest {
         }
     }
 
-    private static <A extends Answer> A look(SpaceClient client, Question question, Class<A> answer) throws Exception {
+    static <A extends Answer> A look(SpaceClient client, Question question, Class<A> answer) throws Exception {
         return client.onlooker().look(question, answer).get(PATIENCE.toSeconds(), SECONDS);
     }
 

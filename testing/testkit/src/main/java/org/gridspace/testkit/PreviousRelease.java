@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PreviousRelease {
     /** The git commit of the previous release. Update it with each new release. */
-    public static final String COMMIT = "31b1f00d0dcd3c2b4ae5d2dcd27eef015d163bba";
+    public static final String COMMIT = "96e9383a39c333510e39489936d162cea4dc84ed";
 
     private static final Path DIST = Path.of("app", "cli", "target", "dist");
     private static final int SHOWN_LINES = 25;

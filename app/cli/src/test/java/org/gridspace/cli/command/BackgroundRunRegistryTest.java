@@ -109,7 +109,7 @@ class BackgroundRunRegistryTest {
     }
 
     @Test
-    void tracker_recordedByThePreviousRelease_isUsedWithoutHidingLocalGrids() throws Exception {
+    void tracker_recordedByTheLevel5Release_isUsedWithoutHidingLocalGrids() throws Exception {
         BackgroundRunRegistry.Run run = begun().of(ID).orElseThrow();
         assertThat(run.tracker()).isEmpty();
         Files.writeString(run.output().resolveSibling(ID + ".tracker"), "127.0.0.1:4999");

@@ -14,9 +14,11 @@ import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.IdempotentCommand;
+import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.log.CommandCodec;
 import org.gridspace.testkit.PreviousRelease;
+import org.gridspace.wire.ClaimRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -34,9 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(1_800) // the first test that needs the previous release has to build it
 class PreviousReleaseIT {
     private static final long FIRST_SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
-    private static final int RUNS = 24;
+    private static final int RUNS = 30;
+    private static final int CLAIM_RUNS = 12;
     private static final int STEPS = 3_000;
-    private static final int HEAP_RUNS = 40;
+    private static final int HEAP_RUNS = 50;
     private static final int BETWEEN_IMAGES = 500;
     private static final EngineLimits TIGHT = new EngineLimits(50, 3, 5, 6, 4, 3, 1_300, 12, 400, 4, 300, 3, 300);
 
@@ -53,7 +56,7 @@ class PreviousReleaseIT {
     }
 
     /** The highest feature level that the previous release supports. */
-    private static final int ITS_LEVEL = 5;
+    private static final int ITS_LEVEL = 6;
 
     /** A current and a previous engine that receive the same commands. */
     private final class Pair {
@@ -61,6 +64,7 @@ class PreviousReleaseIT {
         private final SpaceEngine present;
         private final PreviousEngine previous;
         private int commands;
+        private int releases;
 
         Pair(String name, long hashSeed, EngineLimits limits) {
             this.name = name;
@@ -83,13 +87,7 @@ class PreviousReleaseIT {
          * format of feature level 2.
          */
         private byte[] encode(Command command) {
-            try {
-                byte[] bytes = CommandCodec.encode(command, present.level());
-                CommandCodec.decode(bytes);
-                return bytes;
-            } catch (IllegalArgumentException | MalformedBytesException noMessage) {
-                return CommandCodec.encode(command, 2);
-            }
+            return CommandCodec.encode(command, hasEncoding(command, present.level()) ? present.level() : 2);
         }
 
         void compareImages() {
@@ -99,30 +97,64 @@ class PreviousReleaseIT {
         }
     }
 
+    private static boolean hasEncoding(Command command, int level) {
+        try {
+            CommandCodec.decode(CommandCodec.encode(command, level));
+            return true;
+        } catch (IllegalArgumentException | MalformedBytesException noMessage) {
+            return false;
+        }
+    }
+
     @Test
     void randomCommands_haveTheOutcomesOfThePreviousRelease() {
         for (int run = 0; run < RUNS; run++) {
-            long seed = FIRST_SEED + run;
-            EngineLimits limits = run % 3 == 2 ? TIGHT : EngineLimits.DEFAULT;
-            var pair = new Pair("seed " + seed, seed, limits);
-            var reference = new ReferenceSpace(limits);
-            boolean hasVersions = run % 2 == 1;
-            List<EntryType> types = hasVersions ? CommandSource.VERSIONS : CommandSource.TYPES;
-            var source = new CommandSource(new Random(seed), reference, types, hasVersions ? 50 : 0);
-            BiConsumer<Command, Long> both = (command, moment) -> {
-                reference.apply(command, moment, (request, outcome) -> {});
-                pair.apply(command, moment);
-            };
-            types.forEach(type -> both.accept(new IdempotentCommand.DefineType(type), 0L));
-            for (int step = 0; step < STEPS; step++) {
-                if (step == (hasVersions ? 0 : STEPS / 2)) {
-                    both.accept(new ServiceCommand.RaiseLevel(raisedLevel(run / 6)), source.moment());
-                }
-                long moment = source.moment();
-                both.accept(source.next(), moment);
-            }
-            pair.compareImages();
+            compareRandomCommands(run, raisedLevel(run / 6), run % 2 == 1 ? 0 : STEPS / 2);
         }
+    }
+
+    @Test
+    void claims_areThoseOfThePreviousRelease() {
+        int releases = 0;
+        for (int run = RUNS; run < RUNS + CLAIM_RUNS; run++) {
+            releases += compareRandomCommands(run, ITS_LEVEL, 0).releases;
+        }
+        assertThat(releases).as("claims that were released").isGreaterThan(200);
+    }
+
+    /** Applies random commands to a new pair of engines, and raises their feature level at the given step. */
+    private Pair compareRandomCommands(int run, int level, int raisingStep) {
+        long seed = FIRST_SEED + run;
+        EngineLimits limits = run % 3 == 2 ? TIGHT : EngineLimits.DEFAULT;
+        var pair = new Pair("seed " + seed, seed, limits);
+        var reference = new ReferenceSpace(limits);
+        boolean hasVersions = run % 2 == 1;
+        List<EntryType> types = hasVersions ? CommandSource.VERSIONS : CommandSource.TYPES;
+        var source = new CommandSource(new Random(seed), reference, types, hasVersions ? 50 : 0);
+        BiConsumer<Command, Long> both = (command, moment) -> {
+            if (command instanceof Command.OfSession newer
+                    && newer.request().since() > 2
+                    && !hasEncoding(command, level)) {
+                return; // no log can contain it, because it has no format of feature level 2 either
+            }
+            Outcome outcome = reference.apply(command, moment, (request, completed) -> {});
+            pair.apply(command, moment);
+            if (command instanceof Command.OfSession asked
+                    && asked.request() instanceof ClaimRequest.Release
+                    && outcome instanceof Outcome.Done) {
+                pair.releases++;
+            }
+        };
+        types.forEach(type -> both.accept(new IdempotentCommand.DefineType(type), 0L));
+        for (int step = 0; step < STEPS; step++) {
+            if (step == raisingStep) {
+                both.accept(new ServiceCommand.RaiseLevel(level), source.moment());
+            }
+            long moment = source.moment();
+            both.accept(source.next(), moment);
+        }
+        pair.compareImages();
+        return pair;
     }
 
     @Test
@@ -175,7 +207,7 @@ class PreviousReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, ITS_LEVEL})
+    @ValueSource(ints = {1, 2, 3, 4, 5, ITS_LEVEL})
     void everythingThatAnImageCanHold_isTheSame(int level) {
         var pair = new Pair("rich state", 7, EngineLimits.DEFAULT);
         long now = 1_000;
@@ -183,6 +215,18 @@ class PreviousReleaseIT {
             pair.apply(command, now++);
         }
         pair.apply(new ServiceCommand.RaiseLevel(level), now);
+        pair.compareImages();
+    }
+
+    @Test
+    void imageWithClaimedDelayedAndDeadEntries_isTheSame() {
+        var pair = new Pair("rich state with claims", 7, EngineLimits.DEFAULT);
+        long now = 1_000;
+        for (List<Command> commands : List.of(RichState.commands(), RichState.claimCommands())) {
+            for (Command command : commands) {
+                pair.apply(command, now++);
+            }
+        }
         pair.compareImages();
     }
 }

@@ -57,12 +57,17 @@ final class RichState {
 
     /** Returns an engine that also has a claimed, a delayed, a failed and a dead entry, and a blocked claim. */
     static SpaceEngine engineWithClaims(long hashSeed) {
+        SpaceEngine engine = engine(hashSeed);
+        claimCommands().forEach(command -> engine.apply(command, engine.nowMillis() + 1, (request, outcome) -> {}));
+        return engine;
+    }
+
+    /** Returns the commands that {@link #engineWithClaims} applies after {@link #commands}. */
+    static List<Command> claimCommands() {
         var rich = new RichState();
         rich.sequence = 500;
         rich.claims();
-        SpaceEngine engine = engine(hashSeed);
-        rich.commands.forEach(command -> engine.apply(command, engine.nowMillis() + 1, (request, outcome) -> {}));
-        return engine;
+        return rich.commands;
     }
 
     private void claims() {

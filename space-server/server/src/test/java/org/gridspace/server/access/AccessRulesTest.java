@@ -105,7 +105,7 @@ class AccessRulesTest {
         "999999999999999g, 999999999999999g, 1152921504606846976",
         "99999999999999999999, 1073741824g, 1152921504606846976"
     })
-    void parse_size_isStoredInAFormThatThePreviousReleaseAccepts(String written, String stored, long bytes) {
+    void parse_size_isStoredInAFormThatEarlierReleasesAccept(String written, String stored, long bytes) {
         AccessRules rules = AccessRules.parse("ada read bytes=" + written + " * # not bytes=2.5g");
 
         assertThat(rules.text()).isEqualTo("ada read bytes=" + stored + " * # not bytes=2.5g\n");

@@ -108,7 +108,7 @@ class LargeValueRightsTest extends JobScenario {
     }
 
     @Test
-    void dropResult_fromThePreviousRelease_deletesThatOfALenderOrOfTheOwnersWorker() throws Exception {
+    void dropResult_fromAnEarlierRelease_deletesThatOfALenderOrOfTheOwnersWorker() throws Exception {
         submitAndLease(open(Role.LENDER), task(job, 1));
         BlobReference lent = store(piecesOf("lender", Role.LENDER), "result");
         Pieces user = piecesOf("user", Role.USER);

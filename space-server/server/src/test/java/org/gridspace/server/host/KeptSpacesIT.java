@@ -41,21 +41,21 @@ class KeptSpacesIT {
 
     @Test
     void previousRelease_inADirectoryAtItsNewestLevel_findsTheSpace() throws Exception {
-        UUID id = spaceAtLevel(5);
+        UUID id = spaceAtLevel(6);
 
         assertThat(openWithPreviousRelease()).contains(id.toString());
     }
 
     @Test
     void previousRelease_inADirectoryWhoseSpaceHasRisen_saysWhatItNeeds() throws Exception {
-        UUID id = spaceAtLevel(6);
+        UUID id = spaceAtLevel(7);
         String before = Files.readString(directory.resolve("spaces"));
 
         assertThatThrownBy(this::openWithPreviousRelease)
                 .isInstanceOf(InvocationTargetException.class)
                 .cause()
-                .hasMessage(directory + ": space " + id + " in this directory requires feature level 6, but this"
-                        + " release of Gridspace supports levels 1 to 5. Nothing was changed; use a newer release");
+                .hasMessage(directory + ": space " + id + " in this directory requires feature level 7, but this"
+                        + " release of Gridspace supports levels 1 to 6. Nothing was changed; use a newer release");
         assertThat(directory.resolve("spaces")).hasContent(before);
     }
 }

@@ -165,8 +165,8 @@ class TaskFileIT {
             assertThat(result).containsExactly(true, checksumOf(file), file);
             assertThat(((GridFile) result.get(2)).path()).isEqualTo(file.path());
             assertThat(isCarried(pool, newFile(folder, 1)))
-                    .as("the worker has refused the task's file")
-                    .isFalse();
+                    .as("the worker has accepted the task's file")
+                    .isTrue();
             assertThat(submitSum(pool, 1).get()).isEqualTo(sum(1));
         }
     }
