@@ -56,6 +56,12 @@ public sealed interface Question {
     /** Asks how the entries of each type are being consumed. Result: {@link Answer.Queues}. */
     record Queues() implements Question {}
 
+    /** Asks who else consumes the class of a type, in any version. Needs the right {@code take}. Result: {@link Answer.Consumption}. */
+    record Consumption(int type) implements Question {
+        /** The first protocol version with this query. */
+        public static final int SINCE_VERSION = 7;
+    }
+
     /** Groups the next dead entries of exactly one type by reason. Result: {@link Answer.Dead}. */
     record Dead(int type, long after) implements Question {}
 

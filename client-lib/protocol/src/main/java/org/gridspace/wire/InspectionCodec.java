@@ -44,6 +44,8 @@ final class InspectionCodec {
                 || question instanceof Question.Dead
                 || question instanceof Question.History) {
             return ClaimRequest.SINCE;
+        } else if (question instanceof Question.Consumption) {
+            return Question.Consumption.SINCE_VERSION;
         }
         return question instanceof Question.Time ? Question.Time.SINCE_VERSION : 2;
     }
@@ -90,6 +92,9 @@ final class InspectionCodec {
             out.u8(21);
             out.number(dead.type());
             out.number(dead.after());
+        } else if (question instanceof Question.Consumption consumption) {
+            out.u8(22);
+            out.number(consumption.type());
         } else if (question instanceof Question.Heaps) {
             out.u8(11);
         } else if (question instanceof Question.History history) {
@@ -122,6 +127,7 @@ final class InspectionCodec {
             case 10 -> new Question.Locks(in.string(RequestLimits.LOCK_NAME, "lock name"));
             case 20 -> new Question.Queues();
             case 21 -> new Question.Dead(count(in), in.number());
+            case 22 -> new Question.Consumption(count(in));
             case 11 -> new Question.Heaps();
             case 12 -> new Question.Time();
             case 13 -> new Question.History(filter(in), in.number(), in.number(), flag(in));
@@ -172,6 +178,9 @@ final class InspectionCodec {
         } else if (answer instanceof Answer.Dead dead) {
             out.u8(encoding + 21);
             QueueCodec.write(dead, out);
+        } else if (answer instanceof Answer.Consumption consumption) {
+            out.u8(encoding + 22);
+            QueueCodec.write(consumption, out);
         } else if (answer instanceof Answer.Heaps heaps) {
             out.u8(encoding + 10);
             out.number(heaps.count());
@@ -205,6 +214,7 @@ final class InspectionCodec {
             case 9 -> new Answer.Locks(list(in, InspectionCodec::lock), flag(in));
             case 20 -> QueueCodec.readQueues(in);
             case 21 -> QueueCodec.readDead(in);
+            case 22 -> QueueCodec.readConsumption(in);
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
             case 11 -> new Answer.Time(in.number());
             case 12 -> StoryCodec.read(in);

@@ -27,6 +27,19 @@ final class QueueCodec {
         return new Answer.Dead(InspectionCodec.list(in, QueueCodec::group), in.number(), in.flag());
     }
 
+    static void write(Answer.Consumption consumption, WireWriter out) {
+        out.number(consumption.commitAgeMillis());
+        out.number(consumption.retryCommitAgeMillis());
+        out.number(consumption.consumers());
+        out.number(consumption.ready());
+        out.number(consumption.held());
+    }
+
+    static Answer.Consumption readConsumption(WireReader in) throws WireFormatException {
+        return new Answer.Consumption(
+                in.number(), in.number(), in.number(Integer.MAX_VALUE, "consumers"), in.number(), in.number());
+    }
+
     private static void group(Answer.DeadGroup group, WireWriter out) {
         out.string(group.reason());
         InspectionCodec.list(group.entries(), (entry, to) -> to.number(entry), out);

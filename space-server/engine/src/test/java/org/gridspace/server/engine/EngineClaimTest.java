@@ -101,6 +101,19 @@ class EngineClaimTest extends EngineScenario {
     }
 
     @Test
+    void claim_ofAnEntryThatHasFailed_hasTheStartOfTheReasonFromLevel7() {
+        write(base, "a", "b");
+        release(claimOne(), Kind.FAILED_WITH_DELAY, 0, "x".repeat(79) + "\uD83D\uDE00 and more");
+        AttemptedEntry before = claimOne();
+        ask(n -> new Request.Abort(n, before.transaction()));
+
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.REASONS_IN_CLAIMS));
+
+        assertThat(before.reason()).isEmpty();
+        assertThat(claimOne().reason()).isEqualTo("x".repeat(79));
+    }
+
+    @Test
     void entry_thatKeepsFailing_isDelayedThenDeadUntilRevived() {
         write(base, "a", "b");
         release(claimOne(), Kind.FAILED, 0);

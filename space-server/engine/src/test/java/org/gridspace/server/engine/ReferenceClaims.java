@@ -90,7 +90,8 @@ final class ReferenceClaims {
             deal.retry = claim.retry();
             space.take(next, deal, wait.client);
             items.add(next);
-            claimed.add(new AttemptedEntry(ReferenceTemplates.found(next), deal.id, next.failures, ""));
+            String reason = space.takes.level() < 7 || next.failures == 0 ? "" : AttemptedEntry.startOf(next.reason);
+            claimed.add(new AttemptedEntry(ReferenceTemplates.found(next), deal.id, next.failures, reason));
         }
         return claimed.isEmpty() ? null : kept(wait.client, claim, new Outcome.Attempted(claimed));
     }

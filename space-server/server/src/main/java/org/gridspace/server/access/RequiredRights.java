@@ -111,6 +111,8 @@ public final class RequiredRights {
             return register.kind() == EventKind.WRITTEN ? Set.of(Right.NOTIFY) : EnumSet.of(Right.NOTIFY, Right.READ);
         } else if (request instanceof Request.Ask ask && ask.question() instanceof Question.Time) {
             return NONE;
+        } else if (request instanceof Request.Ask ask && ask.question() instanceof Question.Consumption) {
+            return Set.of(Right.TAKE);
         } else if (request instanceof ClaimRequest.Revive revive) {
             return revive.removes() ? Set.of(Right.TAKE) : EnumSet.of(Right.TAKE, Right.WRITE);
         } else if (request instanceof AccessRequest access) {

@@ -18,6 +18,7 @@ package org.gridspace.server.engine.command;
  *   <li>Entries can be claimed, delayed and dead. An enum field matches by the name of its constant. Templates can
  *       order their matches by a field. A blocked request with a range or an order gets the lowest of the entries
  *       that become available together. Named heaps can be kept and removed.
+ *   <li>A claim tells why its entry has last failed. Consumers can ask who else consumes their class.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.
@@ -37,8 +38,11 @@ public final class FeatureLevel {
     /** The first level at which entries can be claimed, delayed and dead, and at which enums match by name. */
     public static final int CONSUMERS = 6;
 
+    /** The first level at which a claim tells why its entry has last failed. */
+    public static final int REASONS_IN_CLAIMS = 7;
+
     /** The newest level that this release supports. */
-    public static final int NEWEST = 6;
+    public static final int NEWEST = 7;
 
     private FeatureLevel() {}
 }

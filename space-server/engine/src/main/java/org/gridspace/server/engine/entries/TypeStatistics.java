@@ -22,6 +22,8 @@ public final class TypeStatistics {
     private long listed;
     private long takenMillis;
     private long refilledMillis;
+    private long committedMillis = -1;
+    private long retryCommittedMillis = -1;
     private final Long2LongLinkedOpenHashMap takers = new Long2LongLinkedOpenHashMap(0);
     private long lastTaker;
     private long askedMillis;
@@ -58,6 +60,22 @@ public final class TypeStatistics {
     /** Returns the time at which each of the latest takers last asked for an entry, by session. */
     public Long2LongMap takers() {
         return takers;
+    }
+
+    /** Records the commit of a claim. {@code isRetry} tells whether its entry had failed before. */
+    public void committed(boolean isRetry, long nowMillis) {
+        committedMillis = nowMillis;
+        retryCommittedMillis = isRetry ? nowMillis : retryCommittedMillis;
+    }
+
+    /** Returns the time at which a claim was last committed, or -1. */
+    public long committedMillis() {
+        return committedMillis;
+    }
+
+    /** Like {@link #committedMillis}, for the claims of entries that had failed before. */
+    public long retryCommittedMillis() {
+        return retryCommittedMillis;
     }
 
     /** Returns the time of the last take, or 0. */

@@ -67,6 +67,31 @@ final class QueueInspector {
         return new Answer.Queues(state.context().termSinceMillis(), types);
     }
 
+    /** Covers all versions of the class, because the consumers of two releases of a program share its entries. */
+    Answer consumption(Question.Consumption question) {
+        state.waits().all().forEach(this::addWait);
+        TypeNode asked = state.types().node(question.type());
+        var sessions = new LongOpenHashSet();
+        long committed = -1;
+        long retryCommitted = -1;
+        long ready = 0;
+        long held = 0;
+        for (TypeNode type : state.types().nodes()) {
+            if (asked != null && type.type().className().equals(asked.type().className())) {
+                sessions.addAll(consumers(type));
+                committed = Math.max(committed, type.statistics().committedMillis());
+                retryCommitted = Math.max(retryCommitted, type.statistics().retryCommittedMillis());
+                ready += store.visible().count(type);
+                held += store.held().count(type);
+            }
+        }
+        return new Answer.Consumption(ageOf(committed), ageOf(retryCommitted), sessions.size(), ready, held);
+    }
+
+    private long ageOf(long millis) {
+        return millis < 0 ? Long.MAX_VALUE : Math.max(0, nowMillis - millis);
+    }
+
     Answer dead(Question.Dead question) {
         List<TypeNode> types =
                 Stream.ofNullable(state.types().node(question.type())).toList();

@@ -85,6 +85,8 @@ public final class SpaceInspector {
             return locks(locks.after());
         } else if (question instanceof Question.Queues) {
             return new QueueInspector(state, metadata).queues();
+        } else if (question instanceof Question.Consumption consumption) {
+            return new QueueInspector(state, metadata).consumption(consumption);
         } else if (question instanceof Question.Heaps) {
             return heaps();
         } else if (question instanceof Question.Time) {

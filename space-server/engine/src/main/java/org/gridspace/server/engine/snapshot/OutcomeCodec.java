@@ -9,6 +9,7 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
+import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.TransactionState;
 
 /**
@@ -31,6 +32,7 @@ final class OutcomeCodec {
     private static final int WITHDRAWN = 13;
     private static final int INHERITED = 14;
     private static final int ATTEMPTED = 15;
+    private static final int ATTEMPTED_WITH_REASONS = 16;
 
     private static final int MIN_ENTRY_BYTES = 3;
 
@@ -57,15 +59,20 @@ final class OutcomeCodec {
             return sink;
         }
 
-        /** Only claims have receipts, and their entries have no reasons. */
+        /** Only claims have receipts, and their entries have reasons only from feature level 7. */
         @Override
         public ByteSink attempted(Outcome.Attempted outcome) {
-            sink.u8(ATTEMPTED);
+            boolean hasReasons =
+                    outcome.entries().stream().anyMatch(each -> !each.reason().isEmpty());
+            sink.u8(hasReasons ? ATTEMPTED_WITH_REASONS : ATTEMPTED);
             sink.number(outcome.entries().size());
             for (AttemptedEntry each : outcome.entries()) {
                 entry(each.entry(), sink);
                 sink.number(each.transaction());
                 sink.number(each.failedAttempts());
+                if (hasReasons) {
+                    sink.string(each.reason(), RequestLimits.REASON_CHARS);
+                }
             }
             return sink;
         }
@@ -172,10 +179,14 @@ final class OutcomeCodec {
                 yield new Outcome.Found(entry.entryId(), entry.typeId(), entry.fields(), source.number());
             }
             case FOUND_BATCH -> new Outcome.FoundBatch(entries(source));
-            case ATTEMPTED -> {
+            case ATTEMPTED, ATTEMPTED_WITH_REASONS -> {
                 var claimed = new ArrayList<AttemptedEntry>();
                 for (int left = source.count(MIN_ENTRY_BYTES, "entries"); left > 0; left--) {
-                    claimed.add(new AttemptedEntry(entry(source), source.number(), source.int32("attempts"), ""));
+                    claimed.add(new AttemptedEntry(
+                            entry(source),
+                            source.number(),
+                            source.int32("attempts"),
+                            kind == ATTEMPTED ? "" : source.string(RequestLimits.REASON_CHARS, "reason")));
                 }
                 yield new Outcome.Attempted(List.copyOf(claimed));
             }

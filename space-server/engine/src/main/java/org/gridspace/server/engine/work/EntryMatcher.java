@@ -16,6 +16,7 @@ import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
+import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -428,12 +429,12 @@ public final class EntryMatcher {
     }
 
     private AttemptedEntry claimed(FoundEntry entry) {
-        long id = entry.entryId();
+        AttemptTable.Row row = store.attempts().get(entry.entryId());
         return new AttemptedEntry(
                 entry,
-                Objects.requireNonNull(store.lock(id).taker()).id(),
-                store.attempts().get(id).failedAttempts(),
-                "");
+                Objects.requireNonNull(store.lock(entry.entryId()).taker()).id(),
+                row.failedAttempts(),
+                context.level() < FeatureLevel.REASONS_IN_CLAIMS ? "" : AttemptedEntry.startOf(row.reason()));
     }
 
     private EntryBatch take(

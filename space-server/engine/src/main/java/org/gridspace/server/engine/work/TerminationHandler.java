@@ -21,6 +21,7 @@ import org.gridspace.server.engine.session.SessionTable;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.session.UnconfirmedTakes;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
@@ -152,7 +153,7 @@ public final class TerminationHandler {
     /** Only the expiry of a session counts against its claims. In every other case, its client has ended it on purpose. */
     private void expireSession(Session session) {
         for (Transaction transaction : session.transactions().values()) {
-            failClaim(transaction, "the program that had claimed it has crashed, hung or lost its connection");
+            failClaim(transaction, AttemptedEntry.SESSION_EXPIRED);
         }
         endSession(session, true);
     }
@@ -344,6 +345,11 @@ public final class TerminationHandler {
         for (long id : transaction.taken()) {
             if (store.table().contains(id)) {
                 history.record(Story.Kind.COMMITTED, id, transaction);
+                if (transaction.claim() != null) {
+                    store.typeOf(id)
+                            .statistics()
+                            .committed(store.attempts().get(id).failedAttempts() > 0, context.nowMillis());
+                }
                 matcher.beforeRemoval(id);
                 store.remove(id);
             }

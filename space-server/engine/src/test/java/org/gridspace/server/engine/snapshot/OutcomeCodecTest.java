@@ -28,6 +28,8 @@ class OutcomeCodecTest {
                 new Outcome.FoundBatch(List.of(ENTRY, ENTRY)),
                 new Outcome.Attempted(
                         List.of(new AttemptedEntry(ENTRY, 9, 0, ""), new AttemptedEntry(ENTRY, 10, 2, ""))),
+                new Outcome.Attempted(
+                        List.of(new AttemptedEntry(ENTRY, 9, 0, ""), new AttemptedEntry(ENTRY, 10, 2, "no stock"))),
                 new Outcome.Written(7, 1_000),
                 new Outcome.WrittenBatch(new long[] {7, 8}, new long[] {1_000, SpaceTime.NEVER}),
                 new Outcome.Committed(new long[] {7, 8}),
