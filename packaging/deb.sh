@@ -34,6 +34,7 @@ install -D -m 644 "$here/debian/user.service" "$stage/usr/lib/systemd/user/grids
 install -D -m 644 "$here/apparmor/gridspace" "$share/apparmor/gridspace"
 mkdir -p "$doc"
 cp -r "$root/README.md" "$root/docs" "$doc/"
+install -D -m 644 -t "$doc/examples" "$here/gridspace-consumer.service"
 [ -z "${GRIDSPACE_MANUAL:-}" ] || cp -r "$GRIDSPACE_MANUAL" "$doc/manual"
 cat "$root/NOTICE" - <<< $'\nThe Apache License 2.0 is in /usr/share/common-licenses/Apache-2.0.' > "$doc/copyright"
 chmod -R u=rwX,go=rX "$stage"

@@ -24,6 +24,7 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.code.TaskPacker;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.ExitDrain;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
@@ -343,6 +344,9 @@ final class ConnectedGrid implements HostedGrid {
 
     @Override
     public void close() {
+        if (ExitDrain.isExiting()) {
+            ExitDrain.await(); // the running handlers need their jobs, and perhaps this grid's workers and space
+        }
         NamedObjects used;
         synchronized (this) {
             used = closed ? null : named;

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.Query;
@@ -185,23 +186,42 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
     }
 
     /**
+     * Like {@link #consume(Query, ConsumeOptions, EntryHandler)}, but gives up if the space is unreachable for longer than
+     * {@code gridspace.timeout.space-outage}.
+     *
+     * @param results the lease of the returned entries, and whether untrusted workers run the handler
+     */
+    default <T> EntryConsumer consume(
+            Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
+        throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");
+    }
+
+    /**
      * Starts to pass each matching entry of the grid's space to a handler, which runs as a task in the sandboxes of the workers.
      * This program claims the entry, and replaces it atomically by the entries that the handler returns. If the handler throws,
      * exceeds a limit or ends its process, the entry is retried, and is dead after its last attempt. The job's own
-     * {@code retries} and cache do not apply. Closing this executor closes the consumer. See docs/guides/consumers.md.
+     * {@code retries} and cache do not apply. Closing this executor closes the consumer. From now on, the job
+     * outlasts any outage of its space. See docs/guides/consumers.md.
      *
      * <pre>{@code
      * pool.consume(Query.of(Work.class), work -> List.of(new Done(work.number(), solve(work)))).await();
      * }</pre>
      *
-     * @param results the lease of the returned entries, and whether untrusted workers run the handler
      * @return the running consumer
      * @throws IllegalArgumentException if the handler cannot be serialized
      * @throws RejectedExecutionException if the executor has been shut down
      * @throws UnsupportedOperationException if called in a task
      */
+    default <T> EntryConsumer consume(Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
+        throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");
+    }
+
+    /**
+     * Like {@link #consume(Query, ConsumeOptions, EntryHandler)}, for the entries of another space. With the executor of a
+     * {@code Grid.local}, this makes the program a sandboxed worker of that space.
+     */
     default <T> EntryConsumer consume(
-            Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
+            TypedSpace space, Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
         throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");
     }
 
@@ -215,10 +235,7 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
         return consume(space, query, retry, ResultOptions.DEFAULT, handler);
     }
 
-    /**
-     * Like {@link #consume(Query, Retry, ResultOptions, EntryHandler)}, for the entries of another space. With the executor of a
-     * {@code Grid.local}, this makes the program a sandboxed worker of that space.
-     */
+    /** Like {@link #consume(Query, Retry, ResultOptions, EntryHandler)}, for the entries of another space. */
     default <T> EntryConsumer consume(
             TypedSpace space, Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
         throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");

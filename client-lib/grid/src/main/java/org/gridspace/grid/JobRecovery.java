@@ -109,7 +109,10 @@ final class JobRecovery {
 
     /** The recovery from one outage. Confined to its thread. */
     private final class Run {
-        private final OutageWait wait = new OutageWait(limitNanos, job::print, System.nanoTime());
+        private final OutageWait wait = new OutageWait(
+                outage.hasLimit() || !space.isIndependent() ? limitNanos : Long.MAX_VALUE,
+                job::print,
+                System.nanoTime());
         private @Nullable Probe unanswered;
         private boolean wasJobLost;
 

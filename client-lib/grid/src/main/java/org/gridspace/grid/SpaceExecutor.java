@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.Query;
@@ -150,8 +151,22 @@ final class SpaceExecutor extends AbstractExecutorService
     @Override
     public <T> EntryConsumer consume(
             TypedSpace space, Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
-        var tasks = new HandlerTasks<T>(master.forConsumers(), creator, results.acceptedFromUntrusted(), handler);
-        return SpaceClients.consume(space, query, retry, results, tasks, consumers);
+        return SpaceClients.consume(space, query, retry, results, tasksOf(results, handler), consumers);
+    }
+
+    @Override
+    public <T> EntryConsumer consume(Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
+        return consume(master.space(), query, options, handler);
+    }
+
+    @Override
+    public <T> EntryConsumer consume(
+            TypedSpace space, Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
+        return SpaceClients.consume(space, query, options, tasksOf(options.results(), handler), consumers);
+    }
+
+    private <T> HandlerTasks<T> tasksOf(ResultOptions results, EntryHandler<? super T> handler) {
+        return new HandlerTasks<>(master.forConsumers(), creator, results.acceptedFromUntrusted(), handler);
     }
 
     @Override

@@ -55,6 +55,7 @@ public final class ProcessTree implements AutoCloseable {
         try {
             var tree = new ProcessTree(builder.start(), mark);
             RUNNING.add(tree);
+            OrphanKiller.add(mark);
             return tree;
         } finally {
             STARTING.readLock().unlock();
@@ -79,6 +80,7 @@ public final class ProcessTree implements AutoCloseable {
             }
         }
         RUNNING.remove(this);
+        OrphanKiller.remove(mark);
     }
 
     /** Ends the processes of all running commands, and lets no more start. */
@@ -86,6 +88,7 @@ public final class ProcessTree implements AutoCloseable {
     public static void stopAll() {
         STARTING.writeLock().lock();
         stop(List.copyOf(RUNNING));
+        OrphanKiller.stop();
     }
 
     /** Asks the processes to end, and then kills those that have not, with all that they have started in the meantime. */

@@ -3,6 +3,8 @@ package org.gridspace.keys;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import javax.net.ssl.SSLException;
+import org.gridspace.common.StackTraces;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when one side of a connection rejects the other during authentication. The message gives the reason and the
@@ -26,6 +28,16 @@ public final class NotAdmitted extends IOException {
     /** Returns whether the rejection is permanent because a member is revoked. */
     public boolean isForGood() {
         return isForGood;
+    }
+
+    /** Returns the permanent rejection among the causes of a failure, or null if there is none. */
+    public static @Nullable NotAdmitted revocationIn(Throwable failure) {
+        for (Throwable cause : StackTraces.causes(failure)) {
+            if (cause instanceof NotAdmitted refusal && refusal.isForGood) {
+                return refusal;
+            }
+        }
+        return null;
     }
 
     /**

@@ -17,6 +17,8 @@ public enum Timeout {
     REGISTRATION_LEASE(30_000),
     /** The time for which a master waits for its space to return before its unfinished tasks fail. */
     SPACE_OUTAGE(900_000),
+    /** The time for which an exiting program waits for the running handlers of its consumers. */
+    CONSUMER_GRACE(25_000),
     /** The time for which a master waits before it warns that the grid has no workers. */
     WORKER_WAIT(10_000),
     /** The time for which a sandbox process may leave a ping unanswered before its worker stops it. */

@@ -6,7 +6,8 @@ import org.gridspace.annotation.PublicApi;
 
 /**
  * An entry that this program has reserved for one attempt. The claim lasts as long as the program's session, which renews
- * itself. It ends with one decision: {@link #commit}, {@link #retryIn}, {@link #reject} or {@link #release}. Closing it without a
+ * itself. It ends with one decision: {@link #commit}, {@link #retryIn}, {@link #postpone}, {@link #reject} or
+ * {@link #release}. Closing it without a
  * decision is a failed attempt, as is a crash of the program. Thread-safe.
  *
  * <p>A decision throws {@code IllegalStateException} if the claim has already been decided, and
@@ -37,6 +38,11 @@ public interface Claim<T> extends AutoCloseable {
 
     /** Fails this attempt, with the given delay instead of the backoff. If it was the last attempt, the entry is dead. */
     void retryIn(Duration delay, String reason);
+
+    /** Returns the entry to the space after a delay, without using an attempt. */
+    default void postpone(Duration delay, String reason) {
+        throw new UnsupportedOperationException("only a claim from TypedSpace.claim can be postponed");
+    }
 
     /** Fails this attempt and makes the entry dead, even if it has attempts left. */
     void reject(String reason);

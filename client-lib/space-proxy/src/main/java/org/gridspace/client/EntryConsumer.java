@@ -9,18 +9,37 @@ import org.gridspace.annotation.PublicApi;
  */
 @PublicApi
 public interface EntryConsumer extends AutoCloseable {
+    /** What a consumer is doing. */
+    @PublicApi
+    enum State {
+        /** It handles entries, or is ready to. */
+        RUNNING,
+        /** It waits for its space or for a worker, or has stepped aside because it fails while another consumer succeeds. */
+        WAITING,
+        /** It has ended in order. */
+        STOPPED,
+        /** It has ended for good, and {@link EntryConsumer#await} throws the cause. */
+        FAILED
+    }
+
+    /** Returns what the consumer is doing, for example for a health check. Does not block. */
+    default State state() {
+        throw new UnsupportedOperationException("only a consumer that Gridspace has started has a state");
+    }
+
     /**
      * Waits until the consumer has ended, because it, its executor or its space's client was closed.
      *
-     * @throws org.gridspace.failure.GridException if the consumer has failed for good: the member lacks a right, the job has
-     *     failed, or the space was unreachable for longer than {@code gridspace.timeout.space-outage}
+     * @throws org.gridspace.failure.GridException if the consumer has failed for good: the member lacks a right or is
+     *     revoked, or the job has failed. A consumer without {@link ConsumeOptions} also fails if the space is unreachable for
+     *     longer than {@code gridspace.timeout.space-outage}
      */
     void await() throws InterruptedException;
 
     /**
      * Stops claiming, and waits until the running handlers have finished and their results are committed. The other claimed
      * entries return to the space without using an attempt. Does not wait if a handler calls it, or once the calling thread is
-     * interrupted.
+     * interrupted. While the JVM exits, it waits no longer than the {@linkplain ConsumeOptions#grace grace period}.
      */
     @Override
     void close();

@@ -14,9 +14,11 @@ import org.gridspace.annotation.PublicApi;
 @FunctionalInterface
 public interface EntryHandler<T> extends Serializable {
     /**
-     * Processes an entry.
+     * Processes an entry. {@link Attempt#current} tells which attempt this is. The thread is interrupted if the claim is lost.
      *
      * @return the records or {@code Entry} objects to write, possibly none; the entry is removed in the same commit
+     * @throws Reject to make the entry dead at once
+     * @throws Postpone to get the entry again later, without using an attempt
      * @throws Exception to fail this attempt; the exception's text becomes the {@linkplain DeadEntry#reason reason}
      */
     Collection<?> handle(T entry) throws Exception;

@@ -4,10 +4,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.Template;
@@ -56,6 +59,13 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
     /** Returns whether this template has an order, which older spaces cannot decode. */
     boolean hasOrder() {
         return Condition.firstOrder(conditions) != null;
+    }
+
+    /** Returns whether some entries of the template's class may not match. */
+    boolean isSelective() {
+        return !unordered().conditions.isEmpty()
+                || Stream.of(PackedFields.unpack(entry.fields(), entry.type().fieldCount()))
+                        .anyMatch(Objects::nonNull);
     }
 
     /** Returns a template with the same matches but no order. */

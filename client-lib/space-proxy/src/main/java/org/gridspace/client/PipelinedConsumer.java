@@ -3,17 +3,18 @@ package org.gridspace.client;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.client.ClaimAdmission.Pace;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.HandlerRunner.Verdict;
+import org.gridspace.client.consumer.SoloGate;
 import org.gridspace.client.session.Session;
 import org.gridspace.vocabulary.RequestLimits;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +25,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Claimed entries that wait for a slot defeat priorities, and are kept from other consumers. So the consumer claims one entry
  * for each slot, and as many more as it has recently finished in {@value #AHEAD_MILLIS} ms, which covers their way to the workers and
- * back.
+ * back. If one of these further entries has not started after a second, they go back, and none is claimed ahead until the handler is
+ * quick again.
  */
 final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private static final long AHEAD_MILLIS = 50;
-    private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The interval in which a consumer without workers offers its entries to other consumers. */
+    private static final long NO_WORKER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The interval in which a stopping consumer looks for its last replies. */
+    private static final long LAST_REPLIES_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
     private static final int IDLE_TICKS = 10;
 
     private final HandlerRunner<T> runner;
@@ -37,74 +46,99 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private final boolean claimsAhead;
 
     private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
+    private volatile int openClaims;
 
     // The remaining fields are confined to the consumer's thread.
-    private final List<CompletableFuture<Void>> ending = new ArrayList<>();
-    private final Set<SessionClaim<T>> running = new HashSet<>();
+    private final SoloGate.Member gate = admission.newGateMember();
     private final Queue<SessionClaim<T>> claimed = new ArrayDeque<>();
+    private final Set<Run> running = new LinkedHashSet<>(); // oldest first
+    private final List<Settlement<T>> settling = new ArrayList<>();
     private @Nullable PendingMatch<List<SessionClaim<T>>> request;
+    private Pace requestPace = Pace.FULL;
     private @Nullable Throwable claimFailure;
     private int idleTicks; // for which no entry is claimed ahead, because the last request has found none
+    private int refused; // commits that wait for room in the space
 
     private int ahead = 1;
+    private boolean isSlow;
     private int finished; // since the last tick
-    private long tickedAtNanos = System.nanoTime();
+    private long tickedAtNanos = clock.getAsLong();
 
-    PipelinedConsumer(TypedSpace space, Query<T> query, Retry retry, ResultOptions results, HandlerRunner<T> runner) {
-        super(space, query, retry, results);
+    PipelinedConsumer(TypedSpace space, Query<T> query, ConsumeOptions options, HandlerRunner<T> runner) {
+        super(space, query, options);
         this.runner = runner;
-        this.claimsAhead = retry.policy().attempts() > 1;
+        this.claimsAhead = options.retry().policy().attempts() > 1;
+        var self = new WeakReference<>(this); // the job, which keeps the callback, may outlive this consumer
+        runner.closed().thenAccept(why -> Optional.ofNullable(self.get()).ifPresent(it -> it.stop(why.orElse(null))));
     }
 
     @Override
     void run() throws InterruptedException {
-        var self = new WeakReference<>(this); // the job, which keeps the callback, may outlive this consumer
-        runner.closed().thenAccept(why -> Optional.ofNullable(self.get()).ifPresent(it -> it.stop(why.orElse(null))));
-        try {
-            runUntilStopped();
-        } finally { // nothing is left unless the loop has failed, but the session outlives this consumer
-            if (request != null) {
-                request.withdraw().thenAccept(found -> found.ifPresent(claims -> claims.forEach(SessionClaim::abort)));
-            }
-            running.forEach(SessionClaim::abort);
-            claimed.forEach(SessionClaim::abort);
-        }
-    }
-
-    private void runUntilStopped() throws InterruptedException {
         List<Runnable> due = new ArrayList<>();
-        while (!isStopping() || !running.isEmpty() || request != null) {
-            Session session = isStopping() ? null : session();
+        while (!isStopping() || isBusy()) {
+            Pace pace = isStopping() ? Pace.NONE : admission.pace(gate);
+            Session session = pace == Pace.NONE ? null : source.session();
             events.drainTo(due);
             if (session == null) {
                 due.forEach(Runnable::run);
             } else {
                 session.batch(() -> {
                     due.forEach(Runnable::run);
-                    claimIfNeeded(session);
+                    claimIfNeeded(session, pace);
                 });
             }
             due.clear();
             startClaimed();
+            settle();
             tickIfDue();
+            if (request != null && pace != requestPace) {
+                request.withdraw();
+            } else if (session == null && !isBusy()) {
+                gate.leave();
+            }
+            if (session == null && pace != Pace.NONE) {
+                gate.endTurn(); // the space is away
+            }
             if (claimFailure != null) {
-                onClaimFailed(claimFailure);
+                source.onClaimFailed(claimFailure);
                 claimFailure = null;
-            } else if (!running.isEmpty() || request != null) {
-                awaitEvent(due);
+            } else if (!isStopping() || isBusy()) {
+                Optional.ofNullable(events.poll(waitNanos(), TimeUnit.NANOSECONDS))
+                        .ifPresent(due::add);
             }
         }
-        ending.forEach(end -> end.exceptionally(reported -> null).join());
     }
 
-    private void awaitEvent(List<Runnable> due) throws InterruptedException {
-        if (request != null && isStopping()) {
-            request.withdraw();
+    private boolean isBusy() {
+        return request != null || hasClaims();
+    }
+
+    private boolean hasClaims() {
+        return !claimed.isEmpty() || !running.isEmpty() || !settling.isEmpty();
+    }
+
+    private long waitNanos() {
+        if (isStopping() && running.isEmpty()) {
+            return LAST_REPLIES_NANOS;
         }
-        Runnable event = events.poll(!running.isEmpty() ? TICK_NANOS : Long.MAX_VALUE, TimeUnit.NANOSECONDS);
-        if (event != null) {
-            due.add(event);
+        return request == null || hasClaims() ? TICK_NANOS : Long.MAX_VALUE;
+    }
+
+    @Override
+    void cleanUp() {
+        if (request != null) {
+            SessionClaim.withdrawAndAbort(request);
+            request = null;
         }
+        claimed.forEach(SessionClaim::abort);
+        claimed.clear();
+        running.forEach(Run::abandon);
+        if (!running.isEmpty()) {
+            running.clear();
+            runner.tick();
+        }
+        gate.endTurn();
+        gate.leave();
     }
 
     @Override
@@ -112,66 +146,110 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
         events.add(() -> {});
     }
 
+    @Override
+    int openClaims() {
+        return openClaims;
+    }
+
+    @Override
+    boolean hasWorker() {
+        return runner.hasWorker();
+    }
+
     /** Returns the number of entries that share a message. Each slot has two such batches, so that it need not wait. */
     private int batchSize() {
         return Math.max(1, ahead / (2 * runner.slots()));
     }
 
-    private void claimIfNeeded(Session session) {
-        int missing = runner.slots() - running.size() - claimed.size();
+    private void claimIfNeeded(Session session, Pace pace) {
+        int missing = runner.slots() - running.size() - claimed.size() - refused;
         int free = Math.min(RequestLimits.CLAIMED_ENTRIES, Math.max(0, missing));
-        int further = claimsAhead ? ahead + Math.min(0, missing) : 0;
-        if (request == null && claimFailure == null && (free > 0 || further >= batchSize() && idleTicks == 0)) {
-            request = newClaim(session, free, further).start();
-            request.future().whenComplete((found, problem) -> events.add(() -> onClaimed(found, problem)));
+        int further = claimsAhead && !isSlow ? ahead + Math.min(0, missing) : 0;
+        if (request != null || claimFailure != null) {
+            return;
+        } else if (pace == Pace.SOLO
+                && gate.hasTurn()
+                && claimed.isEmpty()
+                && (!hasClaims() || gate.hasWaitedEnough())) {
+            send(source.newClaim(session, ClaimAdmission.SOLO_WAIT_MILLIS, 1, 0), pace);
+        } else if (pace == Pace.FULL
+                && (free > 0 || further >= batchSize() && idleTicks == 0)
+                && (claimed.isEmpty() || requestPace == pace)) {
+            send(source.newClaim(session, free == 0 ? 0 : Long.MAX_VALUE, free, Math.max(0, further)), pace);
         }
     }
 
-    private void onClaimed(Optional<List<SessionClaim<T>>> found, @Nullable Throwable problem) {
-        request = null;
+    private void send(ClaimCall<T> call, Pace pace) {
+        PendingMatch<List<SessionClaim<T>>> sent = call.start();
+        request = sent;
+        requestPace = pace;
+        sent.future().whenComplete((found, problem) -> events.add(() -> onClaimed(sent, found, problem)));
+    }
+
+    private void onClaimed(PendingMatch<?> sent, Optional<List<SessionClaim<T>>> found, @Nullable Throwable problem) {
+        if (sent != request) {
+            return; // given up for lack of memory
+        }
         claimFailure = problem;
         if (problem == null) {
             idleTicks = found.isEmpty() ? IDLE_TICKS : 0;
             found.ifPresent(claimed::addAll);
         }
+        request = null;
+        if (requestPace == Pace.SOLO && claimed.isEmpty()) {
+            gate.endTurn();
+        }
     }
 
-    private void startClaimed() {
+    private void startClaimed() throws InterruptedException {
         int batchSize = batchSize();
+        long now = claimed.isEmpty() ? 0 : clock.getAsLong();
         for (int count = 1; !claimed.isEmpty(); count++) {
-            SessionClaim<T> claim = claimed.remove();
-            CompletableFuture<Void> ended = endIfUnusable(claim);
-            if (ended == null) {
-                running.add(claim);
-                boolean isRetry = claim.attempt() > 1;
-                runner.start(claim.entry(), isRetry, claim.isLast(), batchSize > 1 && !isRetry, new Attempt(claim));
+            SessionClaim<T> claim = claimed.element();
+            countClaims();
+            Verdict verdict = admission.admit(claim, gate, requestPace);
+            if (verdict == null) {
+                var run = new Run(claim, now);
+                running.add(run);
+                runner.start(claim.entry(), claim.running(), batchSize > 1 && claim.attempt() == 1, run);
             } else {
-                ending.add(ended);
+                settling.add(new Settlement<>(this, claim, verdict, false));
             }
+            claimed.remove();
             if (count % batchSize == 0 || claimed.isEmpty()) {
                 runner.flush();
             }
         }
     }
 
-    private void onVerdict(SessionClaim<T> claim, Verdict verdict) {
-        running.remove(claim);
+    private void onVerdict(Run run, Verdict verdict) {
+        if (!running.contains(run)) {
+            return; // given up for lack of memory
+        }
+        settling.add(new Settlement<>(this, run.claim, verdict, false));
+        running.remove(run);
         idleTicks = 0;
-        if (verdict instanceof HandlerRunner.Handled handled) {
+        if (!(verdict instanceof HandlerRunner.Returned || verdict instanceof HandlerRunner.Postponed)) {
             finished++;
-            ending.add(commit(claim, handled.results(), false));
-        } else if (verdict instanceof HandlerRunner.Failed failed) {
-            finished++;
-            ending.add(fail(claim, failed.reason(), failed.thrown()));
-        } else if (verdict instanceof HandlerRunner.Postponed postponed) {
-            ending.add(postpone(claim, postponed.reason()));
-        } else {
-            ending.add(claim.abort());
+            isSlow = isSlow && clock.getAsLong() - run.submittedNanos >= START_NANOS;
         }
     }
 
+    private void settle() {
+        settling.removeIf(Settlement::advance);
+        refused = 0;
+        for (Settlement<T> each : settling) {
+            refused += each.pauseNanos() > 0 ? 1 : 0;
+        }
+        countClaims();
+    }
+
+    private void countClaims() {
+        openClaims = claimed.size() + running.size() + settling.size();
+    }
+
     private void tickIfDue() {
-        long elapsedNanos = System.nanoTime() - tickedAtNanos;
+        long elapsedNanos = clock.getAsLong() - tickedAtNanos;
         if (elapsedNanos < TICK_NANOS) {
             return;
         }
@@ -180,27 +258,62 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
         finished = 0;
         idleTicks = Math.max(0, idleTicks - 1);
         tickedAtNanos += elapsedNanos;
-        ending.removeIf(CompletableFuture::isDone);
         if (!running.isEmpty()) {
-            runner.tick(isStopping());
+            chooseRecalls(tickedAtNanos);
+            runner.tick();
         }
     }
 
-    private final class Attempt implements HandlerRunner.Receiver {
-        private final SessionClaim<T> claim;
+    /** Only the workers know which handlers have started, so this names the entries that would wait if they had not. */
+    private void chooseRecalls(long nowNanos) {
+        int slots = runner.slots();
+        boolean hasWorker = runner.hasWorker();
+        int position = 0;
+        for (Run run : running) {
+            boolean isAhead = position++ >= slots;
+            long waitedNanos = nowNanos - run.recalledNanos;
+            run.isRecalled = isStopping()
+                    || isAhead && waitedNanos >= START_NANOS
+                    || !hasWorker && waitedNanos >= NO_WORKER_NANOS;
+            if (run.isRecalled) {
+                run.recalledNanos = nowNanos;
+                isSlow |= isAhead;
+            }
+        }
+    }
 
-        Attempt(SessionClaim<T> claim) {
+    /** One entry that the runner has. */
+    private final class Run implements HandlerRunner.Receiver {
+        private final SessionClaim<T> claim;
+        private final long submittedNanos;
+        private long recalledNanos;
+        private boolean isRecalled;
+        private boolean isAbandoned;
+
+        Run(SessionClaim<T> claim, long nowNanos) {
             this.claim = claim;
+            this.submittedNanos = nowNanos;
+            this.recalledNanos = nowNanos;
+        }
+
+        void abandon() {
+            isAbandoned = true;
+            claim.abort();
         }
 
         @Override
         public void accept(Verdict verdict) {
-            events.add(() -> onVerdict(claim, verdict));
+            events.add(() -> onVerdict(this, verdict));
         }
 
         @Override
         public boolean isLost() {
-            return claim.isLost();
+            return isAbandoned || PipelinedConsumer.this.isLost(claim);
+        }
+
+        @Override
+        public boolean isRecalled() {
+            return isRecalled;
         }
     }
 }

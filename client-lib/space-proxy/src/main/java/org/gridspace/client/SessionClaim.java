@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
@@ -60,6 +61,36 @@ final class SessionClaim<T> implements Claim<T> {
         return Objects.requireNonNull(entry);
     }
 
+    /** Returns the entry, or null if {@link #unpack} has failed. */
+    @Nullable
+    T entryIfUnpacked() {
+        return entry;
+    }
+
+    long entryId() {
+        return claimed.entry().entryId();
+    }
+
+    int typeId() {
+        return claimed.entry().typeId();
+    }
+
+    RunningAttempt running() {
+        return new RunningAttempt(attempt(), isLast());
+    }
+
+    /**
+     * Returns whether the previous attempt has ended in a way that hits all entries of a program, and the entry can no longer be
+     * given the benefit of the doubt. One such failure is usually a killed program, whose entries need not be handled one by one.
+     *
+     * @param sharesHeap whether the handlers run in this process
+     */
+    boolean isSuspectedOfCrashes(boolean sharesHeap) {
+        return (claimed.failedAttempts() >= 2 || isLast())
+                && (claimed.reason().startsWith(AttemptedEntry.SESSION_EXPIRED)
+                        || sharesHeap && claimed.reason().startsWith(OutOfMemoryError.class.getName()));
+    }
+
     @Override
     public int attempt() {
         return claimed.failedAttempts() + 1;
@@ -73,7 +104,7 @@ final class SessionClaim<T> implements Claim<T> {
     /** Returns whether a test with faults loses this claim now. If so, the caller must {@link #abort} it. */
     boolean hasFaultAt(TestHooks.Point point) {
         TestHooks hooks = TestHooks.of(session.space().spaceId());
-        return hooks != null && hooks.losesClaim(point, claimed.entry().entryId(), packed, entry());
+        return hooks != null && hooks.losesClaim(point, entryId(), packed, entry());
     }
 
     /** Returns whether the entry is dead if this attempt fails. */
@@ -97,6 +128,12 @@ final class SessionClaim<T> implements Claim<T> {
     public void retryIn(Duration delay, String reason) {
         long millis = JiniDurations.millis(delay);
         decide(() -> send(Release.Kind.FAILED_WITH_DELAY, millis, reason));
+    }
+
+    @Override
+    public void postpone(Duration delay, String reason) {
+        long millis = JiniDurations.millis(delay);
+        decide(() -> send(Release.Kind.POSTPONED, millis, reason));
     }
 
     @Override
@@ -157,6 +194,11 @@ final class SessionClaim<T> implements Claim<T> {
         return send(sequence -> new Request.Abort(sequence, claimed.transaction()));
     }
 
+    /** Withdraws a request, and returns whatever it has claimed. Does not wait. */
+    static <T> void withdrawAndAbort(PendingMatch<List<SessionClaim<T>>> request) {
+        request.withdraw().thenAccept(found -> found.ifPresent(claims -> claims.forEach(SessionClaim::abort)));
+    }
+
     CompletableFuture<Void> send(Release.Kind kind, long delayMillis, String reason) {
         String line = cleaned(reason);
         return send(sequence -> new Release(sequence, claimed.transaction(), kind, delayMillis, line));
@@ -177,6 +219,6 @@ final class SessionClaim<T> implements Claim<T> {
     /** Returns the entry's number, but not its content. */
     @Override
     public String toString() {
-        return "entry " + claimed.entry().entryId();
+        return "entry " + entryId();
     }
 }

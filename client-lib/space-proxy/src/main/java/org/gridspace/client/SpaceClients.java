@@ -16,6 +16,7 @@ import org.gridspace.annotation.Internal;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.ExitDrain;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
@@ -101,6 +102,24 @@ public final class SpaceClients {
         return shared(address, ProcessCredentials.identity());
     }
 
+    /** Like {@link #consume(TypedSpace, Query, ConsumeOptions, HandlerRunner, Collection)}, with a limit on outages. */
+    public static <T> EntryConsumer consume(
+            TypedSpace space,
+            Query<T> query,
+            Retry retry,
+            ResultOptions results,
+            HandlerRunner<T> runner,
+            Collection<EntryConsumer> running) {
+        ConsumeOptions options =
+                ConsumeOptions.builder().retry(retry).results(results).build();
+        return consume(space, query, options.withOutageLimit(), runner, running);
+    }
+
+    /** Returns options with which a consumer gives up after {@code gridspace.timeout.space-outage}. */
+    public static ConsumeOptions withOutageLimit(ConsumeOptions options) {
+        return options.withOutageLimit();
+    }
+
     /**
      * Starts a consumer whose handler runs elsewhere. This is how an executor implements {@code consume}.
      *
@@ -109,11 +128,13 @@ public final class SpaceClients {
     public static <T> EntryConsumer consume(
             TypedSpace space,
             Query<T> query,
-            Retry retry,
-            ResultOptions results,
+            ConsumeOptions options,
             HandlerRunner<T> runner,
             Collection<EntryConsumer> running) {
-        var consumer = new PipelinedConsumer<>(space, query, retry, results, runner);
+        var consumer = new PipelinedConsumer<>(space, query, options, runner);
+        if (options.outlastsOutages()) {
+            runner.outlastOutages();
+        }
         EntryConsumer started = consumer.start(1);
         running.add(started);
         var unused = consumer.ended().thenRun(() -> running.remove(started));
@@ -196,7 +217,8 @@ public final class SpaceClients {
     }
 
     /**
-     * Registers an action that runs when the JVM exits, while the clients are still open. The JVM waits up to a second
+     * Registers an action that runs when the JVM exits, after the {@link ExitDrain} and while the clients are still open.
+     * The JVM waits up to a second
      * for the futures of all actions.
      */
     public static void addExitAction(Supplier<CompletableFuture<?>> action) {
@@ -221,6 +243,7 @@ public final class SpaceClients {
     }
 
     private static void closeAll() {
+        ExitDrain.await();
         shuttingDown = true;
         if (!EXIT_ACTIONS.isEmpty()) {
             runExitActions();

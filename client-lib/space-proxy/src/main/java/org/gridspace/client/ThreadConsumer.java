@@ -1,18 +1,20 @@
 package org.gridspace.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.rmi.RemoteException;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.gridspace.client.session.ReplyFuture;
+import org.gridspace.client.ClaimAdmission.Pace;
+import org.gridspace.client.consumer.HandlerRunner;
+import org.gridspace.client.consumer.HandlerRunner.Verdict;
+import org.gridspace.client.consumer.SoloGate;
 import org.gridspace.client.session.Session;
-import org.gridspace.common.StackTraces;
+import org.gridspace.common.TokenBucket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,120 +22,218 @@ import org.jspecify.annotations.Nullable;
  * round trip. Thread-safe.
  */
 final class ThreadConsumer<T> extends ConsumerCore<T> {
-    private static final int MAX_THREADS = 10_000;
+    private static final int YIELDS_PER_SECOND = 4;
 
     private final EntryHandler<? super T> handler;
     private final Map<Thread, Slot> slots = new ConcurrentHashMap<>();
+    private final TokenBucket yields = new TokenBucket(YIELDS_PER_SECOND, clock.getAsLong());
 
-    /** The state of one thread. */
-    private final class Slot {
-        private volatile @Nullable PendingMatch<?> waiting;
-        private volatile @Nullable SessionClaim<T> running;
-    }
-
-    private ThreadConsumer(
-            TypedSpace space, Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
-        super(space, query, retry, results);
+    private ThreadConsumer(TypedSpace space, Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
+        super(space, query, options);
         this.handler = Objects.requireNonNull(handler, "handler must not be null");
     }
 
     static <T> EntryConsumer start(
-            TypedSpace space,
-            Query<T> query,
-            Retry retry,
-            ResultOptions results,
-            int threads,
-            EntryHandler<? super T> handler) {
-        if (threads < 1 || threads > MAX_THREADS) {
-            throw new IllegalArgumentException(
-                    "a consumer needs from 1 to " + MAX_THREADS + " threads, not " + threads);
-        }
-        return new ThreadConsumer<>(space, query, retry, results, handler).start(threads);
+            TypedSpace space, Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
+        return new ThreadConsumer<>(space, query, options, handler).start(options.threads());
     }
 
     @Override
     void run() throws InterruptedException {
-        var slot = new Slot();
-        slots.put(Thread.currentThread(), slot);
-        CompletableFuture<Void> previous = CompletableFuture.completedFuture(null);
+        Slot slot = slots.computeIfAbsent(Thread.currentThread(), Slot::new);
         while (!isStopping()) {
-            Session session = session();
-            if (session == null) {
-                continue;
-            }
-            PendingMatch<List<SessionClaim<T>>> next =
-                    newClaim(session, 1, 0).awaited().start();
-            slot.waiting = next;
-            awaitQuietly(previous);
-            if (isStopping()) {
-                next.withdraw();
-            }
-            try {
-                Optional<List<SessionClaim<T>>> claimed = BlockingCalls.await(next.future());
-                slot.waiting = null;
-                if (claimed.isPresent()) {
-                    previous = handle(claimed.get().get(0), slot);
-                }
-            } catch (RemoteException e) {
-                onClaimFailed(Objects.requireNonNullElse(e.getCause(), e));
-            }
+            slot.claimAndHandle();
         }
-        awaitQuietly(previous);
+        slot.settle();
     }
 
-    @SuppressWarnings("checkstyle:IllegalCatch") // whatever a handler throws is a failed attempt
-    private CompletableFuture<Void> handle(SessionClaim<T> claim, Slot slot) {
-        CompletableFuture<Void> ended = endIfUnusable(claim);
-        if (ended != null) {
-            return ended;
-        }
-        Collection<?> results;
-        slot.running = claim;
-        try {
-            results = handler.handle(claim.entry());
-        } catch (Throwable thrown) {
-            return fail(claim, StackTraces.summary(thrown), thrown);
-        } finally {
-            slot.running = null;
-            Thread.interrupted(); // an interrupt concerns only the attempt
-        }
-        return commit(claim, results, true);
-    }
-
-    /** Waits for the end of a claim. Its failure has been dealt with when the request was made. */
-    private static void awaitQuietly(CompletableFuture<Void> request) {
-        if (request instanceof ReplyFuture<?> reply) {
-            reply.awaitUninterruptibly();
+    @Override
+    void cleanUp() {
+        Slot slot = slots.get(Thread.currentThread());
+        if (slot != null) {
+            slot.cleanUp();
         }
     }
 
     @Override
     void wake() {
-        for (Slot slot : slots.values()) {
-            PendingMatch<?> waiting = slot.waiting;
-            if (waiting != null) {
-                waiting.withdraw();
-            }
+        slots.values().forEach(Slot::wake);
+    }
+
+    /** The space serves waiting requests in order, so a consumer with many idle threads would win all attempts of an entry. */
+    @Override
+    void yieldToOthers() {
+        if (yields.tryTake(1, clock.getAsLong())) {
+            slots.values().forEach(Slot::withdrawRequest);
         }
     }
 
-    /** Lets the handlers finish for as long as the JVM waits. An exit counts only against an entry whose handler has caused it. */
     @Override
-    CompletableFuture<?> onExit() {
-        stop(null);
-        List<CompletableFuture<?>> awaited = new ArrayList<>(List.of(ended()));
+    int openClaims() {
+        return (int) slots.values().stream().filter(slot -> slot.claim != null).count();
+    }
+
+    /** An exit counts only against an entry whose handler has caused it. That handler never returns. */
+    @Override
+    void whileDraining() {
         slots.forEach((thread, slot) -> {
-            SessionClaim<T> claim = slot.running;
+            SessionClaim<T> claim = slot.claim;
             if (claim != null && Stream.of(thread.getStackTrace()).anyMatch(ThreadConsumer::isExit)) {
-                awaited.add(claim.fail("the handler called System.exit"));
+                claim.fail("the handler called System.exit");
+                slots.remove(thread);
                 onThreadEnded(thread);
             }
         });
-        return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new));
     }
 
     private static boolean isExit(StackTraceElement frame) {
         return frame.getClassName().equals(Runtime.class.getName())
                 && frame.getMethodName().equals("exit");
+    }
+
+    /** The state of one thread. Other threads only wake it, and read its claim. */
+    private final class Slot {
+        private final Thread thread;
+        private final SoloGate.Member gate = admission.newGateMember();
+        private volatile @Nullable PendingMatch<List<SessionClaim<T>>> request;
+        private volatile @Nullable SessionClaim<T> claim; // until its settlement has ended
+        private @Nullable Settlement<T> settlement;
+
+        @GuardedBy("this")
+        private @Nullable SessionClaim<T> inHandler;
+
+        Slot(Thread thread) {
+            this.thread = thread;
+        }
+
+        void claimAndHandle() throws InterruptedException {
+            Pace pace = admission.pace(gate);
+            if (pace != Pace.FULL) {
+                settle();
+            }
+            Session session = pace == Pace.NONE ? null : source.session();
+            if (session == null) {
+                standBy(pace);
+                return;
+            }
+            long timeoutMillis = pace == Pace.SOLO ? ClaimAdmission.SOLO_WAIT_MILLIS : Long.MAX_VALUE;
+            PendingMatch<List<SessionClaim<T>>> next =
+                    source.newClaim(session, timeoutMillis, 1, 0).awaited().start();
+            request = next;
+            if (!trySettle()) { // the space has refused the results, so the next entry would have to wait
+                abandonRequest();
+                settle();
+                return;
+            } else if (isStopping() || gate.isBarred()) {
+                next.withdraw();
+            }
+            try {
+                Optional<List<SessionClaim<T>>> claimed = BlockingCalls.await(next.future());
+                claim = claimed.isPresent() ? claimed.get().get(0) : null;
+                request = null;
+            } catch (RemoteException e) {
+                request = null;
+                source.onClaimFailed(Objects.requireNonNullElse(e.getCause(), e));
+            }
+            handleIfClaimed(pace);
+        }
+
+        private void standBy(Pace pace) throws InterruptedException {
+            settle();
+            gate.leave();
+            if (pace == Pace.NONE) {
+                pause(TICK_NANOS);
+            } else {
+                gate.endTurn(); // the space is away
+            }
+        }
+
+        private void handleIfClaimed(Pace pace) throws InterruptedException {
+            SessionClaim<T> claimed = claim;
+            if (claimed == null) {
+                gate.endTurn();
+                return;
+            }
+            Verdict verdict = admission.admit(claimed, gate, pace);
+            settlement =
+                    new Settlement<>(ThreadConsumer.this, claimed, verdict == null ? handle(claimed) : verdict, true);
+        }
+
+        @SuppressWarnings("checkstyle:IllegalCatch") // whatever a handler throws is a verdict
+        private Verdict handle(SessionClaim<T> claimed) {
+            try {
+                setInHandler(claimed);
+                return isLost(claimed)
+                        ? new HandlerRunner.Returned()
+                        : new HandlerRunner.Handled(claimed.running().call(() -> handler.handle(claimed.entry())));
+            } catch (Throwable thrown) {
+                return new HandlerRunner.Threw(thrown, "");
+            } finally {
+                setInHandler(null);
+                Thread.interrupted(); // an interrupt concerns only the attempt
+            }
+        }
+
+        private synchronized void setInHandler(@Nullable SessionClaim<T> claimed) {
+            inHandler = claimed;
+        }
+
+        /** Waits for one reply about the previous claim, and returns whether that claim has ended. */
+        private boolean trySettle() {
+            if (settlement != null) {
+                settlement.awaitReply();
+                if (!settlement.advance()) {
+                    return false;
+                }
+                settlement = null;
+                claim = null;
+            }
+            return true;
+        }
+
+        void settle() {
+            while (!trySettle()) {
+                LockSupport.parkNanos(Objects.requireNonNull(settlement).pauseNanos());
+            }
+        }
+
+        private void abandonRequest() {
+            PendingMatch<List<SessionClaim<T>>> pending = request;
+            if (pending != null) {
+                SessionClaim.withdrawAndAbort(pending);
+                request = null;
+            }
+        }
+
+        void cleanUp() {
+            abandonRequest();
+            SessionClaim<T> open = claim;
+            if (open != null) {
+                open.abort();
+            }
+            claim = null;
+            settlement = null;
+            gate.endTurn();
+            gate.leave();
+        }
+
+        void withdrawRequest() {
+            PendingMatch<?> pending = request;
+            if (pending != null) {
+                pending.withdraw();
+            }
+        }
+
+        void wake() {
+            if (isStopping() || gate.isBarred()) {
+                withdrawRequest();
+            }
+            synchronized (this) {
+                if (inHandler != null && isLost(inHandler)) {
+                    inHandler = null;
+                    thread.interrupt();
+                }
+            }
+        }
     }
 }

@@ -288,17 +288,31 @@ public interface TypedSpace {
     }
 
     /**
+     * Like {@link #consume(Query, ConsumeOptions, EntryHandler)}, but gives up if the space is unreachable for longer than
+     * {@code gridspace.timeout.space-outage}.
+     *
+     * @param threads the number of entries that are handled at the same time
+     */
+    default <T> EntryConsumer consume(
+            Query<T> query, Retry retry, ResultOptions results, int threads, EntryHandler<? super T> handler) {
+        ConsumeOptions options = ConsumeOptions.builder()
+                .retry(retry)
+                .results(results)
+                .threads(threads)
+                .build();
+        return consume(query, options.withOutageLimit(), handler);
+    }
+
+    /**
      * Starts to pass each matching entry to a handler, on threads of this program and without a sandbox. The entry is replaced
      * atomically by those that the handler returns. If the handler throws or the program crashes, the entry is retried.
      * {@code GridExecutor.consume} runs the handler in the sandboxes of workers instead.
      *
-     * @param threads the number of entries that are handled at the same time
      * @return the running consumer
      * @throws IllegalStateException if this view belongs to a transaction
      */
-    default <T> EntryConsumer consume(
-            Query<T> query, Retry retry, ResultOptions results, int threads, EntryHandler<? super T> handler) {
-        return ThreadConsumer.start(this, query, retry, results, threads, handler);
+    default <T> EntryConsumer consume(Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
+        return ThreadConsumer.start(this, query, options, handler);
     }
 
     /**

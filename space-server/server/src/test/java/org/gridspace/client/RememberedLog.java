@@ -10,7 +10,7 @@ import org.gridspace.server.log.CommandLog;
  * An in-memory log that outlives its server, so that the next server replays all earlier commands. Confined to the
  * server's thread.
  */
-public final class RememberedLog implements CommandLog {
+public class RememberedLog implements CommandLog {
     private final List<Entry> entries;
     private final Replica replica;
     private final int port;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
+import org.gridspace.common.ExitDrain;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,26 +60,11 @@ final class ProgramMainThread {
             main.call(args);
         } catch (Throwable e) {
             thrown = e;
-            if (!isExiting()) {
+            if (!ExitDrain.isExiting()) { // otherwise the closing grid has probably caused it
                 Thread own = Thread.currentThread();
                 own.getUncaughtExceptionHandler()
                         .uncaughtException(own, e); // prints it, unless the program set a handler
             }
-        }
-    }
-
-    /**
-     * Returns whether the JVM is shutting down. The grid is then being closed, and the resulting failures are not worth
-     * reporting.
-     */
-    private static boolean isExiting() {
-        var hook = new Thread();
-        try {
-            Runtime.getRuntime().addShutdownHook(hook);
-            Runtime.getRuntime().removeShutdownHook(hook);
-            return false;
-        } catch (IllegalStateException e) {
-            return true;
         }
     }
 

@@ -2,6 +2,8 @@ package org.gridspace.local.inprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -13,12 +15,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.gridspace.client.Attempt;
+import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.DeadEntry;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.EntryHandler;
+import org.gridspace.client.FailedAttempt;
 import org.gridspace.client.Onlooker;
+import org.gridspace.client.Postpone;
 import org.gridspace.client.Query;
+import org.gridspace.client.Reject;
 import org.gridspace.client.ResultOptions;
 import org.gridspace.client.Retry;
 import org.gridspace.client.TypedSpace;
@@ -188,6 +197,111 @@ class ConsumerTest {
             }
         }
         return found;
+    }
+
+    private EntryConsumer consume(Kind kind, ConsumeOptions.Builder options, EntryHandler<Work> handler) {
+        return kind == Kind.THREADS
+                ? space.consume(WORK, options.build(), handler)
+                : pool.consume(WORK, options.build(), handler);
+    }
+
+    private static Collection<?> decide(Work work) throws IOException {
+        Attempt attempt = Attempt.current();
+        switch (work.number()) {
+            case 0 -> throw new Reject("no such customer");
+            case 1 -> throw new CompletionException(new Reject("malformed", new IOException("bad digit")));
+            default -> throw new IOException("attempt " + attempt.number() + (attempt.isLast() ? " is the last" : ""));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void handler_thatRejectsOrFails_isReportedOnceTheSpaceKnows(Kind kind) {
+        write(3);
+        var reported = new CopyOnWriteArrayList<FailedAttempt>();
+        var deadAtReport = new CopyOnWriteArrayList<Boolean>();
+        EntryConsumer consumer = consume(
+                kind,
+                ConsumeOptions.builder().retry(THRICE).onFailure(failure -> {
+                    deadAtReport.add(
+                            space.dead(WORK).anyMatch(dead -> dead.entry().equals(failure.entry())));
+                    reported.add(failure);
+                    throw new IllegalStateException("the listener is broken too");
+                }),
+                ConsumerTest::decide);
+
+        await().until(() -> reported.size() == 5);
+
+        assertThat(consumer.state()).isEqualTo(EntryConsumer.State.RUNNING);
+        List<DeadEntry<Work>> dead = space.dead(WORK).toList();
+        assertThat(dead).extracting(DeadEntry::attempts).containsExactly(1, 1, 3);
+        assertThat(dead.get(0).reason()).isEqualTo("no such customer");
+        assertThat(dead.get(1).reason()).startsWith("malformed: java.io.IOException: bad digit");
+        assertThat(dead.get(2).reason()).contains("attempt 3 is the last");
+        assertThat(reported)
+                .extracting(FailedAttempt::entry, FailedAttempt::attempt, FailedAttempt::isDead)
+                .containsExactlyInAnyOrder(
+                        tuple(new Work(0), 1, true),
+                        tuple(new Work(1), 1, true),
+                        tuple(new Work(2), 1, false),
+                        tuple(new Work(2), 2, false),
+                        tuple(new Work(2), 3, true));
+        for (int i = 0; i < reported.size(); i++) {
+            assertThat(deadAtReport.get(i) || !reported.get(i).isDead()).isTrue();
+        }
+        assertThat(reported)
+                .filteredOn(failure -> new Work(2).equals(failure.entry()))
+                .allSatisfy(failure -> assertThat(failure.cause()).isInstanceOf(IOException.class));
+        consumer.close();
+        assertThat(consumer.state()).isEqualTo(EntryConsumer.State.STOPPED);
+    }
+
+    private static Collection<?> waitForTheLast(Work work, String signal) {
+        if (work.number() == 2) {
+            System.setProperty(signal, "seen");
+        } else if (System.getProperty(signal) == null) {
+            throw new Postpone(Duration.ZERO, "busy");
+        }
+        return List.of(new Done(Attempt.current().number()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @SuppressWarnings("try")
+    void handler_thatPostpones_usesNoAttemptAndHoldsUpNoOther(Kind kind) {
+        String signal = "test.signal." + UUID.randomUUID();
+        write(3);
+
+        try (EntryConsumer consumer = consume(
+                kind, ConsumeOptions.builder().retry(Retry.attempts(1)), work -> waitForTheLast(work, signal))) {
+            await().until(() -> space.contents(DONE).count() == 3);
+        }
+
+        assertThat(space.contents(DONE)).containsOnly(new Done(1));
+        assertThatIllegalStateException().isThrownBy(Attempt::current).withMessageContaining("handler");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void close_calledByTheListener_ends(Kind kind) throws Exception {
+        var self = new CompletableFuture<EntryConsumer>();
+        self.complete(consume(
+                kind, ConsumeOptions.builder().onFailure(failure -> self.join().close()), ConsumerTest::decide));
+        write(1);
+
+        self.get().await();
+
+        assertThat(space.dead(WORK)).hasSize(1);
+    }
+
+    @Test
+    void claim_thatIsPostponed_returnsWithTheSameAttempt() throws Exception {
+        write(1);
+
+        space.claim(WORK, Retry.attempts(1), LONG).orElseThrow().postpone(Duration.ofMillis(50), "busy");
+
+        assertThat(space.claim(WORK, Retry.attempts(1), LONG).orElseThrow().attempt())
+                .isEqualTo(1);
     }
 
     @Test

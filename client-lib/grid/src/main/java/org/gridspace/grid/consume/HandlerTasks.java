@@ -1,6 +1,5 @@
 package org.gridspace.grid.consume;
 
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -13,9 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.consumer.HandlerRunner;
+import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.StackTraces;
@@ -31,6 +33,7 @@ import org.gridspace.grid.state.TaskWindow;
 import org.gridspace.grid.state.WorkerPlacement;
 import org.gridspace.grid.submit.JobDispatchContext;
 import org.gridspace.job.ResultEntry;
+import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,15 +45,16 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Backoff NO_WORKER_NANOS = new Backoff(COUNT_NANOS / 4, 5 * COUNT_NANOS);
 
-    /** The interval in which a consumer without workers offers its entries to other consumers. */
-    private static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(10);
-
     /** The pause between two counts of the workers is at least this many times as long as a count. */
     private static final int COUNT_PAUSE_FACTOR = 50;
 
     private static final String NO_TRUSTED_WORKER =
             "the grid has no worker that this job trusts; start a worker of this program's"
                     + " owner, or name another owner with JobOptions.Builder.trust";
+
+    /** Workers report the failures of storage only in words. */
+    private static final Pattern UNSTORED_RESULT =
+            Pattern.compile("cannot store the task's result of (\\d{1,18}) bytes");
 
     private static final Verdict NEEDS_TRUSTED_WORKER =
             new Postponed("it needs a trusted worker, but " + NO_TRUSTED_WORKER);
@@ -68,7 +72,6 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     private volatile int slots = 1;
     private volatile boolean lacksTrustedWorker;
     private volatile long noWorkerPauseNanos; // 0 while the job has a worker
-    private long returnAtNanos = System.nanoTime() + RETURN_NANOS; // confined to the consumer's thread
 
     /**
      * The parts of a job's master that a consumer uses.
@@ -100,23 +103,26 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         if (!areAllTrusted) {
             context.trusted().requireKey("a consumer needs a trusted worker");
         }
-        job.announcer().accept(future(null));
+        job.announcer().accept(future(null, new RunningAttempt(1, false)));
         countIfDue();
     }
 
-    private TaskFuture<@Nullable Object> future(@Nullable T entry) {
+    private TaskFuture<@Nullable Object> future(@Nullable T entry, RunningAttempt attempt) {
         return new TaskFuture<>(
-                new HandlerTask<T>(handler, entry), program, context.grid().callbacks());
+                new HandlerTask<T>(handler, entry, attempt.number(), attempt.isLast()),
+                program,
+                context.grid().callbacks());
     }
 
     @Override
-    public void start(T entry, boolean isRetry, boolean isLast, boolean mayBatch, Receiver receiver) {
-        boolean needsTrustedWorker = !areAllTrusted && (isLast || accepted.isEmpty() || isRetry && !lacksTrustedWorker);
+    public void start(T entry, RunningAttempt running, boolean mayBatch, Receiver receiver) {
+        boolean needsTrustedWorker = !areAllTrusted
+                && (running.isLast() || accepted.isEmpty() || running.number() > 1 && !lacksTrustedWorker);
         if (needsTrustedWorker && hasOnlyUntrustedWorkers()) {
             countIfDue();
             receiver.accept(NEEDS_TRUSTED_WORKER);
         } else {
-            new Run(entry, new HandlerAttempt(needsTrustedWorker, mayBatch), receiver).submit();
+            new Run(entry, running, new HandlerAttempt(needsTrustedWorker, mayBatch), receiver).submit();
         }
     }
 
@@ -136,27 +142,34 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     }
 
     @Override
+    public boolean hasWorker() {
+        countIfDue();
+        return noWorkerPauseNanos == 0;
+    }
+
+    @Override
+    public void outlastOutages() {
+        context.outage().removeLimit();
+    }
+
+    @Override
     public CompletableFuture<Optional<GridException>> closed() {
         var lifecycle = context.lifecycle(); // the callback must not keep the handler
         return lifecycle.closed().thenApply(any -> Optional.ofNullable(lifecycle.abortCause()));
     }
 
     @Override
-    public void tick(boolean isClosing) {
+    public void tick() {
         unfinished.forEach((future, run) -> {
             if (run.receiver.isLost()) {
                 end(future, new Returned());
-                future.cancel(false);
+                future.cancel(true);
             }
         });
-        long now = System.nanoTime();
-        if (isClosing || noWorkerPauseNanos > 0 && now - returnAtNanos >= 0) {
-            returnAtNanos = now + RETURN_NANOS;
-            withdraw(run -> true, new Returned());
-        } else if (hasOnlyUntrustedWorkers()) {
+        withdraw(run -> run.receiver.isRecalled(), new Returned());
+        if (hasOnlyUntrustedWorkers()) {
             withdraw(run -> run.attempt.needsTrustedWorker(), NEEDS_TRUSTED_WORKER);
         }
-        countIfDue();
     }
 
     private void withdraw(Predicate<Run> isChosen, Verdict verdict) {
@@ -209,13 +222,23 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         }
     }
 
+    /** Returns whether a worker could not fetch the code, or could not store a result that would fit into a commit. */
+    static boolean isStorageFailure(String reason) {
+        Matcher unstored = UNSTORED_RESULT.matcher(reason);
+        return unstored.lookingAt()
+                ? Long.parseLong(unstored.group(1)) <= WireLimits.FRAME_BYTES
+                : reason.startsWith("the task's code is not available");
+    }
+
     /** One task for one entry. */
     private final class Run {
         private final T entry;
+        private final RunningAttempt running;
         private final HandlerAttempt attempt;
         private final Receiver receiver;
 
-        Run(T entry, HandlerAttempt attempt, Receiver receiver) {
+        Run(T entry, RunningAttempt running, HandlerAttempt attempt, Receiver receiver) {
+            this.running = running;
             this.entry = entry;
             this.attempt = attempt;
             this.receiver = receiver;
@@ -223,7 +246,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
 
         @SuppressWarnings("checkstyle:IllegalCatch") // the entry's serialization methods run
         void submit() {
-            TaskFuture<@Nullable Object> future = future(entry);
+            TaskFuture<@Nullable Object> future = future(entry, running);
             future.setHandlerAttempt(attempt);
             unfinished.put(future, this);
             try {
@@ -248,7 +271,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
             } else if (failure != null) {
                 end(future, verdictOn(future, failure, isTrusted));
             } else if (isTrusted || isAccepted(future.join())) {
-                end(future, new Handled(future.join() instanceof Object[] results ? Arrays.asList(results) : null));
+                end(future, HandlerTask.verdictOf(future.join()));
             } else if (unfinished.remove(future, this)) {
                 rerunOnTrustedWorker();
             }
@@ -263,10 +286,12 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         private void rerunOnTrustedWorker() {
             if (!hasReportedRerun.getAndSet(true)) {
                 context.print(
-                        "An untrusted worker has returned a class that ResultOptions.acceptFromUntrusted does not name."
-                                + " Nothing was written, and each such entry is handled again on a trusted worker");
+                        "An untrusted worker has returned a class that ResultOptions.acceptFromUntrusted does not name,"
+                                + " or has rejected or postponed an entry. Nothing was written, and each such entry is handled again on a trusted worker");
             }
-            context.grid().callbacks().execute(new Run(entry, new HandlerAttempt(true, false), receiver)::submit);
+            context.grid()
+                    .callbacks()
+                    .execute(new Run(entry, running, new HandlerAttempt(true, false), receiver)::submit);
         }
 
         private Verdict verdictOn(TaskFuture<?> future, Throwable failure, boolean isTrusted) {
@@ -280,7 +305,8 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
                     ? String.valueOf(failure.getMessage())
                     : StackTraces.summary(failure);
             boolean isWorkersFault = future.hasResult(ResultEntry.Kind.REFUSED)
-                    || future.hasResult(ResultEntry.Kind.NOT_LOADABLE) && reason.contains(ResultReader.OLDER_WORKER);
+                    || future.hasResult(ResultEntry.Kind.NOT_LOADABLE) && reason.contains(ResultReader.OLDER_WORKER)
+                    || future.hasResult(ResultEntry.Kind.FAILED) && isStorageFailure(reason);
             boolean wasNeverQueued =
                     !future.hasResult() && (failure instanceof RequestDenied || failure instanceof PolicyDenied);
             return wasNeverQueued || isWorkersFault && isTrusted ? new Postponed(reason) : new Failed(reason, null);

@@ -37,7 +37,7 @@ public final class OutageWait {
      * @throws GridUnavailable if the limit has passed, or if waiting cannot help
      */
     public void onFailure(SpaceAddress space, Throwable failure, int tasks, long nowNanos) {
-        if (isRevocation(failure)) {
+        if (NotAdmitted.revocationIn(failure) != null) {
             throw lost(space, failure, "");
         } else if (tasks == 0) {
             return;
@@ -48,8 +48,10 @@ public final class OutageWait {
             throw lost(space, failure, "; gave up after " + text(limitNanos) + " (" + property + ")");
         } else if (!hasTold || nowNanos - toldNanos >= REMINDER_NANOS) {
             out.accept((hasTold ? "Still waiting" : "Waiting") + " for the space " + space + ": " + reason(failure)
-                    + ". The job has " + count(tasks) + ", and continues if the space returns within "
-                    + text(limitNanos - waitedNanos) + " (" + property + ")");
+                    + ". The job has " + count(tasks) + ", and continues "
+                    + (limitNanos == Long.MAX_VALUE
+                            ? "when the space returns"
+                            : "if the space returns within " + text(limitNanos - waitedNanos) + " (" + property + ")"));
             hasTold = true;
             toldNanos = nowNanos;
         }
@@ -74,11 +76,6 @@ public final class OutageWait {
     public static GridUnavailable lost(SpaceAddress space, Throwable failure, String ending) {
         return new GridUnavailable(
                 "the connection to the space " + space + " is lost: " + reason(failure) + ending, failure);
-    }
-
-    private static boolean isRevocation(Throwable failure) {
-        return StackTraces.causes(failure).stream()
-                .anyMatch(cause -> cause instanceof NotAdmitted refusal && refusal.isForGood());
     }
 
     /** Returns the innermost message, which may contain text from another process. */

@@ -15,6 +15,7 @@ public final class SpaceOutage {
     private final Consumer<SpaceLink> onBegin;
     private volatile @Nullable SpaceLink link; // written under this; null during an outage
     private volatile long endedNanos = System.nanoTime();
+    private volatile boolean hasLimit = true;
 
     @GuardedBy("this")
     private long reports;
@@ -34,6 +35,15 @@ public final class SpaceOutage {
     /** Returns the link to the space, or null during an outage. */
     public @Nullable SpaceLink link() {
         return link;
+    }
+
+    /** Makes the job wait through later outages without a limit. */
+    public void removeLimit() {
+        hasLimit = false;
+    }
+
+    public boolean hasLimit() {
+        return hasLimit;
     }
 
     public boolean isOngoing() {

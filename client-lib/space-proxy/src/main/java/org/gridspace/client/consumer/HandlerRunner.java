@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import org.gridspace.failure.GridException;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the handler of one consumer outside the consumer's thread, which is the only caller. */
+/** Runs the handler of one consumer outside the consumer's thread, which is the only caller unless a method says otherwise. */
 public interface HandlerRunner<T> {
     /** The outcome of running the handler for one entry. */
     sealed interface Verdict {}
@@ -17,29 +17,41 @@ public interface HandlerRunner<T> {
     /** The attempt has failed. {@code thrown} is the handler's exception, if there is one. */
     record Failed(String reason, @Nullable Throwable thrown) implements Verdict {}
 
+    /** The handler has thrown, and has thereby made a decision about the entry or failed. {@code place} ends the reason. */
+    record Threw(Throwable thrown, String place) implements Verdict {}
+
     /** The handler cannot run at present, through no fault of the entry. */
-    record Postponed(String reason) implements Verdict {}
+    record Postponed(String reason, long delayMillis) implements Verdict {
+        /** Creates a postponement of ten seconds. */
+        public Postponed(String reason) {
+            this(reason, 10_000);
+        }
+    }
 
     /** The entry returns to the space at once, and no attempt counts. */
     record Returned() implements Verdict {}
 
-    /** The consumer's side of one attempt. Thread-safe. */
+    /** The consumer's side of one attempt. */
     interface Receiver {
-        /** Accepts the verdict. Called once. */
+        /** Accepts the verdict. Called once, by any thread. */
         void accept(Verdict verdict);
 
-        /** Returns whether the entry is no longer claimed, so that its results could not be committed. */
+        /** Returns whether the results could no longer be committed, so that the handler is to be ended. */
         boolean isLost();
+
+        /** Returns whether the entry is to be {@link Returned} now, provided that its handler has not started. */
+        boolean isRecalled();
     }
 
     /**
      * Starts the handler. May block.
      *
-     * @param isRetry whether an earlier attempt has failed
-     * @param isLast whether the entry is dead if this attempt fails
      * @param mayBatch whether the entry may be held back until {@link #flush}, and share a message with others
      */
-    void start(T entry, boolean isRetry, boolean isLast, boolean mayBatch, Receiver receiver);
+    void start(T entry, RunningAttempt attempt, boolean mayBatch, Receiver receiver);
+
+    /** Makes the runner wait for its own space without a limit. Called before the consumer's thread starts. */
+    void outlastOutages();
 
     /** Sends the entries that are held back. */
     void flush();
@@ -47,12 +59,11 @@ public interface HandlerRunner<T> {
     /** Returns the number of handlers that can run at once, at least 1. Does not block. */
     int slots();
 
-    /**
-     * Called several times a second while entries await their verdicts. May block.
-     *
-     * @param isClosing whether to return the entries whose handlers have not started
-     */
-    void tick(boolean isClosing);
+    /** Returns whether there was a worker for the handler when they were last counted. Thread-safe, and does not block. */
+    boolean hasWorker();
+
+    /** Ends the lost attempts and returns the recalled ones. Called several times a second while there are any. May block. */
+    void tick();
 
     /** Returns a future that completes when no further handler can start, with the failure that has caused this, if any. */
     CompletableFuture<Optional<GridException>> closed();

@@ -8,7 +8,7 @@ import org.gridspace.entry.PackedEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the grid of a {@code GridTest} lose claims and end consumers. Nothing else installs hooks, and those of one space affect
+ * Lets a test lose claims, advance the time of consumers and end them. Nothing else installs hooks, and those of one space affect
  * no other. The registry is process-wide, because a proxy of a space can appear anywhere in the process. Thread-safe.
  */
 public abstract class TestHooks {
@@ -39,6 +39,11 @@ public abstract class TestHooks {
     /** Stops receiving calls. */
     public final void uninstall() {
         BY_SPACE.remove(spaceId);
+    }
+
+    /** Returns the time by which the space's consumers decide. A test may advance it; they notice that within a second. */
+    public long nanoTime() {
+        return System.nanoTime();
     }
 
     /** Returns whether the caller must return a claimed entry to the space, instead of going on. */

@@ -1,6 +1,6 @@
 /**
- * The interface between a consumer and the executor that runs its handler on workers. The consumer's thread calls it. This package
- * also has the hooks for tests, and may import {@code org.gridspace.entry} and {@code org.gridspace.failure}.
+ * The parts of a consumer that need no session: its rules, its log, the interface to the executor that runs its handler on workers,
+ * and the hooks for tests. The consumer's threads call them. This package may import only those of the protocol module.
  */
 @Internal
 @NullMarked

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicLong;
+import org.gridspace.common.ExitDrain;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.OwnFolders;
 import org.gridspace.disk.TreeDeleter;
@@ -70,6 +71,7 @@ public final class FileSpool {
     }
 
     private void close(@Nullable ExclusiveFileLock lock) {
+        ExitDrain.await();
         try (lock) {
             TreeDeleter.tryDelete(folder);
         } catch (IOException e) {

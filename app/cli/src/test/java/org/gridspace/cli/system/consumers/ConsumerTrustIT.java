@@ -12,13 +12,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.gridspace.cli.SecuredGrid;
 import org.gridspace.client.Claim;
+import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.EntryHandler;
+import org.gridspace.client.Postpone;
 import org.gridspace.client.Query;
+import org.gridspace.client.Reject;
 import org.gridspace.client.ResultOptions;
 import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
@@ -69,6 +73,10 @@ class ConsumerTrustIT {
             boolean isTrusted = System.getProperty(SECRET) != null;
             if (!isTrusted && work.action().equals("fail")) {
                 throw new IOException("the lender refuses");
+            } else if (!isTrusted && work.action().equals("reject")) {
+                throw new Reject("the lender dislikes it");
+            } else if (!isTrusted && work.action().equals("postpone")) {
+                throw new Postpone(TypedSpace.FOREVER, "never");
             } else if (!isTrusted && work.action().equals("forge")) {
                 return List.of(new Done(work.number(), false), new Payment(1_000_000));
             }
@@ -121,7 +129,7 @@ class ConsumerTrustIT {
         try (GridExecutor pool = grid.executor("waiting")) {
             pool.consume(WORK, TWICE, new Handler());
 
-            await().atMost(LONG).until(() -> space.contents(WORK).count() == 8); // one for a slot, and one ahead
+            await().atMost(LONG).until(() -> space.contents(WORK).count() == 9); // what was claimed ahead goes back
         }
 
         assertThat(space.contents(DONE)).isEmpty();
@@ -139,7 +147,7 @@ class ConsumerTrustIT {
         write("plain", 0, 2);
         try (GridExecutor pool = grid.executor("stranded")) {
             pool.consume(WORK, TWICE, new Handler());
-            await().atMost(LONG).until(() -> space.contents(WORK).count() == 0);
+            await().atMost(LONG).until(() -> space.contents(WORK).count() < 2);
 
             try (EntryConsumer other = space.consume(WORK, 2, new Handler())) {
                 assertThat(awaitResults(2)).hasSize(2);
@@ -148,7 +156,7 @@ class ConsumerTrustIT {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void lender_failsOrForgesSomeEntries_handlesTheOthersButKillsAndWritesNothing() throws Exception {
         write("fail", 0, 2);
         write("forge", 2, 4);
@@ -172,7 +180,7 @@ class ConsumerTrustIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Order(3)
+    @Order(4)
     void consumer_namesNoClass_usesOnlyTrustedWorkers(boolean picksWorkers) throws Exception {
         startTrustedWorker();
         write("plain", 0, 300);
@@ -185,7 +193,41 @@ class ConsumerTrustIT {
     }
 
     @Test
-    @Order(4)
+    @Order(2)
+    void lender_rejectsOrPostpones_leavesTheDecisionToATrustedWorker() throws Exception {
+        write("reject", 0, 1);
+        write("postpone", 1, 2);
+        write("plain", 2, 3);
+        try (GridExecutor pool = grid.executor("deciding")) {
+            pool.consume(WORK, ConsumeOptions.builder().results(OPEN).build(), new Handler());
+
+            assertThat(awaitResults(1)).containsExactly(new Done(2, false));
+        }
+        assertThat(space.dead(WORK)).isEmpty();
+        for (int i = 0; i < 2; i++) {
+            try (Claim<Work> claim = space.claim(WORK, TWICE, LONG).orElseThrow()) {
+                assertThat(claim.attempt()).isEqualTo(1);
+                claim.commit(List.of());
+            }
+        }
+    }
+
+    @Test
+    @Order(6)
+    void consumer_memberIsRevoked_failsAndSaysWhy() throws Exception {
+        try (Grid doomed = secured.connect(secured.issue("old-laptop", Role.USER, "jo"))) {
+            EntryConsumer consumer =
+                    doomed.typedSpace().consume(WORK, ConsumeOptions.builder().build(), new Handler());
+
+            secured.revoke("old-laptop");
+
+            assertThatThrownBy(consumer::await).isInstanceOf(PolicyDenied.class).hasMessageContaining("revoked");
+            assertThat(consumer.state()).isEqualTo(EntryConsumer.State.FAILED);
+        }
+    }
+
+    @Test
+    @Order(5)
     void consumer_memberIsAtItsLimit_drainsTheEntries() throws Exception {
         startTrustedWorker();
         try (GridExecutor pool = grid.executor("limited");

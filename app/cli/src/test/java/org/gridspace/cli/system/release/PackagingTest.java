@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.disk.Os;
 import org.gridspace.testkit.SourceCheckout;
+import org.gridspace.vocabulary.Timeout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,18 @@ class PackagingTest {
                         "3")))
                 .as(distribution)
                 .isEmpty();
+    }
+
+    @Test
+    void consumerUnit_stopsOnlyTheConsumerAndWaitsForLongerThanItsGrace() throws IOException {
+        List<String> lines = read("gridspace-consumer.service").lines().toList();
+
+        assertThat(lines).contains("KillMode=mixed");
+        assertThat(lines)
+                .filteredOn(line -> line.startsWith("TimeoutStopSec="))
+                .singleElement()
+                .satisfies(line -> assertThat(Long.parseLong(line.split("=")[1]) * 1_000)
+                        .isGreaterThan(Timeout.CONSUMER_GRACE.millis() + 3_000));
     }
 
     @Test

@@ -1,0 +1,150 @@
+package org.gridspace.client;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.client.session.Session;
+import org.gridspace.common.Backoff;
+import org.gridspace.failure.GridException;
+import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.failure.RequestDenied;
+import org.gridspace.keys.NotAdmitted;
+import org.gridspace.vocabulary.Timeout;
+import org.gridspace.wire.ClaimRequest;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the session in which a consumer claims, prepares its requests, and waits through outages. Thread-safe. */
+final class ClaimSource<T> {
+    private static final Backoff PAUSE_NANOS =
+            new Backoff(TimeUnit.MILLISECONDS.toNanos(50), TimeUnit.SECONDS.toNanos(1));
+
+    /** A session outlives many consumers, so it gets one callback for all of them. */
+    private static final Set<Session> WATCHED =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+    private static final Set<ConsumerCore<?>> CLAIMING = ConcurrentHashMap.newKeySet();
+
+    private final ConsumerCore<T> consumer;
+    private final RemoteSpace space;
+    private final long outageNanos;
+    private volatile SpaceClient client;
+    private volatile @Nullable Session current;
+    private volatile String obstacle = ""; // why claims fail at present; written under the monitor
+
+    @GuardedBy("this")
+    private long pauseNanos;
+
+    @GuardedBy("this")
+    private long obstacleSinceNanos;
+
+    ClaimSource(ConsumerCore<T> consumer, ClaimOperations operations) {
+        this.consumer = consumer;
+        this.space = operations.space();
+        this.client = operations.client();
+        this.outageNanos = consumer.options.outlastsOutages() ? Long.MAX_VALUE : Timeout.SPACE_OUTAGE.nanos();
+    }
+
+    /** Returns a session in which to claim. If there is none at present, pauses and returns null. */
+    @Nullable
+    Session session() throws InterruptedException {
+        try {
+            Session session = ClaimOperations.open(client);
+            if (session.version() >= ClaimRequest.SINCE) {
+                watch(session);
+                return session;
+            }
+            pause("waits for an upgrade: " + ClaimOperations.NEEDS_UPGRADE);
+        } catch (GridException e) {
+            onClaimFailed(e);
+        }
+        return null;
+    }
+
+    /** Arranges that the handlers are ended with the session, because other consumers then get their entries. */
+    private void watch(Session session) {
+        if (session != current) {
+            CLAIMING.add(consumer);
+            if (WATCHED.add(session)) {
+                session.ended().whenComplete((done, problem) -> CLAIMING.forEach(ConsumerCore::wake));
+            }
+            current = session;
+        }
+    }
+
+    void close() {
+        CLAIMING.remove(consumer);
+    }
+
+    /** Returns the session of the latest claims, or null before the first. */
+    @Nullable
+    Session current() {
+        return current;
+    }
+
+    /** Returns whether the space cannot be used at present. */
+    boolean isWaiting() {
+        Session session = current;
+        return !obstacle.isEmpty() || session != null && !session.isConnected();
+    }
+
+    /** Prepares a request for {@code count} entries and {@code ahead} further ones. */
+    ClaimCall<T> newClaim(Session session, long timeoutMillis, int count, int ahead) {
+        if (!obstacle.isEmpty() && session.isConnected()) {
+            onReachable();
+        }
+        return new ClaimCall<>(
+                session, space.guards(), consumer.query, consumer.options.retry(), timeoutMillis, count, ahead);
+    }
+
+    private synchronized void onReachable() {
+        if (!obstacle.isEmpty()) {
+            consumer.log.tell("continues");
+        }
+        obstacle = "";
+        pauseNanos = 0;
+    }
+
+    /** Pauses before the next claim, or stops the consumer if none can succeed. */
+    void onClaimFailed(Throwable problem) throws InterruptedException {
+        RuntimeException why = TypedExceptionTranslator.translate(problem);
+        PolicyDenied denial = RequestRefused.denialOf(problem);
+        NotAdmitted revocation = NotAdmitted.revocationIn(problem);
+        if (revocation != null) {
+            consumer.stop(new PolicyDenied(String.valueOf(revocation.getMessage()), revocation));
+        } else if (client.isClosed() || denial != null) {
+            consumer.stop(denial);
+        } else if (why instanceof RequestDenied) { // a limit of the space
+            consumer.log.warn("cannot claim an entry, and tries again: " + why.getMessage());
+            consumer.pause(PAUSE_NANOS.longest());
+        } else if (pause("waits for the space " + client.address().name() + ", which is unreachable") > outageNanos) {
+            consumer.stop(new GridUnavailable(
+                    "the space has been unreachable for longer than " + Timeout.SPACE_OUTAGE.property() + " allows: "
+                            + why.getMessage(),
+                    why));
+        } else if (!consumer.isStopping()) {
+            client = space.findAgain(client);
+        }
+    }
+
+    /** Reports an obstacle once, and waits. Returns for how many nanoseconds the obstacle has lasted. */
+    private long pause(String cause) throws InterruptedException {
+        long nanos;
+        long lastedNanos;
+        synchronized (this) {
+            if (!cause.equals(obstacle)) {
+                obstacleSinceNanos = consumer.clock.getAsLong();
+                obstacle = cause;
+                consumer.log.tell(cause);
+            }
+            pauseNanos = PAUSE_NANOS.after(pauseNanos);
+            nanos = pauseNanos;
+            lastedNanos = consumer.clock.getAsLong() - obstacleSinceNanos;
+        }
+        consumer.pause(nanos);
+        return lastedNanos;
+    }
+}

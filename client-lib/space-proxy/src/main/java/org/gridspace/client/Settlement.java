@@ -1,0 +1,224 @@
+package org.gridspace.client;
+
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.gridspace.client.consumer.HandlerRunner;
+import org.gridspace.client.consumer.HandlerRunner.Verdict;
+import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.session.ReplyFuture;
+import org.gridspace.common.Backoff;
+import org.gridspace.common.ExitDrain;
+import org.gridspace.common.StackTraces;
+import org.gridspace.failure.EntryUnusable;
+import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.LeaseExpired;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.failure.RequestDenied;
+import org.gridspace.failure.TransactionEnded;
+import org.gridspace.wire.ClaimRequest.Release;
+import org.jspecify.annotations.Nullable;
+
+/** Ends one claim of a consumer as its verdict says, and deals with the space's reply. Confined to the consumer's thread. */
+final class Settlement<T> {
+    private static final Backoff REFUSAL_PAUSE_NANOS =
+            new Backoff(TimeUnit.MILLISECONDS.toNanos(10), TimeUnit.SECONDS.toNanos(1));
+
+    /** The time for which results are kept while the space refuses them. They may never fit, and they occupy a slot. */
+    private static final long REFUSAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final ConsumerCore<T> consumer;
+    private final SessionClaim<T> claim;
+    private final boolean isAwaited;
+    private @Nullable CommitCall commit; // null once the claim ends in another way
+    private @Nullable FailedAttempt failure;
+    private CompletableFuture<Void> reply;
+    private long pauseNanos; // 0 until the space refuses the commit
+    private long firstRefusedNanos;
+    private long sentNanos;
+
+    /**
+     * Sends the request that ends the claim.
+     *
+     * @param isAwaited whether the thread soon calls {@link #awaitReply}
+     */
+    Settlement(ConsumerCore<T> consumer, SessionClaim<T> claim, Verdict verdict, boolean isAwaited) {
+        this.consumer = consumer;
+        this.claim = claim;
+        this.isAwaited = isAwaited;
+        this.reply = send(verdict);
+    }
+
+    private CompletableFuture<Void> send(Verdict verdict) {
+        if (consumer.isLost(claim)) {
+            if (claim.isLost() && !(verdict instanceof HandlerRunner.Returned)) {
+                warnOfLoss("its session has ended");
+            }
+            return claim.abort();
+        } else if (verdict instanceof HandlerRunner.Handled handled) {
+            return commit(handled.results());
+        } else if (verdict instanceof HandlerRunner.Threw threw) {
+            return decide(threw.thrown(), threw.place());
+        } else if (verdict instanceof HandlerRunner.Failed failed) {
+            return fail(failed.reason(), failed.thrown());
+        } else if (verdict instanceof HandlerRunner.Postponed postponed) {
+            return postpone(postponed);
+        }
+        return claim.abort();
+    }
+
+    @SuppressWarnings("checkstyle:IllegalCatch") // the program's accessors and serialization methods run
+    private CompletableFuture<Void> commit(@Nullable Collection<?> results) {
+        if (results == null) {
+            return fail("the handler returned null; return List.of() to write nothing", null);
+        }
+        CommitCall call;
+        try {
+            call = consumer.options.results().commitOf(results);
+        } catch (EntryUnusable e) {
+            return fail(String.valueOf(e.getMessage()), null);
+        } catch (GridUnavailable e) {
+            return postpone(new HandlerRunner.Postponed(String.valueOf(e.getMessage())));
+        } catch (RuntimeException | Error e) {
+            return fail("cannot write the handler's results: " + e, null);
+        }
+        if (claim.hasFaultAt(TestHooks.Point.BEFORE_COMMIT)) {
+            return claim.abort();
+        }
+        commit = call;
+        consumer.admission.onCommit();
+        return claim.send(call, isAwaited);
+    }
+
+    private CompletableFuture<Void> decide(Throwable thrown, String place) {
+        RuntimeException decision = decisionIn(thrown);
+        if (decision instanceof Postpone later) { // after a delay of zero, the entry would keep all others waiting
+            long delayMillis = Math.max(1, JiniDurations.millis(later.delay()));
+            return claim.send(Release.Kind.POSTPONED, delayMillis, String.valueOf(later.getMessage()));
+        } else if (decision != null) {
+            return release(Release.Kind.REJECTED, String.valueOf(decision.getMessage()), thrown);
+        }
+        return fail(StackTraces.summary(thrown) + place, thrown);
+    }
+
+    /** Returns the outermost {@link Reject} or {@link Postpone} among an exception and its causes, or null. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // a program's exception may override its methods
+    private static @Nullable RuntimeException decisionIn(Throwable thrown) {
+        try {
+            for (Throwable each : StackTraces.causes(thrown)) {
+                if (each instanceof Reject || each instanceof Postpone) {
+                    return (RuntimeException) each;
+                }
+            }
+            return null;
+        } catch (RuntimeException | StackOverflowError e) {
+            return null;
+        }
+    }
+
+    /** While the JVM exits, other shutdown hooks close what the handler needs, so a failure is not the entry's fault. */
+    private CompletableFuture<Void> fail(String reason, @Nullable Throwable thrown) {
+        if (ExitDrain.isExiting()) {
+            consumer.stop(null);
+            consumer.log.warn(
+                    "returns " + claim + " without using an attempt, because it has failed while the program exits: "
+                            + SessionClaim.cleaned(reason));
+            return claim.abort();
+        }
+        consumer.admission.onFailure(claim);
+        return release(Release.Kind.FAILED, reason, thrown);
+    }
+
+    private CompletableFuture<Void> release(Release.Kind kind, String reason, @Nullable Throwable thrown) {
+        boolean isRejected = kind == Release.Kind.REJECTED;
+        boolean isDead = isRejected || claim.isLast();
+        failure = new FailedAttempt(
+                claim.entryIfUnpacked(), claim.attempt(), SessionClaim.cleaned(reason), thrown, isDead);
+        consumer.log.failed(
+                (isRejected ? "has rejected " : "has failed attempt " + claim.attempt() + " of ") + claim + ": "
+                        + failure.reason() + (isDead ? ". No attempt is left; see `gridspace dead`" : ""),
+                thrown,
+                isDead);
+        return claim.send(kind, 0, reason);
+    }
+
+    private CompletableFuture<Void> postpone(HandlerRunner.Postponed verdict) {
+        consumer.log.warn("postpones " + claim + ": " + SessionClaim.cleaned(verdict.reason()));
+        return claim.send(Release.Kind.POSTPONED, verdict.delayMillis(), verdict.reason());
+    }
+
+    private void warnOfLoss(String why) {
+        consumer.log.warn("has lost its claim of " + claim + ", which may be handled again: " + why);
+    }
+
+    /** Waits for the reply to the latest request. */
+    void awaitReply() {
+        if (reply instanceof ReplyFuture<?> pending) {
+            pending.awaitUninterruptibly();
+        }
+    }
+
+    /** Returns the time after which to {@link #advance} again if the space has refused the results, and otherwise 0. */
+    long pauseNanos() {
+        return commit == null ? 0 : pauseNanos;
+    }
+
+    /** Takes the next step if the reply has arrived. Returns true once, when the claim has ended. */
+    boolean advance() {
+        if (!reply.isDone()) {
+            return false;
+        } else if (!reply.isCompletedExceptionally()) {
+            onConfirmed();
+            return true;
+        }
+        RuntimeException why = TypedExceptionTranslator.translate(
+                reply.handle((done, problem) -> problem).join());
+        if (commit != null && why instanceof RequestDenied && !consumer.isLost(claim)) {
+            onRefused(commit, String.valueOf(why.getMessage()));
+            return false;
+        } else if (commit != null && why instanceof PolicyDenied denied) { // no other entry would fare better
+            consumer.stop(denied);
+        } else if (commit != null && why instanceof LeaseExpired) {
+            consumer.stop(new TransactionEnded(String.valueOf(why.getMessage()), why));
+        } else if (commit != null) {
+            warnOfLoss(String.valueOf(why.getMessage()));
+        }
+        claim.abort();
+        return true;
+    }
+
+    /** A limit of the space is not this entry's fault, and running the handler again would repeat its effects. */
+    private void onRefused(CommitCall call, String why) {
+        long now = consumer.clock.getAsLong();
+        if (pauseNanos == 0) {
+            consumer.log.warn("keeps the results of " + claim + ", and tries again to write them: " + why);
+            firstRefusedNanos = now;
+            sentNanos = now;
+            pauseNanos = REFUSAL_PAUSE_NANOS.first();
+        } else if (now - firstRefusedNanos >= REFUSAL_NANOS) {
+            commit = null;
+            reply = postpone(new HandlerRunner.Postponed("the handler's results are discarded: " + why));
+        } else if (now - sentNanos >= pauseNanos) {
+            sentNanos = now;
+            pauseNanos = REFUSAL_PAUSE_NANOS.after(pauseNanos);
+            reply = claim.send(call, isAwaited);
+        }
+    }
+
+    @SuppressWarnings("checkstyle:IllegalCatch") // the program's listener runs
+    private void onConfirmed() {
+        Consumer<? super FailedAttempt> listener = consumer.options.onFailure();
+        if (commit != null) {
+            consumer.admission.onCommit();
+        } else if (failure != null && listener != null) {
+            try {
+                listener.accept(failure);
+            } catch (RuntimeException | Error e) {
+                consumer.log.warn("continues, although its onFailure listener has thrown " + StackTraces.summary(e));
+            } finally {
+                Thread.interrupted(); // an interrupt concerns only the listener
+            }
+        }
+    }
+}

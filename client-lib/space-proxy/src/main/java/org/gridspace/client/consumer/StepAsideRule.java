@@ -1,0 +1,112 @@
+package org.gridspace.client.consumer;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.insight.Answer;
+
+/**
+ * Decides whether a consumer that only fails leaves the entries to others. It steps aside after {@value #FAILURES} failures in a
+ * row, if another consumer has committed meanwhile and is still at work. The consumer that has committed last therefore never
+ * steps aside, and bad entries end dead. Thread-safe.
+ */
+public final class StepAsideRule {
+    /** The number of failures in a row from which a consumer may step aside. */
+    public static final int FAILURES = 10;
+
+    private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The time for which entries may wait without a commit, while the others hold no entry. */
+    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The same time while the others hold entries, whose handlers may be slow. */
+    private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    /** Covers the rounding of the space's times. */
+    private static final long ROUNDING_MILLIS = 2;
+
+    private final boolean isSelective;
+    private volatile int failures;
+    private volatile long sinceNanos; // no commit of this consumer is later
+    private volatile boolean isAside;
+
+    @GuardedBy("this")
+    private long progressNanos; // when the others were last seen to keep up
+
+    @GuardedBy("this")
+    private long probedNanos;
+
+    /**
+     * @param isSelective whether the query has conditions. Other consumers of the class may then serve other entries, so only
+     *     their commits of entries that had failed count
+     */
+    public StepAsideRule(boolean isSelective) {
+        this.isSelective = isSelective;
+    }
+
+    /** Counts a failure. */
+    public synchronized void onFailure(long nowNanos) {
+        if (failures == 0) {
+            isAside = false;
+            sinceNanos = nowNanos;
+            progressNanos = nowNanos - BUSY_NANOS;
+        }
+        failures = Math.min(FAILURES, failures + 1);
+    }
+
+    /** Ends the row of failures. Called when a commit is sent, and again when it has been confirmed. */
+    public void onCommit() {
+        if (failures > 0) {
+            failures = 0;
+        }
+    }
+
+    /** Returns whether {@link #update} needs reports from the space. */
+    public boolean isFailing() {
+        return failures >= FAILURES;
+    }
+
+    public boolean isAside() {
+        return isAside && isFailing();
+    }
+
+    /**
+     * Decides again.
+     *
+     * @param ownClaims the number of entries that this consumer holds
+     * @param askedNanos when the report was requested
+     */
+    public synchronized void update(Answer.Consumption report, int ownClaims, long askedNanos) {
+        long ageMillis = isSelective ? report.retryCommitAgeMillis() : report.commitAgeMillis();
+        boolean hasOthers = isFailing()
+                && report.consumers() > 1
+                && ageMillis < TimeUnit.NANOSECONDS.toMillis(askedNanos - sinceNanos) - ROUNDING_MILLIS;
+        if (hasOthers) {
+            long seenNanos = askedNanos - (report.ready() == 0 ? 0 : TimeUnit.MILLISECONDS.toNanos(ageMillis));
+            progressNanos += Math.max(0, seenNanos - progressNanos);
+        }
+        if (!isAside) {
+            probedNanos = askedNanos;
+        }
+        isAside = hasOthers && askedNanos - progressNanos < (report.held() > ownClaims ? BUSY_NANOS : IDLE_NANOS);
+    }
+
+    /** Returns whether the consumer may ask for entries. */
+    public boolean mayClaim(long nowNanos) {
+        return !isAside() || isProbeDue(nowNanos);
+    }
+
+    private synchronized boolean isProbeDue(long nowNanos) {
+        return nowNanos - probedNanos >= PROBE_NANOS;
+    }
+
+    /** Returns whether the consumer may handle an entry that it has claimed, which may then be its probe. */
+    public synchronized boolean tryHandle(boolean isLastAttempt, long nowNanos) {
+        if (!isAside()) {
+            return true;
+        } else if (!isProbeDue(nowNanos)) {
+            return false;
+        }
+        probedNanos = nowNanos;
+        return !isLastAttempt;
+    }
+}

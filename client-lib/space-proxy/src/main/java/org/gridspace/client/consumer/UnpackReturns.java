@@ -1,0 +1,41 @@
+package org.gridspace.client.consumer;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.common.Backoff;
+
+/**
+ * Limits how often a consumer leaves an entry that it cannot unpack to other consumers, which may not be able to unpack it either.
+ * Thread-safe.
+ */
+public final class UnpackReturns {
+    private static final int MAX_RETURNS = 8;
+    private static final Backoff DELAY_MILLIS = new Backoff(250, 8_000);
+    private static final int MAX_ENTRIES = 100_000;
+
+    /** Longer than all the delays of an entry, so that forgetting cannot keep it from reaching its limit. */
+    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    @GuardedBy("this")
+    private Map<Long, Integer> returns = new HashMap<>();
+
+    @GuardedBy("this")
+    private long sinceNanos;
+
+    /** Counts a return of the entry, and returns its delay in milliseconds. The result is empty if the attempt must count. */
+    public synchronized OptionalLong next(long entryId, long nowNanos) {
+        if (returns.isEmpty() || returns.size() >= MAX_ENTRIES && nowNanos - sinceNanos >= KEPT_NANOS) {
+            returns = new HashMap<>();
+            sinceNanos = nowNanos;
+        }
+        int earlier = returns.getOrDefault(entryId, 0);
+        if (earlier == MAX_RETURNS || earlier == 0 && returns.size() >= MAX_ENTRIES) {
+            return OptionalLong.empty();
+        }
+        returns.put(entryId, earlier + 1);
+        return OptionalLong.of(Math.min(DELAY_MILLIS.longest(), DELAY_MILLIS.first() << earlier));
+    }
+}
