@@ -10,14 +10,14 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import org.gridspace.cli.outcome.CommandFailedException;
+import java.util.stream.Stream;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
+import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.Query;
@@ -26,8 +26,10 @@ import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.common.ExitDrain;
 import org.gridspace.console.each.PipedCommand;
 import org.gridspace.disk.ControlGroup;
+import org.gridspace.disk.OrphanKiller;
 import org.gridspace.disk.ProcessTree;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
@@ -53,7 +55,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Claim each matching entry, and run COMMAND with it as one line of JSON on standard input. If the exit code is 0,"
                     + " replace the entry by those that COMMAND has printed in the same form. Any other code is a failed attempt,"
-                    + " with the end of standard error as its reason. Press Ctrl-C to stop.",
+                    + " with the end of standard error as its reason. The variable GRIDSPACE_ATTEMPT has the number of the attempt.",
+            "Ctrl-C ends the running commands at once. SIGTERM lets them finish.",
             "COMMAND runs on this machine with your rights and without a sandbox, unless --policy is given."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
@@ -62,15 +65,17 @@ public final class ConsumeCommand extends BaseCommand {
     public static final String NAME = "consume";
 
     private static final int MAX_JOBS = 1_000;
+    private static final int DEFAULT_ATTEMPTS = 5;
+    private static final int MAX_EXIT_CODE = 255;
+
+    /** The exit code of a process that SIGTERM has ended. */
+    private static final int TERMINATED = 143;
+
     private static final int MAX_NEW_CLASSES = 32;
     private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(5);
 
     /** The time within which a signal that has ended a command also reaches this process. */
     private static final long SIGNAL_MILLIS = 100;
-
-    /** Programs that report a missing script with an ordinary exit code, unlike a shell. */
-    private static final Pattern INTERPRETER =
-            Pattern.compile("(.*/)?(python|node|ruby|perl|php|lua|julia|Rscript|sh|dash)[\\d.]*");
 
     private final CountDownLatch exiting = new CountDownLatch(1);
     private final CompletableFuture<EntryConsumer> started = new CompletableFuture<>();
@@ -96,14 +101,49 @@ public final class ConsumeCommand extends BaseCommand {
             names = "--attempts",
             paramLabel = "N",
             description = "Number of attempts after which an entry is dead. Default: 5.")
-    private int attempts = 5;
+    private @Nullable Integer attempts;
+
+    @Option(
+            names = "--retry-for",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Make as many attempts as fit into this time, such as 1h or 24h, instead of --attempts.")
+    private @Nullable Duration retryFor;
+
+    @Option(
+            names = "--reject-on",
+            paramLabel = "CODE",
+            split = ",",
+            description = "Exit code of COMMAND that makes its entry dead at once. Default: none.")
+    private List<Integer> rejectOn = new ArrayList<>();
+
+    @Option(
+            names = "--postpone-on",
+            paramLabel = "CODE",
+            split = ",",
+            description =
+                    "Exit code of COMMAND that delays its entry by --backoff, without using an attempt. Default: none.")
+    private List<Integer> postponeOn = new ArrayList<>();
+
+    @Option(
+            names = "--grace",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Time that running commands get to finish after SIGTERM, such as 90s or 5m. Default: 25s.")
+    private @Nullable Duration grace;
+
+    @Option(
+            names = "--wait",
+            description = "Wait for the grid without a limit, at the start and through any outage."
+                    + " Default: as --connect-timeout says at the start, and 15 minutes later.")
+    private boolean waits;
 
     @Option(
             names = "--backoff",
             paramLabel = "TIME",
             converter = SecondsConverter.class,
             description =
-                    "Delay before the second attempt, in seconds or as a time such as 200ms. It doubles up to 5m. Default: 1s.")
+                    "Delay before the second attempt, in seconds or as a time such as 200ms. It doubles up to 5m, or up to 1h with --retry-for. Default: 1s.")
     private Duration backoff = Duration.ofSeconds(1);
 
     @Option(
@@ -142,7 +182,7 @@ public final class ConsumeCommand extends BaseCommand {
         if (command.isEmpty() || command.size() > words.size()) {
             throw UsageErrors.of("name the space and the class, and then the command after --,"
                     + " as in `gridspace consume shop Order -- python3 ship.py`");
-        } else if (jobs < 1 || jobs > MAX_JOBS || attempts < 1) {
+        } else if (jobs < 1 || jobs > MAX_JOBS || attempts != null && attempts < 1) {
             throw UsageErrors.of("--jobs requires a number from 1 to " + MAX_JOBS + ", and --attempts one from 1");
         } else if (leaseMillis != null && leaseMillis < 1 || backoff.isNegative()) {
             throw UsageErrors.of("--lease must be at least 1 ms, and --backoff must not be negative");
@@ -160,31 +200,84 @@ public final class ConsumeCommand extends BaseCommand {
         var handler = PipedCommand.of(
                 command,
                 ChildProcesses.millis("--timeout", timeout),
-                policy == null ? ChildProcesses.originalLocale() : Map.of());
+                policy == null ? ChildProcesses.originalLocale() : Map.of(),
+                exitCodes());
+        Retry retry = retry();
         if (policy == null) {
             ChildProcesses.useVfork();
-            requireProgram(command, check -> check.handle(new byte[0]));
-            consume(
+            CommandStartCheck.requireHere(command);
+            OrphanKiller.start();
+            consumeWhenReachable(
                     wanted,
-                    (typed, query, retry, results) ->
-                            typed.consume(query, retry, results, jobs, entry -> runHere(handler, entry)));
+                    retry,
+                    (typed, query, options) -> typed.consume(query, options, entry -> runHere(handler, entry)));
         } else {
             SandboxProfile.compile(PolicyFile.read(policy)); // names the place of a mistake
             try (Grid grid = Grid.local(
                             LocalOptions.builder().workers(jobs).policy(policy).build());
                     GridExecutor pool = grid.executor(NAME)) {
-                requireInSandbox(command, pool);
-                consume(wanted, (typed, query, retry, results) -> pool.consume(typed, query, retry, results, handler));
+                CommandStartCheck.requireInSandbox(command, pool, policy);
+                consumeWhenReachable(
+                        wanted, retry, (typed, query, options) -> pool.consume(typed, query, options, handler));
             }
         }
-        return ExitCode.DONE.number();
+        return exitCode();
+    }
+
+    private Retry retry() {
+        if (retryFor != null && attempts != null) {
+            throw UsageErrors.of("--attempts and --retry-for both set the number of attempts; use one of them");
+        }
+        Retry retry = retryFor == null
+                ? Retry.attempts(attempts == null ? DEFAULT_ATTEMPTS : attempts)
+                : Retry.during(retryFor);
+        Duration longest = Collections.max(List.of(backoff, retryFor == null ? LONGEST_BACKOFF : Duration.ofHours(1)));
+        return UsageErrors.validate(() -> retry.backoff(backoff, longest));
+    }
+
+    private PipedCommand.ExitCodes exitCodes() {
+        if (Stream.concat(rejectOn.stream(), postponeOn.stream()).anyMatch(code -> code < 1 || code > MAX_EXIT_CODE)
+                || !Collections.disjoint(rejectOn, postponeOn)) {
+            throw UsageErrors.of(
+                    "--reject-on and --postpone-on require different exit codes from 1 to " + MAX_EXIT_CODE);
+        }
+        return new PipedCommand.ExitCodes(Set.copyOf(rejectOn), Set.copyOf(postponeOn), backoff.toMillis());
+    }
+
+    /** Returns the exit code after the consumer has ended in order. */
+    private static int exitCode() {
+        return !ExitDrain.isExiting() || ExitDrain.await() ? ExitCode.DONE.number() : TERMINATED;
     }
 
     private interface Starter {
-        EntryConsumer start(TypedSpace space, Query<byte[]> query, Retry retry, ResultOptions results);
+        EntryConsumer start(TypedSpace space, Query<byte[]> query, ConsumeOptions options);
     }
 
-    private void consume(ConditionArguments wanted, Starter starter) throws Exception {
+    @SuppressWarnings("checkstyle:IllegalCatch") // each step of the start has exceptions of its own
+    private void consumeWhenReachable(ConditionArguments wanted, Retry retry, Starter starter) throws Exception {
+        Runtime.getRuntime().addShutdownHook(new Thread(this::atExit));
+        TerminationSignal.handle(() -> {
+            ExitDrain.await();
+            System.exit(exitCode());
+        });
+        for (boolean hasTold = false; ; hasTold = true) {
+            try {
+                consume(wanted, retry, starter);
+                return;
+            } catch (Exception e) {
+                FailureReport report = FailureReport.of(e);
+                if (!waits || started.isDone() || report.exitCode() != ExitCode.UNREACHABLE) {
+                    throw e;
+                } else if (!hasTold) {
+                    err().println("Waiting for the space " + space + ", without a limit. The first try has failed: "
+                            + report.line());
+                }
+                TimeUnit.SECONDS.sleep(1);
+            }
+        }
+    }
+
+    private void consume(ConditionArguments wanted, Retry retry, Starter starter) throws Exception {
         try (GridLookup lookup = network.lookup(space, this);
                 Grid grid = lookup instanceof TrackerLookup found ? Grid.connect(found.network(), space) : null) {
             PackedTemplate template;
@@ -198,14 +291,14 @@ public final class ConsumeCommand extends BaseCommand {
                             ? ResultOptions.DEFAULT
                             : ResultOptions.DEFAULT.lease(Duration.ofMillis(leaseMillis)),
                     returned -> entriesOf(outputOf(returned), assembler));
+            var builder = ConsumeOptions.builder().retry(retry).threads(jobs).results(results);
+            ConsumeOptions options = (grace == null ? builder : builder.grace(grace)).build();
             TypedSpace typed = grid == null ? lookup.awaitSpace(space).proxy().typed() : grid.typedSpace();
             EntryConsumer consumer = UsageErrors.validate(() -> starter.start(
                     typed,
                     SpaceClients.query(template, byte[].class, entry -> EntryJson.line(entry, false)),
-                    Retry.attempts(attempts).backoff(backoff, Collections.max(List.of(backoff, LONGEST_BACKOFF))),
-                    results));
+                    waits ? options : SpaceClients.withOutageLimit(options)));
             started.complete(consumer);
-            Runtime.getRuntime().addShutdownHook(new Thread(this::atExit));
             err().println("Consuming " + className + "; press Ctrl-C to stop.");
             consumer.await();
         }
@@ -216,19 +309,26 @@ public final class ConsumeCommand extends BaseCommand {
     }
 
     /**
-     * A terminal sends Ctrl-C to the commands too, and they may then exit with any code. Such an outcome is dropped, so the entry
-     * returns with the session, and no attempt counts.
+     * A terminal sends Ctrl-C to the commands too, and they may then exit with any code. Such an outcome is dropped, so that
+     * no attempt counts.
      */
     private List<Object> runHere(PipedCommand handler, byte[] entry) throws Exception {
-        List<Object> result = handler.handle(entry);
-        if (exiting.await(result.get(0) instanceof String ? SIGNAL_MILLIS : 0, TimeUnit.MILLISECONDS)) {
-            new CountDownLatch(1).await();
+        boolean hasFailed = true;
+        try {
+            List<Object> result = handler.handle(entry);
+            hasFailed = result.get(0) instanceof String;
+            return result;
+        } finally {
+            if (exiting.await(hasFailed ? SIGNAL_MILLIS : 0, TimeUnit.MILLISECONDS)) {
+                new CountDownLatch(1).await(); // until the consumer gives the entry up
+            }
         }
-        return result;
     }
 
+    /** Ends the commands at once. After SIGTERM, they have already had their time. */
     private void atExit() {
         exiting.countDown();
+        ExitDrain.cutShort();
         ProcessTree.stopAll();
     }
 
@@ -265,55 +365,5 @@ public final class ConsumeCommand extends BaseCommand {
                             + FailureReport.of(e).line(),
                     e);
         }
-    }
-
-    private interface Runner {
-        List<Object> run(PipedCommand check) throws Exception;
-    }
-
-    private static boolean succeeds(Runner runner, String script, String argument) throws Exception {
-        return runner.run(PipedCommand.of(List.of("bash", "-c", script, "bash", argument), 0, Map.of()))
-                        .get(0)
-                instanceof byte[];
-    }
-
-    /** A command that cannot start would use up the attempts of all entries. */
-    private void requireProgram(List<String> command, Runner runner) throws Exception {
-        String program = command.get(0);
-        String place = policy == null ? "" : " in the sandbox";
-        if (!succeeds(runner, "test -x \"$(type -P -- \"$1\")\"", program)) {
-            throw UsageErrors.of("there is no executable program '" + program + "'" + place
-                    + "; for a line of shell syntax, write -- bash -euo pipefail -c 'LINE'");
-        } else if (INTERPRETER.matcher(program).matches()
-                && command.size() > 1
-                && command.get(1).matches("[^-].*\\.\\w+")
-                && !succeeds(runner, "test -r \"$1\"", command.get(1))) {
-            throw UsageErrors.of("there is no readable script '" + command.get(1) + "'" + place + "; check the path");
-        }
-    }
-
-    private void requireInSandbox(List<String> command, GridExecutor pool) throws Exception {
-        Runner runner = check -> {
-            try {
-                return pool.submit(new PipedCommand.Once(check)).get();
-            } catch (ExecutionException e) {
-                throw new CommandFailedException(
-                        ExitCode.POLICY,
-                        "cannot start a program in the sandbox; the bundled policy/programs.policy shows how to allow it: "
-                                + FailureReport.of(e).line());
-            }
-        };
-        for (String word : command) {
-            if (new File(word).isFile() && !succeeds(runner, "test -r \"$1\"", word)) {
-                Path folder = Path.of("").toAbsolutePath();
-                throw new CommandFailedException(
-                        ExitCode.POLICY,
-                        "the sandbox has no file " + word + ". To offer this folder, add to " + policy
-                                + ": permission java.io.FilePermission \"" + folder + "/-\", \"read\";"
-                                + " permission org.gridspace.policy.SandboxPermission \"workingDirectory\", \"" + folder
-                                + "\";");
-            }
-        }
-        requireProgram(command, runner);
     }
 }

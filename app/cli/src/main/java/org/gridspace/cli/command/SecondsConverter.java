@@ -1,9 +1,7 @@
 package org.gridspace.cli.command;
 
 import java.time.Duration;
-import org.gridspace.common.DurationParser;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * Converts a duration option. Accepts a number with a unit, such as {@code 5m}, or a bare number of seconds. A bare
@@ -15,11 +13,7 @@ final class SecondsConverter implements ITypeConverter<Duration> {
         try {
             return Duration.ofSeconds(Long.parseLong(text.strip()));
         } catch (NumberFormatException e) {
-            try {
-                return DurationParser.parse(text);
-            } catch (IllegalArgumentException wrong) {
-                throw new TypeConversionException(wrong.getMessage());
-            }
+            return new DurationConverter().convert(text);
         }
     }
 }

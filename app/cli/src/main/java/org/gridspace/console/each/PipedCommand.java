@@ -5,10 +5,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -17,6 +19,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.gridspace.client.EntryHandler;
+import org.gridspace.client.Postpone;
+import org.gridspace.client.Reject;
+import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.common.SelfContained;
 import org.gridspace.disk.ProcessTree;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeoutMillis 0 for no limit
  * @param variables changes to the environment, in which an empty value removes a variable
+ * @param codes the exit codes with which the command decides about its entry
  */
 @SelfContained
-public record PipedCommand(String line, long timeoutMillis, Map<String, String> variables)
+public record PipedCommand(String line, long timeoutMillis, Map<String, String> variables, ExitCodes codes)
         implements EntryHandler<byte[]> {
     private static final long serialVersionUID = 1L;
     private static final int MAX_OUTPUT_BYTES = 32 << 20;
@@ -40,6 +46,23 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
 
     private static final long POLL_MILLIS = 100;
     private static final long END_OF_OUTPUT_MILLIS = 5_000;
+
+    /** The exit codes that reject an entry, and those that postpone it by the given time. */
+    @SelfContained
+    public record ExitCodes(Set<Integer> rejecting, Set<Integer> postponing, long delayMillis) implements Serializable {
+        /** Gives no code a meaning. */
+        public static final ExitCodes NONE = new ExitCodes(Set.of(), Set.of(), 0);
+
+        private static final long serialVersionUID = 1L;
+
+        void throwIfDecided(int code, String reason) {
+            if (rejecting.contains(code)) {
+                throw new Reject(reason);
+            } else if (postponing.contains(code)) {
+                throw new Postpone(Duration.ofMillis(delayMillis), reason);
+            }
+        }
+    }
 
     /** A task that runs a command without input. */
     @SelfContained
@@ -53,11 +76,13 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
     }
 
     /** Returns a command that takes its words as they are, without any shell syntax. */
-    public static PipedCommand of(List<String> words, long timeoutMillis, Map<String, String> variables) {
+    public static PipedCommand of(
+            List<String> words, long timeoutMillis, Map<String, String> variables, ExitCodes codes) {
         return new PipedCommand(
                 words.stream().map(ShellText::quote).collect(Collectors.joining(" ", "exec -- ", "")),
                 timeoutMillis,
-                variables);
+                variables,
+                codes);
     }
 
     /** Returns whether a failure has one of the exit codes for a program that cannot be found or executed. */
@@ -70,6 +95,10 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
         var builder = new ProcessBuilder();
         variables.forEach(
                 (name, value) -> builder.environment().compute(name, (same, old) -> value.isEmpty() ? null : value));
+        RunningAttempt attempt = RunningAttempt.ofThisThread();
+        if (attempt != null) {
+            builder.environment().put("GRIDSPACE_ATTEMPT", Integer.toString(attempt.number()));
+        }
         var errorEnd = new AtomicReference<>(new byte[0]);
         try (ProcessTree tree = ProcessTree.start(builder, "read -r _; " + line)) {
             Process process = tree.shell();
@@ -77,7 +106,14 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
             FutureTask<Boolean> errors = start(() -> forward(process.getErrorStream(), errorEnd));
             String failure = await(process, output);
             isDoneSoon(errors, failure == null || process.isAlive() ? POLL_MILLIS : END_OF_OUTPUT_MILLIS);
-            return List.of(failure == null ? output.get() : reason(failure, Objects.requireNonNull(errorEnd.get())));
+            if (failure == null) {
+                return List.of(output.get());
+            }
+            String reason = reason(failure, Objects.requireNonNull(errorEnd.get()));
+            if (!process.isAlive()) {
+                codes.throwIfDecided(process.exitValue(), reason);
+            }
+            return List.of(reason);
         }
     }
 

@@ -63,6 +63,10 @@ class ConsumeIT {
     void start() throws Exception {
         tracker = TrackerServer.start(
                 new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("shop"), false, Identity.ANONYMOUS));
+        startSpace();
+    }
+
+    private void startSpace() throws Exception {
         host = SpaceHost.start(
                 new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0));
         assertThat(host.awaitRegistered(LONG)).isTrue();
@@ -193,11 +197,131 @@ class ConsumeIT {
         List<ProcessHandle> commands = consumer.descendants();
 
         consumer.signal("INT");
-        commands.get(0).destroy();
+        commands.stream()
+                .filter(each -> each.info().command().orElse("").endsWith("tail"))
+                .limit(1)
+                .forEach(ProcessHandle::destroy);
 
-        consumer.awaitExit(LONG);
+        assertThat(consumer.awaitExit(LONG)).isEqualTo(130);
+        assertThat(consumer.err()).noneMatch(line -> line.contains("waits up to"));
         await().atMost(LONG).until(() -> commands.stream().noneMatch(ProcessHandle::isAlive));
         await().atMost(LONG).until(() -> space.contents(WORK).count() == 2);
+    }
+
+    /** Starts a command that succeeds once the file "go" exists. */
+    private Launched consumeSlowly(String... options) {
+        String script = "echo started >&2; until test -e go; do sleep 0.1; done; echo '{\"class\":\""
+                + Done.class.getName() + "\",\"fields\":{\"number\":1,\"sum\":1}}'";
+        space.writeAll(List.of(new Work(1, ""), new Work(2, "")), TypedSpace.FOREVER);
+        Launched consumer = consume(
+                Work.class,
+                Stream.concat(Stream.of(options), Stream.of("--attempts=1", "-j1", "--", "sh", "-c", script))
+                        .toArray(String[]::new));
+        consumer.awaitErr("started");
+        return consumer;
+    }
+
+    @Test
+    void consume_terminated_finishesItsCommandAndExitsWith0() throws Exception {
+        Launched consumer = consumeSlowly("--grace=2m");
+
+        consumer.signal("TERM");
+        consumer.awaitErr("The consumer of " + Work.class.getName() + " waits up to 120 s");
+        Files.createFile(folder.resolve("go"));
+
+        assertThat(consumer.awaitExit(LONG)).isZero();
+        assertThat(space.contents(DONE)).hasSize(1);
+        assertThat(space.contents(WORK)).containsExactly(new Work(2, ""));
+    }
+
+    @Test
+    void consume_terminatedPastItsGrace_endsTheCommandAndReturnsTheEntry() throws Exception {
+        Launched consumer = consumeSlowly("--grace=300ms");
+        List<ProcessHandle> commands = consumer.descendants();
+
+        consumer.signal("TERM");
+
+        assertThat(consumer.awaitExit(LONG)).isEqualTo(143);
+        assertThat(consumer.err()).anyMatch(line -> line.contains("gives up 1 entry"));
+        await().atMost(LONG).until(() -> commands.stream().noneMatch(ProcessHandle::isAlive));
+        assertThat(space.contents(WORK)).hasSize(2);
+    }
+
+    @Test
+    void consume_killed_leavesNoCommand() {
+        Launched consumer = consumeSlowly();
+        List<ProcessHandle> commands = consumer.descendants();
+
+        consumer.kill();
+
+        try { // a process that has ended has no command, even if nobody reaps it
+            await().atMost(LONG)
+                    .until(() -> commands.stream()
+                            .allMatch(each -> each.info().command().isEmpty()));
+        } finally {
+            commands.forEach(ProcessHandle::destroyForcibly);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void consume_withExitCodesThatDecide_rejectsAndPostpones(boolean hasPolicy) throws Exception {
+        space.writeAll(List.of(new Work(65, ""), new Work(75, ""), new Work(1, "")), TypedSpace.FOREVER);
+        List<String> arguments = new ArrayList<>(List.of("--attempts=2", "--backoff=50ms", "-j1"));
+        if (hasPolicy) {
+            arguments.add("--policy=" + SourceCheckout.file("policy/programs.policy"));
+        }
+        arguments.addAll(List.of("--reject-on=64,65", "--postpone-on=75", "--", "sh", "-c"));
+        arguments.add("code=$(jq .fields.number); echo attempt $GRIDSPACE_ATTEMPT of $code >&2; exit $code");
+
+        Launched consumer = consume(Work.class, arguments.toArray(String[]::new));
+
+        await().atMost(LONG)
+                .until(() -> space.dead(WORK).count() == 2
+                        && consumer.err().stream()
+                                        .filter(line -> line.endsWith("attempt 1 of 75"))
+                                        .count()
+                                > 2);
+        assertThat(space.dead(WORK).map(dead -> dead.attempts() + ", " + dead.reason()))
+                .containsExactly("1, exit code 65: attempt 1 of 65", "2, exit code 1: attempt 2 of 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--retry-for=1h --attempts=3, use one of them",
+        "--retry-for=3600, unit",
+        "--retry-for=1h --backoff=0, more than zero",
+        "--reject-on=0, from 1 to 255",
+        "--reject-on=3 --postpone-on=3, different"
+    })
+    void consume_withOptionsThatMakeNoSense_saysWhy(String options, String message) throws Exception {
+        Launched consumer = consume(Work.class, (options + " -- cat").split(" "));
+
+        assertThat(consumer.awaitExit(LONG)).isEqualTo(2);
+        assertThat(String.join("\n", consumer.err())).contains(message);
+    }
+
+    @Test
+    void consume_withWait_outlastsASpaceThatIsMissingAtTheStartAndLater() throws Exception {
+        Launched consumer = null;
+        for (int round = 0; round < 2; round++) {
+            space.standard().client().close();
+            host.close();
+            if (consumer == null) {
+                List<String> limits =
+                        List.of("-Dgridspace.timeout.session-lease=1s", "-Dgridspace.timeout.space-outage=100");
+                consumer =
+                        launch(limits, "consume", Work.class.getName(), "--wait", "--connect-timeout=1s", "--", "true");
+            }
+            List<String> said = consumer.err();
+            String waiting = round == 0 ? "without a limit" : "which is unreachable";
+            await().atMost(LONG).until(() -> said.stream().anyMatch(line -> line.contains(waiting)));
+
+            startSpace();
+            space.write(new Work(1, ""), TypedSpace.FOREVER);
+
+            await().atMost(LONG).until(() -> space.readIfExists(WORK, LONG).isEmpty());
+        }
     }
 
     @Test
