@@ -5,42 +5,28 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
 import net.jini.space.JavaSpace05;
-import org.gridspace.cli.system.KeyFolders;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.cli.system.consumers.ConsumerPrograms.Done;
 import org.gridspace.cli.system.consumers.ConsumerPrograms.Work;
 import org.gridspace.client.Claim;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
-import org.gridspace.grid.ConnectOptions;
-import org.gridspace.grid.Grid;
-import org.gridspace.keys.CredentialsDirectory;
-import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
-import org.gridspace.testkit.PortReservations;
 import org.gridspace.testkit.PreviousRelease;
-import org.gridspace.vocabulary.HostPort;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Runs consuming programs on a secured grid of separate processes, and kills those processes. */
-class ConsumerFailoverIT {
+class ConsumerFailoverIT extends SecuredShop {
     private static final int ENTRIES = 10_000;
-    private static final Duration LONG = Duration.ofMinutes(5);
     private static final Query<Done> DONE = Query.of(Done.class);
     private static final String POLICY = """
             grant {
@@ -61,80 +47,18 @@ class ConsumerFailoverIT {
             "trespass",
             "/etc/consumer-test");
 
-    private final List<Launched> all = new ArrayList<>();
-    private final int port = PortReservations.reserve();
-
-    @TempDir
-    private Path folder;
-
-    private KeyFolders keys;
-    private Grid grid;
-
-    @BeforeEach
-    void startTracker() throws Exception {
-        keys = new KeyFolders(folder);
-        keys.found();
-        start("admin", "tracker --host 127.0.0.1 --port " + port).awaitReady();
-        join("ada", Role.USER, "ada");
-    }
-
-    @AfterEach
-    void stop() throws RemoteException {
-        if (grid != null) {
-            grid.typedSpace().standard().client().close();
-            grid.close();
-        }
-        all.forEach(Launched::close);
-    }
-
-    private void join(String name, Role role, String owner) throws Exception {
-        keys.authority()
-                .exportCredentials(
-                        new Member("lab", name, Set.of(role), owner),
-                        new CredentialsDirectory(folder.resolve(name)),
-                        new HostPort("127.0.0.1", port));
-    }
-
-    private Launched start(String member, String line) {
-        Launched launched = Launched.asMember(folder.resolve(member), List.of(), line.split(" "));
-        all.add(launched);
-        return launched;
-    }
-
-    private Launched host(String name, String options) throws Exception {
-        join(name, Role.HOST, "admin");
-        return start(name, "space " + name + " --host 127.0.0.1 --data " + name + "-data " + options);
-    }
-
-    private String address() {
-        return "jini://127.0.0.1:" + port + "/shop";
-    }
-
-    private TypedSpace connect() {
-        grid = Grid.connect(
-                address(),
-                ConnectOptions.builder()
-                        .credentials(folder.resolve("ada"))
-                        .timeout(LONG)
-                        .build());
-        return grid.typedSpace();
-    }
-
     private Launched consumer(String kind) {
         Launched launched = Launched.program(
                 folder,
-                List.of("-Dgridspace.keys=" + folder.resolve("ada"), "-Dgridspace.timeout.session-lease=10s"),
+                List.of(
+                        "-Dgridspace.keys=" + folder.resolve("ada"),
+                        "-Dgridspace.timeout.session-lease=10s",
+                        "-Dgridspace.timeout.consumer-grace=1s"),
                 ConsumerPrograms.class,
                 address(),
                 kind);
         all.add(launched);
         return launched;
-    }
-
-    private String replicas() throws InterruptedException {
-        Launched asked = start("admin", "replicas shop");
-        asked.awaitExit(LONG);
-        return String.join("\n", asked.out());
     }
 
     private void takeResults(List<Integer> numbers, int upTo) throws Exception {
@@ -151,21 +75,13 @@ class ConsumerFailoverIT {
 
     @Test
     void poolConsumers_badEntriesAndKilledProcesses_giveEachHealthyEntryOneResult() throws Exception {
-        Map<String, Launched> hosts = new HashMap<>();
-        for (String name : List.of("second", "third")) {
-            hosts.put(name, host(name, ""));
-        }
-        hosts.values().forEach(Launched::awaitReady);
-        hosts.put("shop", host("shop", "--replicas 3"));
+        Map<String, Launched> hosts = startReplicas();
         Files.writeString(folder.resolve("tasks.policy"), POLICY);
         List<Launched> workers = new ArrayList<>();
         for (String name : List.of("attic", "cellar")) {
             join(name, Role.WORKER, "ada");
             workers.add(start(name, "worker --policy tasks.policy --slots 1"));
         }
-        await().atMost(LONG)
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> replicas().matches("(?s)(.*follows){2}.*"));
         workers.forEach(Launched::awaitReady);
         TypedSpace space = connect();
         List<Launched> consumers = List.of(consumer("pool"), consumer("pool"));
