@@ -57,7 +57,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private Pace requestPace = Pace.FULL;
     private @Nullable Throwable claimFailure;
     private int idleTicks; // for which no entry is claimed ahead, because the last request has found none
-    private int refused; // commits that wait for room in the space
+    private int delayed; // settlements that a full space holds up, each of which occupies a slot
 
     private int ahead = 1;
     private boolean isSlow;
@@ -162,7 +162,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     }
 
     private void claimIfNeeded(Session session, Pace pace) {
-        int missing = runner.slots() - running.size() - claimed.size() - refused;
+        int missing = runner.slots() - running.size() - claimed.size() - delayed;
         int free = Math.min(RequestLimits.CLAIMED_ENTRIES, Math.max(0, missing));
         int further = claimsAhead && !isSlow ? ahead + Math.min(0, missing) : 0;
         if (request != null || claimFailure != null) {
@@ -237,9 +237,9 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
 
     private void settle() {
         settling.removeIf(Settlement::advance);
-        refused = 0;
+        delayed = Math.max(0, settling.size() - 2 * RequestLimits.CLAIMED_ENTRIES);
         for (Settlement<T> each : settling) {
-            refused += each.pauseNanos() > 0 ? 1 : 0;
+            delayed += each.pauseNanos() > 0 ? 1 : 0;
         }
         countClaims();
     }

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.vocabulary.Timeout;
 import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,7 +35,8 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class CancelCommand extends BaseCommand {
-    private static final long EXIT_MILLIS = 10_000;
+    /** The time that a program gets to exit, beyond the grace period of its consumers. */
+    private static final long EXIT_MILLIS = 5_000;
 
     @Mixin
     private LookupOptions network;
@@ -112,7 +114,7 @@ public final class CancelCommand extends BaseCommand {
             // The program uses a grid that cannot be reached, or none.
         }
         process.destroy();
-        if (!awaitExit(process, EXIT_MILLIS)) {
+        if (!awaitExit(process, Timeout.CONSUMER_GRACE.millis() + EXIT_MILLIS)) {
             process.destroyForcibly();
         }
     }

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.ExitDrain;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -80,6 +81,7 @@ final class CloseOnShutdown<T extends AutoCloseable> implements AutoCloseable {
 
     private void atExit() {
         exiting = true;
+        ExitDrain.await(); // the resource may be the space or the workers of a program's consumers
         var done = new CountDownLatch(1);
         DaemonThreads.start("gridspace-close", () -> {
             closeOnce();
