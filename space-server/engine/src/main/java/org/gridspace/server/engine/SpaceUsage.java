@@ -1,12 +1,15 @@
 package org.gridspace.server.engine;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryStore;
+import org.gridspace.server.engine.entries.ReasonPool;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeTree;
@@ -118,6 +121,68 @@ public final class SpaceUsage {
     /** Returns the memory used by the failed attempts and due times of entries, in bytes. */
     public long attemptBytes() {
         return store.attempts().bytes();
+    }
+
+    /** Returns the part of {@link #attemptBytes} that the reasons of failed attempts use. */
+    public long reasonBytes() {
+        return store.attempts().reasons().bytes();
+    }
+
+    /** Returns the memory that a new reason uses, in bytes. */
+    public static long bytesOfReason(String reason) {
+        return ReasonPool.bytesOf(reason);
+    }
+
+    /** Returns whether an entry has this reason, so that other entries can share it. */
+    public boolean hasReason(String reason) {
+        return store.attempts().reasons().contains(reason);
+    }
+
+    /**
+     * Returns the memory that the release of a session's claim adds without its reason, in bytes. That is 0 if the entry has
+     * failed before, or if the session has no such claim.
+     */
+    public long bytesOfRelease(long session, long transaction) {
+        Transaction own = ownTransaction(session, transaction);
+        Transaction.Claim claim = own == null ? null : own.claim();
+        return claim == null || store.attempts().get(claim.entryId()).failedAttempts() > 0 ? 0 : AttemptTable.ROW_BYTES;
+    }
+
+    /** A number of entries, and the total size of their fields. */
+    public record Amount(long entries, long fieldBytes) {}
+
+    /** Returns the entries of a party that a command removes by committing its transaction. Other commands remove none. */
+    public Amount removedBy(Command command, long party) {
+        Transaction own =
+                command instanceof Command.OfSession asked && asked.request().asked() instanceof Request.Commit commit
+                        ? ownTransaction(command.session(), commit.transaction())
+                        : null;
+        return takenUnder(own == null ? List.of() : List.of(own), party);
+    }
+
+    /** Returns the entries that the transactions of a session have taken. Scans these transactions. */
+    public Amount takenBy(long session) {
+        Session found = sessions.get(session);
+        return takenUnder(found == null ? List.of() : found.transactions().values(), 0);
+    }
+
+    private Amount takenUnder(Collection<Transaction> holders, long party) {
+        long entries = 0;
+        long bytes = 0;
+        for (Transaction holder : holders) {
+            for (long id : holder.taken()) {
+                if (store.table().contains(id) && (party == 0 || store.table().party(id) == party)) {
+                    entries++;
+                    bytes += store.table().fields(id).length;
+                }
+            }
+        }
+        return new Amount(entries, bytes);
+    }
+
+    private @Nullable Transaction ownTransaction(long session, long transaction) {
+        Session found = sessions.get(session);
+        return found == null ? null : found.transactions().get(transaction);
     }
 
     /** Returns the accounted size of the shared objects in all heaps, in bytes. */

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
+import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.entries.TypePartition;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.EventKind;
@@ -67,6 +69,24 @@ class EngineClaimTest extends EngineScenario {
 
     private List<AttemptedEntry> dead() {
         return ((Outcome.Attempted) ask(n -> new ClaimRequest.ListDead(n, ANY, 0))).entries();
+    }
+
+    @Test
+    void equalReasons_areStoredOnce_alsoAfterASnapshot() throws Exception {
+        writeAfter(0, FOREVER, "a");
+        writeAfter(0, FOREVER, "b");
+        release(claimOne(), Kind.REJECTED, 0, "x".repeat(1_000));
+        long once = new SpaceUsage(engine).reasonBytes();
+        release(claimOne(), Kind.REJECTED, 0, "x".repeat(1_000));
+        SpaceEngine restored = Images.restore(Images.of(engine), new FieldHash(1), EngineLimits.DEFAULT);
+
+        for (SpaceEngine each : List.of(engine, restored)) {
+            assertThat(new SpaceUsage(each).reasonBytes()).isEqualTo(once).isGreaterThan(2_000);
+            var rows = List.copyOf(each.state().store().attempts().freeze().values());
+            assertThat(rows.get(0).reason()).isSameAs(rows.get(1).reason());
+        }
+        ask(n -> new ClaimRequest.Revive(n, ANY, 0, Long.MAX_VALUE, true));
+        assertThat(new SpaceUsage(engine).attemptBytes()).isZero();
     }
 
     private void assertRefused(int type, String text) {

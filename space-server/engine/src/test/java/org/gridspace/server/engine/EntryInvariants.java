@@ -56,6 +56,7 @@ record EntryInvariants(SpaceState state) {
 
     private void attempts() {
         AttemptTable attempts = store().attempts();
+        var reasons = new HashSet<String>();
         long bytes = 0;
         int delayed = 0;
         for (var each : attempts.freeze().long2ObjectEntrySet()) {
@@ -66,7 +67,7 @@ record EntryInvariants(SpaceState state) {
             require(row.failedAttempts() == 0 || !row.reason().isEmpty(), "entry %d failed without a reason", id);
             require(row.isReady() || row.dueMillis() > state.context().nowMillis(), "entry %d is overdue", id);
             require(!store().typeOf(id).isJobEntry(), "the job entry %d has attempts", id);
-            bytes += 128 + 2L * row.reason().length();
+            bytes += 128 + (reasons.add(row.reason()) ? 112 + 2L * row.reason().length() : 0);
             delayed += row.isDelayed() ? 1 : 0;
         }
         require(bytes == attempts.bytes(), "%d bytes of attempts, %d counted", bytes, attempts.bytes());

@@ -18,6 +18,8 @@ public final class JvmHeapBudget {
     private static final double WRITE_THRESHOLD = 0.75;
     /** Fraction of the heap above which all writes are refused. */
     private static final double HARD_THRESHOLD = 0.85;
+    /** Fraction of the heap up to which clients can still end the transactions with which they drain the space. */
+    private static final double RESERVE_THRESHOLD = 0.90;
     /** Fraction of the heap that must also accommodate the growth of tables. */
     private static final double GROWTH_THRESHOLD = 0.95;
     /**
@@ -75,13 +77,22 @@ public final class JvmHeapBudget {
      *     the space can make progress
      */
     public boolean hasCapacity(long kept, long growth, LongSupplier tables, long more, boolean follows) {
+        return fitsBelow(follows ? HARD_THRESHOLD : WRITE_THRESHOLD, kept, growth, tables, more);
+    }
+
+    /** Like {@link #hasCapacity}, but may also use a reserve that no write can use up. */
+    public boolean hasReserve(long kept, long growth, LongSupplier tables, long more) {
+        return fitsBelow(RESERVE_THRESHOLD, kept, growth, tables, more);
+    }
+
+    private boolean fitsBelow(double threshold, long kept, long growth, LongSupplier tables, long more) {
         bytesSinceCheck += more;
         if (kept + more <= trusted && bytesSinceCheck < step) {
             return true;
         }
         remeasure(kept, growth, tables, more);
         return live + kept + more - storedAtMeasurement
-                <= bound(growth) + (follows ? (long) (capacity * (HARD_THRESHOLD - WRITE_THRESHOLD)) : 0);
+                <= bound(growth) + (long) (capacity * (threshold - WRITE_THRESHOLD));
     }
 
     private void remeasure(long kept, long growth, LongSupplier tables, long more) {

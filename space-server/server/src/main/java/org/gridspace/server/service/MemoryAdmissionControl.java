@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.memory.JvmHeapBudget;
+import org.gridspace.wire.ClaimRequest.Release;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,14 @@ final class MemoryAdmissionControl {
     private static final int GROWTH_BYTES = 48;
     /** Number of copies of an entry in flight: in the request, in the log's batch and in the log's cache. */
     private static final int COPIES = 3;
+
+    /** Reasons stay complete while all reasons use less than the limit for writes divided by this number. */
+    private static final int COMPLETE_REASONS_DIVISOR = 32;
+    /** Like {@link #COMPLETE_REASONS_DIVISOR}, for reasons of up to {@link #SHORT_REASON_CHARS}. */
+    private static final int SHORT_REASONS_DIVISOR = 16;
+
+    private static final int SHORT_REASON_CHARS = 100;
+    private static final String NO_REASON = "the space had too little memory to keep the reason";
 
     private static final long MEBIBYTE = 1 << 20;
 
@@ -43,6 +52,7 @@ final class MemoryAdmissionControl {
             return null;
         }
         if (hasCapacity(space, bytes, more.entries == 0)
+                || more.entries > 0 && bytesOf(space.removedBy(request, 0)) >= bytes
                 || more.entries > 0 && follows(request, more, space) && hasCapacity(space, bytes, true)
                 || more.entries == 0 && (space.hasImmediateMatch(request.request()) || space.needsNoCapacity(request))
                 || space.isKnown(request.origin())) {
@@ -53,13 +63,53 @@ final class MemoryAdmissionControl {
 
     /**
      * Returns the reason for refusing to receive a request of the given size, or null if it can be received. The
-     * request is assumed to follow a take, because its content is not known yet.
+     * request is assumed to follow a take, because its content is not known yet. It may use the heap's reserve if it
+     * could be a commit that frees as much as it adds.
      */
     @Nullable
     String refusalOf(Command.Origin request, int bytes, SpaceUsage space) {
-        return hasCapacity(space, (long) bytes * COPIES, true) || space.isKnown(request)
+        long more = (long) bytes * COPIES;
+        return hasCapacity(space, more, true)
+                        || space.isKnown(request)
+                        || bytesOf(space.takenBy(request.session())) >= bytes && hasReserve(space, more)
                 ? null
                 : full("too full for a request of " + mebibytes(bytes) + " MB");
+    }
+
+    /** Returns whether the space can count the failed attempt or store the due time that a release causes. */
+    boolean canRecord(long session, Release release, SpaceUsage space) {
+        long bytes = space.bytesOfRelease(session, release.transaction());
+        return bytes == 0 || hasReserve(space, bytes);
+    }
+
+    /** Returns a release with as much of its reason as fits. Reasons never take enough memory to fill an empty space. */
+    Release withFittingReason(Release release, SpaceUsage space) {
+        String reason = release.reason();
+        boolean isShared = release.kind() != Release.Kind.POSTPONED // its reason is appended to the last failure's
+                && space.hasReason(reason);
+        if (isShared || fits(reason, COMPLETE_REASONS_DIVISOR, space)) {
+            return release;
+        }
+        String shortened = shortened(reason);
+        return new Release(
+                release.sequence(),
+                release.transaction(),
+                release.kind(),
+                release.delayMillis(),
+                fits(shortened, SHORT_REASONS_DIVISOR, space) ? shortened : NO_REASON);
+    }
+
+    private static String shortened(String reason) {
+        return reason.codePointCount(0, reason.length()) <= SHORT_REASON_CHARS
+                ? reason
+                : reason.substring(0, reason.offsetByCodePoints(0, SHORT_REASON_CHARS - 3)) + "...";
+    }
+
+    /** A short reason is worth as much as a result, so it may use the allowance of a write that follows a take. */
+    private boolean fits(String reason, int divisor, SpaceUsage space) {
+        long bytes = SpaceUsage.bytesOfReason(reason);
+        return space.reasonBytes() + inFlightBytes + bytes <= heapBudget.boundBytes() / divisor
+                && hasCapacity(space, bytes, divisor == SHORT_REASONS_DIVISOR);
     }
 
     /**
@@ -78,12 +128,26 @@ final class MemoryAdmissionControl {
     }
 
     private boolean hasCapacity(SpaceUsage space, long more, boolean follows) {
-        long entries = space.entries();
-        long kept = space.fieldBytes()
+        return heapBudget.hasCapacity(keptBytes(space), growthBytes(space), space::indexBytes, more, follows);
+    }
+
+    private boolean hasReserve(SpaceUsage space, long more) {
+        return heapBudget.hasReserve(keptBytes(space), growthBytes(space), space::indexBytes, more);
+    }
+
+    private long keptBytes(SpaceUsage space) {
+        return space.fieldBytes()
                 + space.attemptBytes()
-                + entries * MemoryEstimator.ENTRY_BYTES
+                + (long) space.entries() * MemoryEstimator.ENTRY_BYTES
                 + COPIES * inFlightBytes;
-        return heapBudget.hasCapacity(kept, entries * GROWTH_BYTES, space::indexBytes, more, follows);
+    }
+
+    private static long growthBytes(SpaceUsage space) {
+        return (long) space.entries() * GROWTH_BYTES;
+    }
+
+    private static long bytesOf(SpaceUsage.Amount amount) {
+        return amount.fieldBytes() + amount.entries() * MemoryEstimator.ENTRY_BYTES;
     }
 
     private String full(String how) {
@@ -97,9 +161,11 @@ final class MemoryAdmissionControl {
         return (bytes + MEBIBYTE / 2) / MEBIBYTE;
     }
 
-    /** Records that a command is in flight to the engine, and returns the size of its entries in bytes. */
+    /** Records that a command is in flight to the engine, and returns the size of its entries or its reason in bytes. */
     long submitted(Command command) {
-        long bytes = weights.of(command, weight).entries;
+        long bytes = command instanceof Command.OfSession asked && asked.request() instanceof Release release
+                ? SpaceUsage.bytesOfReason(release.reason())
+                : weights.of(command, weight).entries;
         inFlightBytes += bytes;
         return bytes;
     }

@@ -107,7 +107,7 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         return request.timeoutMillis() == 0 ? sum : blocking(sum, bytes(request.template()));
     }
 
-    /** Not counted: a consumer must be able to set a bad entry aside in order to take the others. */
+    /** Not counted, because a release is never refused. {@link MemoryAdmissionControl} makes it fit instead. */
     @Override
     public MemoryEstimate release(ClaimRequest.Release request, MemoryEstimate sum) {
         return sum;

@@ -6,6 +6,7 @@ import org.gridspace.server.access.MemberSessionIds;
 import org.gridspace.server.access.ResourceLimit;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.engine.SpaceUsage;
+import org.gridspace.server.engine.command.Command;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,11 @@ final class QuotaAccount {
             remaining[at] = limits[at] - usage(limit) - inFlight[at];
         }
         return more <= remaining[at] + (withGrace ? 1 + limits[at] / GRACE_DIVISOR : 0);
+    }
+
+    /** Returns the entries of this account that a commit removes. */
+    SpaceUsage.Amount removedBy(Command command) {
+        return space.removedBy(command, party);
     }
 
     private long usage(ResourceLimit limit) {

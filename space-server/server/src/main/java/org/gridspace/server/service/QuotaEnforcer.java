@@ -193,8 +193,12 @@ final class QuotaEnforcer {
             }
             boolean givesBack = kind == ResourceLimit.ENTRIES && space.helpsToDrain(command, weight.transaction);
             for (QuotaAccount account : List.of(own, all)) {
-                boolean hasCount = account.hasCapacity(kind, more.count, givesBack);
-                if (!hasCount || more.bytes > 0 && !account.hasCapacity(ResourceLimit.BYTES, more.bytes, givesBack)) {
+                boolean hasCount = account.hasCapacity(kind, more.count, givesBack)
+                        || account.removedBy(command).entries() >= more.count;
+                boolean hasBytes = more.bytes == 0
+                        || account.hasCapacity(ResourceLimit.BYTES, more.bytes, givesBack)
+                        || account.removedBy(command).fieldBytes() >= more.bytes;
+                if (!hasCount || !hasBytes) {
                     return addsNothing(command, kind) ? null : account.refusal(hasCount ? ResourceLimit.BYTES : kind);
                 }
             }

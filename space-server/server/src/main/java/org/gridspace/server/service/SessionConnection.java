@@ -1,5 +1,6 @@
 package org.gridspace.server.service;
 
+import java.util.HashSet;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.gridspace.entry.EntryType;
@@ -44,9 +45,13 @@ public final class SessionConnection {
         OVER
     }
 
+    /** How long a claim stays open if the space has no memory to record its release. */
+    private static final long RELEASE_PAUSE_MILLIS = 1_000;
+
     private final SpaceService service;
     private final ReplyChannel port;
     private final ToIntFunction<Request> since;
+    private final Set<Long> pausedClaims = new HashSet<>();
     private RequestTranslator translator = new RequestTranslator(0, "");
     private State state = State.NEW;
     private long session;
@@ -202,6 +207,8 @@ public final class SessionConnection {
         if (request instanceof Request.Acknowledge || request instanceof Request.AcknowledgeEvents) {
             inFlight++; // a later reply tells the client that this acknowledgement was applied
             service.submit(command, counted(command, (outcome, now) -> inFlight--));
+        } else if (request instanceof ClaimRequest.Release release) {
+            release(release, true);
         } else {
             performIfAdmitted(request.sequence(), command);
         }
@@ -259,6 +266,25 @@ public final class SessionConnection {
     /** Returns the client's address. */
     String peer() {
         return port.peer();
+    }
+
+    /**
+     * Ends a claim, however full the space is. If its attempt cannot be recorded, the claim is aborted after a pause. The pause
+     * keeps consumers from failing on that entry at full speed, and lets them reach the entries behind it.
+     */
+    private void release(ClaimRequest.Release release, boolean mayPause) {
+        ClaimRequest.Release fitted = service.fitted(session, release);
+        if (fitted == null && mayPause && pausedClaims.add(release.transaction())) {
+            service.schedule(RELEASE_PAUSE_MILLIS, () -> {
+                pausedClaims.remove(release.transaction());
+                if (state == State.ATTACHED) { // otherwise the client repeats its request on its next connection
+                    release(release, false);
+                }
+            });
+            return;
+        }
+        Request request = fitted == null ? new Request.Abort(release.sequence(), release.transaction()) : fitted;
+        perform(release.sequence(), request.accept(translator));
     }
 
     private void performIfAdmitted(long sequence, Command command) {

@@ -33,6 +33,7 @@ import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.memory.JvmHeapBudget;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -289,6 +290,16 @@ public final class SpaceService {
     @Nullable
     String refusalOf(Command.Origin request, int bytes) {
         return admission.refusalOf(request, bytes, usage);
+    }
+
+    /** Returns the release with a reason that fits into memory, or null if not even its failed attempt fits. */
+    ClaimRequest.@Nullable Release fitted(long session, ClaimRequest.Release release) {
+        return admission.canRecord(session, release, usage) ? admission.withFittingReason(release, usage) : null;
+    }
+
+    /** Runs a task on this service's thread after a delay. */
+    void schedule(long delayMillis, Runnable task) {
+        timer.schedule(delayMillis, task);
     }
 
     /** Records that a command is in flight, and returns the size of its entries in bytes. */

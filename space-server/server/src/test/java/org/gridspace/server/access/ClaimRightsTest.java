@@ -138,6 +138,21 @@ class ClaimRightsTest extends JobScenario {
         assertAccepted(ada.write(new Note("c", 3)));
     }
 
+    @Test
+    void commit_beyondTheLimitOfEntries_isAcceptedIfItFreesAsManyOfTheMembersOwn() throws Exception {
+        admin.put(new Note("other", 0));
+        for (int i = 0; i < 5; i++) {
+            ada.put(new Note("own", i));
+        }
+        rules(AccessRules.DEFAULT.text() + "ada entries=1 bytes=1 render");
+        long other = claim(ada.template(new Note()));
+        long own = claim(ada.template(new Note()));
+
+        assertRefused(ada.commit(other, new Note("new", 0)), Refusal.LIMIT);
+        assertRefused(ada.commit(own, new Note("longer", 0)), Refusal.LIMIT);
+        assertAccepted(ada.commit(own, new Note("new", 0)));
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"TAKE", "WRITE"})
     @Timeout(value = 1, unit = MINUTES)

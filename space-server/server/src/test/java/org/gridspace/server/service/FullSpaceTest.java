@@ -11,9 +11,11 @@ import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.MemoryLog;
 import org.gridspace.server.memory.JvmHeapBudget;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapId;
@@ -21,6 +23,8 @@ import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapStep;
+import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.ClaimRequest.Release;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Reply;
@@ -38,11 +42,15 @@ class FullSpaceTest {
     private static final HeapId SHARED = new HeapId(1, 2);
 
     private final MadeUpHeap heap = new MadeUpHeap();
+    private final List<Runnable> timers = new ArrayList<>();
     private final SpaceService service = new SpaceService(
             new EngineFactory(1, EngineLimits.DEFAULT, Polling.DEFAULT),
             MemoryLog::new,
             last -> new SpaceClock(last, 1_000_000, () -> 0),
-            (delay, task) -> () -> {},
+            (delay, task) -> {
+                timers.add(task);
+                return () -> timers.remove(task);
+            },
             LeadershipListener.NONE,
             SpaceAccessControl.unsecured(),
             new JvmHeapBudget(heap));
@@ -154,6 +162,121 @@ class FullSpaceTest {
         }
         assertFull(replies.get(replies.size() - 1));
         assertThat(take(0, 0)).isInstanceOf(Reply.NothingFound.class);
+    }
+
+    private Template any() {
+        return new Template(type, PackedFields.pack(new byte[][] {null}));
+    }
+
+    private AttemptedEntry claim() throws Exception {
+        Reply reply = ask(new ClaimRequest.Claim(++sequence, any(), 0, new RetryPolicy(2, 0, 0), 1, 0));
+        return ((Reply.Attempted) reply).entries().get(0);
+    }
+
+    private Reply release(AttemptedEntry claim, Release.Kind kind, String reason) throws Exception {
+        return ask(new Release(++sequence, claim.transaction(), kind, 0, reason));
+    }
+
+    /** Makes the next entry dead, and returns the reason that the space has stored. */
+    private String storedReason(String reason) throws Exception {
+        AttemptedEntry claim = claim();
+        release(claim, Release.Kind.REJECTED, reason);
+        Reply dead =
+                ask(new ClaimRequest.ListDead(++sequence, any(), claim.entry().entryId() - 1));
+        return ((Reply.Attempted) dead).entries().get(0).reason();
+    }
+
+    /** Fills the heap, and lets the space notice that. */
+    private void fill(double share) throws Exception {
+        heap.isFilled(share);
+        assertFull(write(0, LARGE));
+    }
+
+    @Test
+    void commit_intoFullSpace_isAcceptedOnlyIfItFreesAsMuchAsItAdds() throws Exception {
+        write(0, LARGE);
+        long claim = claim().transaction();
+        fill(1);
+
+        assertFull(ask(new Request.Commit(++sequence, claim, List.of(entry(LARGE + 1)))));
+        assertFull(ask(new Request.Commit(++sequence, claim, List.of(entry(LARGE / 2), entry(LARGE / 2)))));
+        assertFull(write(claim, LARGE));
+        assertThat(ask(new Request.Commit(++sequence, claim, List.of(entry(LARGE)))))
+                .as("the claim is still open")
+                .isInstanceOf(Reply.Committed.class);
+    }
+
+    @Test
+    void largeRequest_intoFullSpace_isReceivedIfItsSessionHasTakenAsMuch() throws Exception {
+        write(0, LARGE / 2);
+        fill(0.86);
+        assertThat(client.refuses(++sequence, LARGE / 2)).isTrue();
+        claim();
+
+        assertThat(client.refuses(++sequence, LARGE / 2)).isFalse();
+        assertThat(client.refuses(++sequence, LARGE * 3 / 4)).isTrue();
+    }
+
+    @Test
+    void reasons_manyDifferentOnes_areShortenedAndThenDropped_andTheSpaceStillAcceptsWrites() throws Exception {
+        List<Integer> lengths = new ArrayList<>();
+        String last = "";
+        for (int i = 0; i < 400; i++) {
+            assertThat(write(0, 1)).isInstanceOf(Reply.Written.class);
+            last = storedReason((i + "x".repeat(1_000)).substring(0, 1_000));
+            lengths.add(last.length());
+        }
+
+        assertThat(lengths.stream().distinct()).containsExactly(1_000, 100, last.length());
+        assertThat(last).contains("too little memory");
+    }
+
+    @Test
+    void reason_inAFullSpace_isShortenedUnlessItIsAlreadyStored() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            write(0, 1);
+        }
+        String known = storedReason("k".repeat(1_000));
+        fill(0.8);
+
+        assertThat(storedReason("k".repeat(1_000))).isEqualTo(known).hasSize(1_000);
+        assertThat(storedReason("\uD83D\uDE00".repeat(500))).isEqualTo("\uD83D\uDE00".repeat(97) + "...");
+    }
+
+    @Test
+    void release_whenResultsHaveUsedTheirAllowance_stillCountsTheAttempt() throws Exception {
+        write(0, 1);
+        fill(0.86);
+
+        assertThat(storedReason("bad")).contains("too little memory");
+    }
+
+    @Test
+    void release_whoseAttemptDoesNotFit_returnsTheEntryAfterAPauseWithoutAnAttempt() throws Exception {
+        long bad = ((Reply.Written) write(0, 1)).entryId();
+        write(0, 1);
+        fill(1);
+        timers.clear();
+
+        Reply before = release(claim(), Release.Kind.REJECTED, "bad");
+        long releasing = sequence;
+
+        assertThat(before.sequence()).as("the release has no reply yet").isLessThan(releasing);
+        assertThat(claim().entry().entryId()).isNotEqualTo(bad);
+        List.copyOf(timers).forEach(Runnable::run);
+        assertThat(replies).contains(new Reply.Done(releasing));
+        AttemptedEntry again = claim();
+        assertThat(again.entry().entryId()).isEqualTo(bad);
+        assertThat(again.failedAttempts()).isZero();
+    }
+
+    @Test
+    void release_ofAnEntryThatHasFailedBefore_countsHoweverFullTheSpaceIs() throws Exception {
+        write(0, 1);
+        release(claim(), Release.Kind.FAILED_WITH_DELAY, "bad");
+        fill(1);
+
+        assertThat(storedReason("bad")).isEqualTo("bad");
     }
 
     private HeapNews sync(List<Long> held, List<HeapChange> changes, HeapStep.Wait then) throws Exception {

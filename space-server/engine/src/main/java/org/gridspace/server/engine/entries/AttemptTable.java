@@ -7,16 +7,16 @@ import org.gridspace.vocabulary.RequestLimits;
 
 /**
  * Stores the failed attempts and the due times of entries. Only entries that have failed or are delayed have a row, so the
- * others cost nothing.
+ * others cost nothing. Equal reasons are stored once.
  */
 public final class AttemptTable implements DeadlineQueue.DeadlineSource {
-    /** The memory of a row with its slots in the table and in the queue, without the characters of its reason. */
-    private static final int ROW_BYTES = 128;
+    /** The memory of a row with its slots in the table and in the queue, without its reason. */
+    public static final int ROW_BYTES = 128;
 
     private final Long2ObjectOpenHashMap<Row> rows = new Long2ObjectOpenHashMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue(this);
+    private final ReasonPool reasons = new ReasonPool();
     private int delayed;
-    private long bytes;
 
     /**
      * The state of one entry.
@@ -78,8 +78,8 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
     void put(long id, Row row) {
         remove(id);
         if (row.failedAttempts() > 0 || !row.isReady()) {
-            rows.put(id, row);
-            count(row, 1);
+            rows.put(id, new Row(row.failedAttempts(), reasons.add(row.reason()), row.dueMillis()));
+            delayed += row.isDelayed() ? 1 : 0;
             deadlines.schedule(id, deadlineOf(id));
         }
     }
@@ -87,18 +87,18 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
     void remove(long id) {
         Row removed = rows.isEmpty() ? null : rows.remove(id);
         if (removed != null) {
-            count(removed, -1);
+            reasons.remove(removed.reason());
+            delayed -= removed.isDelayed() ? 1 : 0;
         }
     }
 
-    private void count(Row row, int change) {
-        delayed += row.isDelayed() ? change : 0;
-        bytes += change * (ROW_BYTES + (long) Character.BYTES * row.reason().length());
+    /** Returns an upper estimate of the memory that the rows and their reasons use, in bytes. */
+    public long bytes() {
+        return (long) ROW_BYTES * rows.size() + reasons.bytes();
     }
 
-    /** Returns an upper estimate of the memory that the rows use, in bytes. */
-    public long bytes() {
-        return bytes;
+    public ReasonPool reasons() {
+        return reasons;
     }
 
     /** Returns a copy of the rows by entry ID. The table is cloned without visiting the rows, which would be slow. */
