@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,7 +51,6 @@ final class HeapWatcher implements Runnable {
 
     private final LocalHeap heap;
     private final Map<Long, Monitor> kept = new ConcurrentHashMap<>();
-    private final Queue<List<HeapStep.Monitor>> refusedReturns = new ConcurrentLinkedQueue<>();
     private volatile @Nullable DualClockTime lastContact;
     private volatile @Nullable Thread thread; // written under this, as are the next two fields
     private @Nullable Object session;
@@ -227,11 +224,6 @@ final class HeapWatcher implements Runnable {
         }
     }
 
-    /** Returns monitors after the next periodic renewal of the heap's lease that the space accepts. */
-    void returnLater(List<HeapStep.Monitor> monitors) {
-        refusedReturns.add(monitors);
-    }
-
     /** Removes a returned monitor from the cache, unless a thread has acquired it again in the meantime. */
     void givenBack(long node) {
         kept.computeIfPresent(node, (number, monitor) -> monitor.token() == 0 ? null : monitor);
@@ -284,12 +276,8 @@ final class HeapWatcher implements Runnable {
     private void renewIfNeeded() {
         DualClockTime last = lastContact;
         long intervalNanos = TimeUnit.MILLISECONDS.toNanos(heap.leaseMillis() / CHECKS_PER_LEASE);
-        boolean isQuiet = last != null && heap.now().nanosSince(last) > intervalNanos / 2;
-        if (!stopped && (isQuiet || !refusedReturns.isEmpty())) {
+        if (!stopped && last != null && heap.now().nanosSince(last) > intervalNanos / 2) {
             heap.ask(new HeapStep.Nothing(), 0);
-            for (int left = refusedReturns.size(); left > 0; left--) {
-                heap.giveBack(refusedReturns.remove());
-            }
         }
     }
 
@@ -304,6 +292,9 @@ final class HeapWatcher implements Runnable {
                     reportGcRoots();
                 }
             } catch (RuntimeException e) { // space unreachable or value unreadable; callers get the error
+                if (e instanceof HeapFailure failure && failure.reason() == HeapFailure.Reason.REFUSED) {
+                    kept.values().forEach(Monitor::giveBackIfFree); // without its rights, this process gets no recalls
+                }
                 LockSupport.parkNanos(this, RETRY_NANOS);
             }
         }

@@ -490,10 +490,7 @@ final class LocalHeap {
         giveBack(List.of(monitor));
     }
 
-    /**
-     * Returns monitors without publishing changes. A refused return is repeated later, because a session outlives the
-     * loss of an access right. After any other failure, the monitors are released when the session ends.
-     */
+    /** Returns monitors without publishing changes, which needs no access right. */
     void giveBack(List<HeapStep.Monitor> monitors) {
         if (monitors.isEmpty()) {
             return;
@@ -502,9 +499,7 @@ final class LocalHeap {
             List<Long> tokens = monitors.stream().map(HeapStep.Monitor::token).toList();
             perform(step(epoch, tokens, List.of(), List.of(), monitors));
         } catch (HeapFailure e) {
-            if (e.reason() == HeapFailure.Reason.REFUSED) {
-                watcher.returnLater(monitors);
-            }
+            return; // the monitors are released when the session ends
         } finally {
             monitors.forEach(monitor -> watcher.givenBack(monitor.node()));
         }

@@ -139,6 +139,16 @@ public final class SessionView {
         return session.lockWaits().containsKey(sequence);
     }
 
+    /** Returns whether the request with the given sequence number is waiting for an entry, a lock or a monitor. */
+    public boolean isBlocked(long sequence) {
+        return session.waits().containsKey(sequence) || waitsForLock(sequence);
+    }
+
+    /** Returns whether a transaction is one of this unscoped session's own, which no other session can use. */
+    public boolean owns(long transaction) {
+        return scope == null && session.transactions().containsKey(transaction);
+    }
+
     /** Returns the type with the given ID, or null if the session knows no such type. */
     public @Nullable DefinedType type(int id) {
         TypeNode node = scope == null ? state.types().node(id) : scope.types().node(id);

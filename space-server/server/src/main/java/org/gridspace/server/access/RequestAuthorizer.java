@@ -12,10 +12,12 @@ import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.RenewTransactions;
 import org.gridspace.wire.Request;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks every request of a member's session before it is appended to the log. This is the only place in which a space
@@ -78,10 +80,15 @@ public final class RequestAuthorizer {
     /**
      * Returns the request to execute: the given one, or a copy that selects only the entries that the member may
      * access. A repeated request that was already executed is always allowed, because it only gets its original reply.
+     * That does not hold for a step on shared objects; see {@link #withoutData}.
      *
      * @throws AccessRefusedException if the request must not be executed
      */
     public Request authorize(Request request) throws AccessRefusedException {
+        if (caller.view().isBlocked(request.sequence()) && !(request.asked() instanceof Operation.Waiting)) {
+            // The engine would resume the blocked request, for which the member may have lost the right.
+            throw new AccessRefusedException(Refusal.BAD_REQUEST, "a blocked request has this sequence number");
+        }
         try {
             if (request instanceof Request.Guarded guarded) {
                 requireApplicationRights();
@@ -94,11 +101,18 @@ public final class RequestAuthorizer {
             state.admit(caller, allowed);
             return caller.view().isScoped() ? allowed : filter.limit(allowed);
         } catch (AccessRefusedException e) {
-            if (request instanceof Operation && caller.view().isDone(request.sequence())) {
+            if (request instanceof Operation
+                    && !(request instanceof HeapRequest.Sync)
+                    && caller.view().isDone(request.sequence())) {
                 return request;
             }
             throw e;
         }
+    }
+
+    /** Returns how to execute a request that {@link #authorize} has refused, or null if it must not be executed at all. */
+    public @Nullable StepWithoutData withoutData(Request request) {
+        return request instanceof HeapRequest.Sync sync ? StepWithoutData.of(sync, caller.view()) : null;
     }
 
     /** Returns whether the member may receive an event of one of its registrations. */
@@ -177,11 +191,14 @@ public final class RequestAuthorizer {
         }
     }
 
+    /** Cancelling the lease of a transaction aborts it, which needs no right if the transaction is the session's own. */
     private void checkLease(LeaseKind kind, long id, boolean cancels) throws AccessRefusedException {
         if (kind == LeaseKind.ENTRY) {
             entries.checkLeaseChange(id, cancels);
         } else if (kind == LeaseKind.TRANSACTION) {
-            checkTransaction(id);
+            if (!cancels || !caller.view().owns(id)) {
+                checkTransaction(id);
+            }
         } else {
             checkQuery(kind, id);
         }
@@ -212,7 +229,7 @@ public final class RequestAuthorizer {
                 checkTransaction(renewal.transaction());
             }
         } else if (request instanceof Request.Abort abort) {
-            checkTransaction(abort.transaction());
+            checkLease(LeaseKind.TRANSACTION, abort.transaction(), true);
             caller.rememberLeasesOf(abort.transaction());
         } else if (request instanceof Request.OpenScope open) {
             checkScope(open);

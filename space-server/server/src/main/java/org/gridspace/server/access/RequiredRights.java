@@ -36,7 +36,8 @@ public final class RequiredRights {
                     Request.AcknowledgeEvents.class,
                     Request.Introduce.class,
                     Request.Withdraw.class,
-                    Request.ReleaseLock.class),
+                    Request.ReleaseLock.class,
+                    ClaimRequest.Release.class),
             Set.of(Right.READ),
             List.of(
                     Request.TakeCensus.class,
@@ -68,7 +69,7 @@ public final class RequiredRights {
                     Request.GetState.class,
                     Request.Settle.class),
             EnumSet.of(Right.TAKE, Right.TRANSACTIONS),
-            List.of(ClaimRequest.Claim.class, ClaimRequest.Release.class),
+            List.of(ClaimRequest.Claim.class),
             EnumSet.of(Right.TAKE, Right.WRITE),
             List.of(ClaimRequest.Replace.class),
             Set.of(Right.ADMINISTER),

@@ -11,6 +11,7 @@ import org.gridspace.server.access.AccessRules;
 import org.gridspace.server.access.MemberSessionIds;
 import org.gridspace.server.access.RequestAuthorizer;
 import org.gridspace.server.access.Right;
+import org.gridspace.server.access.StepWithoutData;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -103,7 +104,15 @@ public final class SessionConnection {
             Request allowed = state == State.ATTACHED && authorizer != null ? authorizer.authorize(request) : request;
             handleAllowed(MemberSessionIds.bound(member, allowed));
         } catch (AccessRefusedException e) {
-            refuse(request.sequence(), e.reason(), e.detail());
+            StepWithoutData step = authorizer == null ? null : authorizer.withoutData(request);
+            if (step == null) {
+                refuse(request.sequence(), e.reason(), e.detail());
+            } else {
+                long sequence = request.sequence();
+                submit(
+                        step.request().accept(translator),
+                        (outcome, now) -> answer(sequence, step.filter(outcome), now));
+            }
         }
     }
 
@@ -328,12 +337,16 @@ public final class SessionConnection {
             service.ask(command, counted(command, (outcome, now) -> answer(sequence, outcome, now)));
             return;
         }
+        submit(command, (outcome, now) -> answer(sequence, outcome, now));
+    }
+
+    private void submit(Command command, CommandLog.Receiver receiver) {
         inFlight++;
         long bytes = service.submitted(command);
         service.submit(command, counted(command, (outcome, now) -> {
             inFlight--;
             service.applied(bytes);
-            answer(sequence, outcome, now);
+            receiver.applied(outcome, now);
         }));
     }
 

@@ -56,7 +56,7 @@ class ClaimRightsTest extends JobScenario {
     private static Map<String, LongFunction<Request>> requests(Template template, NewEntry entry) {
         return Map.of(
                 "claim: take transactions", n -> new ClaimRequest.Claim(n, template, 0, ONCE, 1, 0),
-                "release: take transactions", n -> reject(n, 1),
+                "release:", n -> reject(n, 1),
                 "delay: write", n -> new ClaimRequest.WriteAfter(n, entry, LONG),
                 "list: read", n -> new ClaimRequest.ListDead(n, template, 0),
                 "replace: take write", n -> new ClaimRequest.Replace(n, 999, entry.fields()),

@@ -79,7 +79,7 @@ abstract class JobScenario {
         return connect(role.toString(), role, flags);
     }
 
-    private RawSession connect(String name, Role role, int flags) throws Exception {
+    RawSession connect(String name, Role role, int flags) throws Exception {
         var preface = new ClientPreface(WireLimits.OLDEST_VERSION, WireLimits.VERSION, WireLimits.FRAME_BYTES, flags);
         return keyed.closing(new RawSession(keyed.address(), member(name, role), preface));
     }

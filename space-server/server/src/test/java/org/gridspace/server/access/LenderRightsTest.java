@@ -447,7 +447,9 @@ class LenderRightsTest extends JobScenario {
         Template tile = lender.template(tile(job));
         NewEntry entry = lender.newEntry(tile(job), LONG);
         denied(n -> new ClaimRequest.Claim(n, tile, 0, new RetryPolicy(1, 0, 0), 1, 0));
-        denied(n -> new ClaimRequest.Release(n, 1, ClaimRequest.Release.Kind.REJECTED, 0, "bad"));
+        assertRefused(
+                send(lender, n -> new ClaimRequest.Release(n, 1, ClaimRequest.Release.Kind.REJECTED, 0, "bad")),
+                Refusal.UNKNOWN_TRANSACTION);
         denied(n -> new ClaimRequest.WriteAfter(n, entry, 1));
         denied(n -> new ClaimRequest.ListDead(n, tile, 0));
         denied(n -> new ClaimRequest.Replace(n, 1, entry.fields()));

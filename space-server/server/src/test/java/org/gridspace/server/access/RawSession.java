@@ -68,6 +68,11 @@ final class RawSession implements AutoCloseable {
         return numbered.sequence();
     }
 
+    /** Skips the sequence numbers that an earlier connection of the session has used. */
+    void continueAfter(RawSession earlier) {
+        sequence = earlier.sequence;
+    }
+
     Reply ask(LongFunction<Request> request) throws IOException {
         return replyTo(send(request));
     }

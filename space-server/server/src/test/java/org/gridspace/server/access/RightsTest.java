@@ -147,35 +147,50 @@ class RightsTest {
         }
     }
 
-    @Test
-    void monitor_whoseReturnWasRefused_isFreeOnceTheRightIsBack() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void monitor_ofAMemberThatHasLostARight_isFreeForOthers(boolean isInside) throws Exception {
         start("127.0.0.2");
         allowAllBut();
-        RemoteSpace space = keyed.proxy(ada);
-        keyed.closing(space.client());
-        HeapCalls calls = HeapCalls.named(space, RightsTest.class);
-        SharedHeap heap = SharedHeap.open(calls.find("counter", LONG), calls, 600); // renewed every 200 ms
+        HeapCalls calls = heapCalls(ada);
+        HeapCalls others = heapCalls(keyed.grid().admin());
+        SharedHeap heap = SharedHeap.open(calls.find("counter", LONG), calls, "ada", LONG);
+        SharedHeap same = SharedHeap.open(others.find("counter", LONG), others, "admin", LONG);
         try {
             var cell = (Cell) heap.root(1, Cell::new);
-            cell.enter();
-            cell.number(1);
+            for (int i = 0; i < 50; i++) { // makes the process cache the monitor
+                cell.enter();
+                cell.exit();
+            }
+            if (isInside) {
+                cell.enter();
+                cell.number(1);
+            }
             allowAllBut(Right.WRITE);
             await().untilAsserted(() -> assertThatThrownBy(() -> calls.find("counter", LONG))
                     .hasMessageContaining("lacks the right 'write'"));
-            assertThatThrownBy(cell::exit).hasMessageContaining("lacks the right 'write'");
-
-            allowAllBut();
-            await().ignoreExceptions().until(() -> calls.find("counter", LONG) != null);
+            if (isInside) {
+                assertThatThrownBy(cell::exit).hasMessageContaining("lacks the right 'write'");
+            }
 
             assertThat(CompletableFuture.runAsync(() -> {
-                        cell.enter();
-                        cell.exit();
+                        var theirs = (Cell) same.root(1, Cell::new);
+                        theirs.enter();
+                        theirs.exit();
                     }))
                     .succeedsWithin(1, MINUTES);
         } finally {
             calls.close();
+            others.close();
             heap.forget();
+            same.forget();
         }
+    }
+
+    private HeapCalls heapCalls(MemberCredentials member) throws Exception {
+        RemoteSpace space = keyed.proxy(member);
+        keyed.closing(space.client());
+        return HeapCalls.named(space, RightsTest.class);
     }
 
     @Test
