@@ -76,14 +76,14 @@ final class MemoryAdmissionControl {
                 : full("too full for a request of " + mebibytes(bytes) + " MB");
     }
 
-    /** Returns whether the space can count the failed attempt or store the due time that a release causes. */
-    boolean canRecord(long session, Release release, SpaceUsage space) {
+    /** Returns a release with as much of its reason as fits, or null if not even its attempt and due time fit. */
+    @Nullable
+    Release fitted(long session, Release release, SpaceUsage space) {
         long bytes = space.bytesOfRelease(session, release.transaction());
-        return bytes == 0 || hasReserve(space, bytes);
+        return bytes == 0 || hasReserve(space, bytes) ? withFittingReason(release, space) : null;
     }
 
-    /** Returns a release with as much of its reason as fits. Reasons never take enough memory to fill an empty space. */
-    Release withFittingReason(Release release, SpaceUsage space) {
+    private Release withFittingReason(Release release, SpaceUsage space) {
         String reason = release.reason();
         boolean isShared = release.kind() != Release.Kind.POSTPONED // its reason is appended to the last failure's
                 && space.hasReason(reason);

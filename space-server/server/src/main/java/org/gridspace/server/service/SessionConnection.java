@@ -234,7 +234,9 @@ public final class SessionConnection {
      * @return whether the request was refused; if so, the reply is sent by this method
      */
     public boolean refuses(long sequence, int bytes) {
-        String refusal = sequence == 0 ? null : service.refusalOf(new Command.Origin(session, sequence), bytes);
+        String refusal = sequence == 0
+                ? null
+                : service.admission().refusalOf(new Command.Origin(session, sequence), bytes, service.usage());
         if (refusal != null) {
             refuse(sequence, Refusal.LIMIT, refusal);
         }
@@ -282,7 +284,7 @@ public final class SessionConnection {
      * keeps consumers from failing on that entry at full speed, and lets them reach the entries behind it.
      */
     private void release(ClaimRequest.Release release, boolean mayPause) {
-        ClaimRequest.Release fitted = service.fitted(session, release);
+        ClaimRequest.Release fitted = service.admission().fitted(session, release, service.usage());
         if (fitted == null && mayPause && pausedClaims.add(release.transaction())) {
             service.schedule(RELEASE_PAUSE_MILLIS, () -> {
                 pausedClaims.remove(release.transaction());
@@ -297,7 +299,7 @@ public final class SessionConnection {
     }
 
     private void performIfAdmitted(long sequence, Command command) {
-        String refusal = service.refusalOf(command);
+        String refusal = service.admission().refusalOf(command, service.usage());
         if (refusal == null && quota != null) {
             refusal = quota.refusalOf(command);
         }
@@ -342,10 +344,10 @@ public final class SessionConnection {
 
     private void submit(Command command, CommandLog.Receiver receiver) {
         inFlight++;
-        long bytes = service.submitted(command);
+        long bytes = service.admission().submitted(command);
         service.submit(command, counted(command, (outcome, now) -> {
             inFlight--;
-            service.applied(bytes);
+            service.admission().applied(bytes);
             receiver.applied(outcome, now);
         }));
     }

@@ -33,7 +33,6 @@ import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.memory.JvmHeapBudget;
-import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -280,36 +279,18 @@ public final class SpaceService {
         }
     }
 
-    /** Returns the reason for refusing a command for lack of memory, or null if it is admitted. */
-    @Nullable
-    String refusalOf(Command command) {
-        return admission.refusalOf(command, usage);
+    MemoryAdmissionControl admission() {
+        return admission;
     }
 
-    /** Returns the reason for refusing a request of the given size for lack of memory, or null if it is admitted. */
-    @Nullable
-    String refusalOf(Command.Origin request, int bytes) {
-        return admission.refusalOf(request, bytes, usage);
-    }
-
-    /** Returns the release with a reason that fits into memory, or null if not even its failed attempt fits. */
-    ClaimRequest.@Nullable Release fitted(long session, ClaimRequest.Release release) {
-        return admission.canRecord(session, release, usage) ? admission.withFittingReason(release, usage) : null;
+    /** Returns a view of the current engine, which a snapshot may replace. */
+    SpaceUsage usage() {
+        return usage;
     }
 
     /** Runs a task on this service's thread after a delay. */
     void schedule(long delayMillis, Runnable task) {
         timer.schedule(delayMillis, task);
-    }
-
-    /** Records that a command is in flight, and returns the size of its entries in bytes. */
-    long submitted(Command command) {
-        return admission.submitted(command);
-    }
-
-    /** Records that entries of the given size are no longer in flight. */
-    void applied(long bytes) {
-        admission.applied(bytes);
     }
 
     /**
