@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import net.jini.space.JavaSpace05;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.code.TaskPacker;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.ExitDrain;
@@ -344,7 +345,7 @@ final class ConnectedGrid implements HostedGrid {
 
     @Override
     public void close() {
-        if (ExitDrain.isExiting()) {
+        if (ExitDrain.isExiting() && RunningAttempt.ofThisThread() == null) {
             ExitDrain.await(); // the running handlers need their jobs, and perhaps this grid's workers and space
         }
         NamedObjects used;

@@ -210,11 +210,18 @@ public sealed interface Answer {
      *
      * @param commitAgeMillis the time since a claim was last committed, or {@link Long#MAX_VALUE} if no commit is known
      * @param retryCommitAgeMillis the same for claims of entries that had failed before
+     * @param secondFailerAgeMillis the same for the latest failure of any session but the one that has failed last
      * @param consumers the number of sessions that wait for such entries, have recently asked for one, or may be holding one
      * @param ready the number of available entries
      * @param held the number of entries that are claimed or otherwise locked
      */
-    record Consumption(long commitAgeMillis, long retryCommitAgeMillis, int consumers, long ready, long held)
+    record Consumption(
+            long commitAgeMillis,
+            long retryCommitAgeMillis,
+            long secondFailerAgeMillis,
+            int consumers,
+            long ready,
+            long held)
             implements Answer {}
 
     /** The current time of the space's clock. */

@@ -30,6 +30,7 @@ final class QueueCodec {
     static void write(Answer.Consumption consumption, WireWriter out) {
         out.number(consumption.commitAgeMillis());
         out.number(consumption.retryCommitAgeMillis());
+        out.number(consumption.secondFailerAgeMillis());
         out.number(consumption.consumers());
         out.number(consumption.ready());
         out.number(consumption.held());
@@ -37,7 +38,12 @@ final class QueueCodec {
 
     static Answer.Consumption readConsumption(WireReader in) throws WireFormatException {
         return new Answer.Consumption(
-                in.number(), in.number(), in.number(Integer.MAX_VALUE, "consumers"), in.number(), in.number());
+                in.number(),
+                in.number(),
+                in.number(),
+                in.number(Integer.MAX_VALUE, "consumers"),
+                in.number(),
+                in.number());
     }
 
     private static void group(Answer.DeadGroup group, WireWriter out) {

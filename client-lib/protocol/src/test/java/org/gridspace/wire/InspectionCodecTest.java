@@ -66,7 +66,7 @@ class InspectionCodecTest {
                 new Answer.Dead(List.of(new Answer.DeadGroup("no stock", List.of(7L, 77L))), 77, true),
                 new Answer.Gone(),
                 new Answer.Time(90_000),
-                new Answer.Consumption(40, Long.MAX_VALUE, 2, 900, 4),
+                new Answer.Consumption(40, Long.MAX_VALUE, 70, 2, 900, 4),
                 new Answer.History(
                         List.of(new Story(77, 2, true, List.of(CELL, Cell.NULL), List.of(EVENT), 5)),
                         true,

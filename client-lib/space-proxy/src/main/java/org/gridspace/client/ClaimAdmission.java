@@ -1,10 +1,14 @@
 package org.gridspace.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.gridspace.client.consumer.EntryReturns;
 import org.gridspace.client.consumer.HandlerRunner.Failed;
 import org.gridspace.client.consumer.HandlerRunner.Postponed;
 import org.gridspace.client.consumer.HandlerRunner.Returned;
@@ -12,8 +16,8 @@ import org.gridspace.client.consumer.HandlerRunner.Verdict;
 import org.gridspace.client.consumer.SoloGate;
 import org.gridspace.client.consumer.StepAsideRule;
 import org.gridspace.client.consumer.TestHooks;
-import org.gridspace.client.consumer.UnpackReturns;
 import org.gridspace.client.session.Session;
+import org.gridspace.common.LruMap;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.wire.Reply;
@@ -40,12 +44,15 @@ final class ClaimAdmission<T> {
     private static final SoloGate GATE = new SoloGate();
     private static final Verdict RETURNED = new Returned();
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final Answer.Consumption NO_OTHERS = new Answer.Consumption(Long.MAX_VALUE, Long.MAX_VALUE, 1, 0, 0);
+    private static final Answer.Consumption NO_OTHERS =
+            new Answer.Consumption(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, 1, 0, 0);
 
     private final ConsumerCore<T> consumer;
     private final QuerySet<T> unpacker;
     private final StepAsideRule rule;
-    private final UnpackReturns returns = new UnpackReturns();
+    private final EntryReturns unreadable = new EntryReturns(8); // half a minute of delays
+    private final EntryReturns spared = new EntryReturns(20); // two minutes
+    private final Map<Long, Integer> soloAttempts = Collections.synchronizedMap(new LruMap<>(10_000));
     private volatile int failedType; // the type ID of the entry that has failed last
     private volatile boolean hasToldAside;
 
@@ -88,15 +95,16 @@ final class ClaimAdmission<T> {
      */
     @Nullable
     Verdict admit(SessionClaim<T> claim, SoloGate.Member gate, Pace pace) throws InterruptedException {
-        if (consumer.isStopping() || rule.isFailing() && !mayHandleWhileFailing(claim)) {
-            return RETURNED;
-        }
-        if (claim.isSuspectedOfCrashes(consumer instanceof ThreadConsumer)) {
+        Verdict refusal = consumer.isStopping() ? RETURNED : rule.isFailing() ? verdictWhileFailing(claim) : null;
+        if (refusal != null) {
+            return refusal;
+        } else if (mustRunAlone(claim)) {
             if (!gate.takeTurn()) {
                 return gate.isBarred() ? RETURNED : new Postponed("another entry is being handled alone");
             } else if (pace != Pace.SOLO) {
                 return RETURNED; // it must not be claimed while the other handlers finish
             }
+            soloAttempts.put(claim.entryId(), claim.attempt());
             consumer.log.warn("handles " + claim + " alone, because the entry may have crashed its program");
         } else if (pace == Pace.SOLO) {
             gate.endTurn();
@@ -110,15 +118,30 @@ final class ClaimAdmission<T> {
         return claim.hasFaultAt(TestHooks.Point.BEFORE_HANDLER) ? RETURNED : null;
     }
 
-    private boolean mayHandleWhileFailing(SessionClaim<T> claim) throws InterruptedException {
+    /** An entry that has run alone and was postponed keeps its reason, and must not stop the other consumers each time. */
+    private boolean mustRunAlone(SessionClaim<T> claim) {
+        return claim.isSuspectedOfCrashes(consumer instanceof ThreadConsumer)
+                && !Objects.equals(soloAttempts.get(claim.entryId()), claim.attempt())
+                && consumer.hasWorker();
+    }
+
+    /** Leaves a last attempt to the others only for a while, because they may not serve that entry. */
+    private @Nullable Verdict verdictWhileFailing(SessionClaim<T> claim) throws InterruptedException {
         review(ConsumerCore.TICK_NANOS);
-        return rule.tryHandle(claim.isLast(), consumer.clock.getAsLong());
+        long now = consumer.clock.getAsLong();
+        OptionalLong delayMillis =
+                claim.isLast() && rule.sparesLastAttempts() ? spared.next(claim.entryId(), now) : OptionalLong.empty();
+        if (delayMillis.isPresent()) {
+            return new Postponed(
+                    "a consumer that keeps failing leaves the last attempt to others", delayMillis.getAsLong());
+        }
+        return rule.tryHandle(now) ? null : RETURNED;
     }
 
     private Verdict verdictOnUnusable(SessionClaim<T> claim, String reason) throws InterruptedException {
         failedType = claim.typeId();
         OptionalLong delayMillis = review(ConsumerCore.TICK_NANOS).consumers() > 1
-                ? returns.next(claim.entryId(), consumer.clock.getAsLong())
+                ? unreadable.next(claim.entryId(), consumer.clock.getAsLong())
                 : OptionalLong.empty();
         if (delayMillis.isEmpty()) {
             return new Failed(reason, null);

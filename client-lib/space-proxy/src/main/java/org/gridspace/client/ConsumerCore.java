@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.gridspace.client.consumer.ConsumerLog;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.common.DaemonThreads;
@@ -85,14 +86,13 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     /** Lets other consumers that wait get the next entry, because this one has just failed. Must not block. */
     void yieldToOthers() {}
 
-    /** Called repeatedly while the JVM waits for this consumer. */
-    void whileDraining() {}
+    /** Deals with a thread on which the program has called {@code System.exit}, and which will therefore never go on. */
+    abstract void onExitCalled(Thread thread);
 
     final EntryConsumer start(int threadCount) {
         ExitDrain.add(exitAction);
         for (int i = 1; i <= threadCount; i++) {
-            threads.add(DaemonThreads.create(
-                    "gridspace-consumer-" + EntryType.simpleName(className()) + "-" + i, this::runToEnd));
+            addThread();
         }
         List<Thread> all = List.copyOf(threads);
         all.forEach(Thread::start);
@@ -102,10 +102,22 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         return this;
     }
 
+    /** Adds a thread, which the caller must start. */
+    final Thread addThread() {
+        Thread thread = DaemonThreads.create(
+                "gridspace-consumer-" + EntryType.simpleName(className()) + "-" + (threads.size() + 1), this::runToEnd);
+        threads.add(thread);
+        return thread;
+    }
+
     /** Another thread's handler can use up the heap, which is free again as soon as that handler has failed. */
     @SuppressWarnings("checkstyle:IllegalCatch") // the boundary of a thread
     private void runToEnd() {
         try {
+            if (ExitDrain.isExiting()) { // too late to be drained; the pause slows a loop that restarts the consumer
+                pause(END_NANOS);
+                stop(null);
+            }
             for (boolean isAgain = false; ; isAgain = true) {
                 try {
                     if (isAgain) {
@@ -130,7 +142,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     }
 
     /** Records that a thread will do no more work. */
-    final void onThreadEnded(Thread thread) {
+    private void onThreadEnded(Thread thread) {
         threads.remove(thread);
         if (threads.isEmpty()) {
             end();
@@ -174,7 +186,12 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     private int awaitClaims() throws InterruptedException {
         long startNanos = clock.getAsLong();
         for (boolean hasTold = false; ; hasTold = true) {
-            whileDraining();
+            for (Thread thread : List.copyOf(threads)) {
+                if (Stream.of(thread.getStackTrace()).anyMatch(ConsumerCore::isExit)) {
+                    onExitCalled(thread);
+                    onThreadEnded(thread);
+                }
+            }
             int open = threadsEnded.await(TICK_NANOS, TimeUnit.NANOSECONDS) ? 0 : openClaims();
             if (open == 0
                     || ExitDrain.isCutShort()
@@ -185,6 +202,11 @@ abstract class ConsumerCore<T> implements EntryConsumer {
                         + " for the handlers of " + entries(open) + " before the program exits");
             }
         }
+    }
+
+    private static boolean isExit(StackTraceElement frame) {
+        return frame.getClassName().equals(Runtime.class.getName())
+                && frame.getMethodName().equals("exit");
     }
 
     private static String entries(int count) {

@@ -32,7 +32,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private static final long AHEAD_MILLIS = 50;
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The interval in which a consumer without workers offers its entries to other consumers. */
+    /** The interval in which a consumer whose workers are missing or busy offers its entries to other consumers. */
     private static final long NO_WORKER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The interval in which a stopping consumer looks for its last replies. */
@@ -144,6 +144,12 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     @Override
     void wake() {
         events.add(() -> {});
+    }
+
+    /** The listener for failures has called it, so another thread commits what is still running. */
+    @Override
+    void onExitCalled(Thread thread) {
+        addThread().start();
     }
 
     @Override
@@ -267,14 +273,11 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     /** Only the workers know which handlers have started, so this names the entries that would wait if they had not. */
     private void chooseRecalls(long nowNanos) {
         int slots = runner.slots();
-        boolean hasWorker = runner.hasWorker();
         int position = 0;
         for (Run run : running) {
             boolean isAhead = position++ >= slots;
             long waitedNanos = nowNanos - run.recalledNanos;
-            run.isRecalled = isStopping()
-                    || isAhead && waitedNanos >= START_NANOS
-                    || !hasWorker && waitedNanos >= NO_WORKER_NANOS;
+            run.isRecalled = isStopping() || waitedNanos >= (isAhead ? START_NANOS : NO_WORKER_NANOS);
             if (run.isRecalled) {
                 run.recalledNanos = nowNanos;
                 isSlow |= isAhead;

@@ -88,7 +88,7 @@ final class SessionClaim<T> implements Claim<T> {
     boolean isSuspectedOfCrashes(boolean sharesHeap) {
         return (claimed.failedAttempts() >= 2 || isLast())
                 && (claimed.reason().startsWith(AttemptedEntry.SESSION_EXPIRED)
-                        || sharesHeap && claimed.reason().startsWith(OutOfMemoryError.class.getName()));
+                        || sharesHeap && claimed.reason().contains(OutOfMemoryError.class.getName()));
     }
 
     @Override

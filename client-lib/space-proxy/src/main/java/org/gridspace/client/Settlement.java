@@ -212,8 +212,10 @@ final class Settlement<T> {
         if (commit != null) {
             consumer.admission.onCommit();
         } else if (failure != null && listener != null) {
+            FailedAttempt reported = failure;
+            failure = null; // the listener may never return, and another thread then advances this again
             try {
-                listener.accept(failure);
+                listener.accept(reported);
             } catch (RuntimeException | Error e) {
                 consumer.log.warn("continues, although its onFailure listener has thrown " + StackTraces.summary(e));
             } finally {

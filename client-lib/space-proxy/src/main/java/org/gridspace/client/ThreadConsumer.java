@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.gridspace.client.ClaimAdmission.Pace;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.HandlerRunner.Verdict;
@@ -73,22 +72,15 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
         return (int) slots.values().stream().filter(slot -> slot.claim != null).count();
     }
 
-    /** An exit counts only against an entry whose handler has caused it. That handler never returns. */
+    /** An exit counts only against an entry whose handler has caused it. */
     @Override
-    void whileDraining() {
-        slots.forEach((thread, slot) -> {
-            SessionClaim<T> claim = slot.claim;
-            if (claim != null && Stream.of(thread.getStackTrace()).anyMatch(ThreadConsumer::isExit)) {
-                claim.fail("the handler called System.exit");
-                slots.remove(thread);
-                onThreadEnded(thread);
-            }
-        });
-    }
-
-    private static boolean isExit(StackTraceElement frame) {
-        return frame.getClassName().equals(Runtime.class.getName())
-                && frame.getMethodName().equals("exit");
+    void onExitCalled(Thread thread) {
+        Slot slot = slots.remove(thread);
+        SessionClaim<T> claim = slot == null ? null : slot.inHandler();
+        if (claim != null) {
+            log.tell("has failed attempt " + claim.attempt() + " of " + claim + ": the handler called System.exit");
+            claim.fail("the handler called System.exit");
+        }
     }
 
     /** The state of one thread. Other threads only wake it, and read its claim. */
@@ -172,6 +164,10 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
                 setInHandler(null);
                 Thread.interrupted(); // an interrupt concerns only the attempt
             }
+        }
+
+        synchronized @Nullable SessionClaim<T> inHandler() {
+            return inHandler;
         }
 
         private synchronized void setInHandler(@Nullable SessionClaim<T> claimed) {

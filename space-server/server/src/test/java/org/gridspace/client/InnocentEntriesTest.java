@@ -69,6 +69,42 @@ class InnocentEntriesTest extends ConsumerRig {
     }
 
     @Test
+    void entry_thatHasRunAloneAndIsPostponed_stopsTheOthersNoMore() throws Exception {
+        write(0, 1);
+        crashWith(WORK, 1, atOnce(2));
+        var postponements = new AtomicInteger();
+        space.consume(WORK, atOnce(2), 1, work -> {
+            postponements.incrementAndGet();
+            throw new Postpone(Duration.ofMillis(20), "busy");
+        });
+        await().until(() -> postponements.get() > 1);
+
+        space.consume(Query.of(Other.class), 1, other -> whenPermitted(new Work(-1)));
+        space.write(new Other(0), TypedSpace.FOREVER);
+        await().until(permits::hasQueuedThreads);
+
+        int before = postponements.get();
+        await().atMost(Duration.ofSeconds(25)).until(() -> postponements.get() > before + 3);
+        permits.release();
+    }
+
+    @Test
+    void lastAttempts_whileAnotherConsumerHasOnlyBegunASlowHandler_areLeftToIt() throws Exception {
+        write(0, 21);
+        otherProgram().consume(WORK, atOnce(3), 1, this::whenPermitted);
+        await().until(permits::hasQueuedThreads);
+
+        Retry slower = Retry.attempts(3).backoff(Duration.ofMillis(500), Duration.ofMillis(500));
+        space.consume(WORK, slower, 1, this::broken);
+        Onlooker onlooker = space.standard().client().onlooker();
+        await().until(() -> onlooker.look(new Question.Queues(), Answer.Queues.class).get().types().stream()
+                .anyMatch(type -> type.returning().reason().contains("leaves the last attempt")));
+        permits.release(21);
+
+        awaitDone(21);
+    }
+
+    @Test
     void entries_lostInOneCrash_areHandledTogether() throws Exception {
         write(0, 4);
         crashWith(WORK, 4, atOnce(3));

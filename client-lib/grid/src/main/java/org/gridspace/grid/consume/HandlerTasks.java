@@ -170,6 +170,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         if (hasOnlyUntrustedWorkers()) {
             withdraw(run -> run.attempt.needsTrustedWorker(), NEEDS_TRUSTED_WORKER);
         }
+        countIfDue();
     }
 
     private void withdraw(Predicate<Run> isChosen, Verdict verdict) {

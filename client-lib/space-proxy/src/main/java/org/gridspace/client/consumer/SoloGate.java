@@ -19,6 +19,9 @@ public final class SoloGate {
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long BAR_NANOS = 2 * WAIT_NANOS;
 
+    /** The age from which a turn can be taken away. */
+    private static final long HUNG_NANOS = 10 * BAR_NANOS;
+
     private final Set<Member> inside = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
 
@@ -60,7 +63,7 @@ public final class SoloGate {
         /** Takes the turn, or starts its time limits again. Returns false if another thread has the turn. */
         public boolean takeTurn() {
             Turn present = turn.get();
-            if (present != null && present.owner != this
+            if (present != null && present.owner != this && clock.getAsLong() - present.sinceNanos < HUNG_NANOS
                     || !turn.compareAndSet(present, new Turn(this, clock.getAsLong()))) {
                 return false;
             }

@@ -28,6 +28,7 @@ public final class StepAsideRule {
     private volatile int failures;
     private volatile long sinceNanos; // no commit of this consumer is later
     private volatile boolean isAside;
+    private volatile boolean isUndecided; // others hold entries, and have neither committed nor failed during this row
 
     @GuardedBy("this")
     private long progressNanos; // when the others were last seen to keep up
@@ -77,9 +78,11 @@ public final class StepAsideRule {
      */
     public synchronized void update(Answer.Consumption report, int ownClaims, long askedNanos) {
         long ageMillis = isSelective ? report.retryCommitAgeMillis() : report.commitAgeMillis();
-        boolean hasOthers = isFailing()
-                && report.consumers() > 1
-                && ageMillis < TimeUnit.NANOSECONDS.toMillis(askedNanos - sinceNanos) - ROUNDING_MILLIS;
+        long rowMillis = TimeUnit.NANOSECONDS.toMillis(askedNanos - sinceNanos) - ROUNDING_MILLIS;
+        boolean hasOthers = isFailing() && report.consumers() > 1 && ageMillis < rowMillis;
+        isUndecided = report.consumers() > 1
+                && report.held() > ownClaims
+                && Math.min(report.commitAgeMillis(), report.secondFailerAgeMillis()) >= rowMillis;
         if (hasOthers) {
             long seenNanos = askedNanos - (report.ready() == 0 ? 0 : TimeUnit.MILLISECONDS.toNanos(ageMillis));
             progressNanos += Math.max(0, seenNanos - progressNanos);
@@ -88,6 +91,11 @@ public final class StepAsideRule {
             probedNanos = askedNanos;
         }
         isAside = hasOthers && askedNanos - progressNanos < (report.held() > ownClaims ? BUSY_NANOS : IDLE_NANOS);
+    }
+
+    /** Returns whether to leave last attempts to others. That also holds while their slow handlers have no outcome yet. */
+    public boolean sparesLastAttempts() {
+        return isFailing() && (isAside || isUndecided);
     }
 
     /** Returns whether the consumer may ask for entries. */
@@ -100,13 +108,13 @@ public final class StepAsideRule {
     }
 
     /** Returns whether the consumer may handle an entry that it has claimed, which may then be its probe. */
-    public synchronized boolean tryHandle(boolean isLastAttempt, long nowNanos) {
+    public synchronized boolean tryHandle(long nowNanos) {
         if (!isAside()) {
             return true;
         } else if (!isProbeDue(nowNanos)) {
             return false;
         }
         probedNanos = nowNanos;
-        return !isLastAttempt;
+        return true;
     }
 }

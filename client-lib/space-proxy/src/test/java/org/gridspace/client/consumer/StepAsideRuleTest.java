@@ -19,7 +19,8 @@ class StepAsideRuleTest {
     }
 
     private void report(int now, int lastCommit, int consumers, int ready, int held) {
-        var report = new Answer.Consumption(SECONDS.toMillis(now - lastCommit), Long.MAX_VALUE, consumers, ready, held);
+        var report = new Answer.Consumption(
+                SECONDS.toMillis(now - lastCommit), Long.MAX_VALUE, Long.MAX_VALUE, consumers, ready, held);
         rule.update(report, 0, SECONDS.toNanos(now));
     }
 
@@ -59,10 +60,26 @@ class StepAsideRuleTest {
         report(5, 4, 2, 9, 1);
 
         assertThat(rule.mayClaim(SECONDS.toNanos(14))).isFalse();
-        assertThat(rule.tryHandle(true, SECONDS.toNanos(15))).isFalse();
+        assertThat(rule.sparesLastAttempts()).isTrue();
         assertThat(rule.mayClaim(SECONDS.toNanos(25))).isTrue();
-        assertThat(rule.tryHandle(false, SECONDS.toNanos(25))).isTrue();
-        assertThat(rule.tryHandle(false, SECONDS.toNanos(25))).isFalse();
+        assertThat(rule.tryHandle(SECONDS.toNanos(25))).isTrue();
+        assertThat(rule.tryHandle(SECONDS.toNanos(25))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 1, true", "3, 1, false", "60, 0, false"})
+    void lastAttempts_beforeAnyCommit_areSparedWhileAnotherHoldsEntriesAndHasNotFailed(
+            int secondsSinceItsFailure, int held, boolean isSpared) {
+        fail(10);
+
+        rule.update(
+                new Answer.Consumption(
+                        Long.MAX_VALUE, Long.MAX_VALUE, SECONDS.toMillis(secondsSinceItsFailure), 2, 9, held),
+                0,
+                SECONDS.toNanos(15));
+
+        assertThat(rule.sparesLastAttempts()).isEqualTo(isSpared);
+        assertThat(rule.isAside()).isFalse();
     }
 
     @Test

@@ -38,13 +38,20 @@ public final class FileSpool {
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong growth = new AtomicLong();
 
+    @SuppressWarnings("UnusedVariable") // an unreachable lock would be released
+    private @Nullable ExclusiveFileLock lockAtExit;
+
     private FileSpool(Path parent) throws IOException {
         folder = Files.createTempDirectory(parent, PREFIX);
         ExclusiveFileLock lock =
                 ExclusiveFileLock.tryAcquire(folder.resolve(LOCK)).orElse(null);
         budget = Math.max(1, folder.toFile().getUsableSpace() / BUDGET_DIVISOR);
         Files.createFile(folder.resolve("0")); // tells others that the lock has been taken
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> close(lock), "gridspace-files"));
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> close(lock), "gridspace-files"));
+        } catch (IllegalStateException exiting) { // a handler that is finishing; the next program deletes the folder
+            lockAtExit = lock;
+        }
         OwnFolders.find(parent, PREFIX + "\\d+/").forEach(this::deleteIfAbandoned);
     }
 

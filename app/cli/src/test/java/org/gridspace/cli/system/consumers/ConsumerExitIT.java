@@ -15,6 +15,7 @@ import org.gridspace.client.Claim;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;
+import org.gridspace.client.Reject;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
 import org.gridspace.client.TypedSpace;
@@ -24,6 +25,7 @@ import org.gridspace.grid.LocalOptions;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
+import org.gridspace.task.GridFile;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.junit.jupiter.api.AfterEach;
@@ -61,6 +63,8 @@ class ConsumerExitIT {
             System.err.println("started");
             if (work.action.equals("exit")) {
                 System.exit(7);
+            } else if (work.action.equals("reject")) {
+                throw new Reject("no such customer");
             } else if (work.action.equals("fail")) {
                 CLOSED.await();
                 throw new IllegalStateException("the connection pool is closed");
@@ -68,16 +72,23 @@ class ConsumerExitIT {
             while (!Files.exists(Path.of(work.signal))) {
                 TimeUnit.MILLISECONDS.sleep(20);
             }
+            if (work.action.equals("connect")) {
+                Grid.connect(System.getProperty("shop")).close();
+                GridFile.tempFolder();
+            }
             return List.of(new Done(Attempt.current().number()));
         }
 
         public static void main(String[] args) throws InterruptedException {
+            System.setProperty("shop", args[0]);
             Grid shop = Grid.connect(args[0]);
             Grid local = args[1].equals("pool")
-                    ? Grid.local(LocalOptions.builder().workers(1).unconfined().build())
+                    ? Grid.local(LocalOptions.builder().workers(2).unconfined().build())
                     : shop;
-            ConsumeOptions options =
-                    ConsumeOptions.builder().retry(Retry.attempts(2)).build();
+            ConsumeOptions options = ConsumeOptions.builder()
+                    .retry(Retry.attempts(2))
+                    .onFailure(failure -> System.exit(9))
+                    .build();
             EntryConsumer consumer = local == shop
                     ? shop.typedSpace().consume(Query.of(Work.class), options, Program::handle)
                     : local.executor("service")
@@ -114,7 +125,7 @@ class ConsumerExitIT {
     private void launch(String kind, String grace, String action) {
         program = Launched.program(
                 folder,
-                List.of("-Dgridspace.timeout.consumer-grace=" + grace),
+                List.of("-Dgridspace.timeout.consumer-grace=" + grace, "-Djava.io.tmpdir=" + folder),
                 Program.class,
                 "jini://" + tracker.address() + "/shop",
                 kind);
@@ -130,9 +141,9 @@ class ConsumerExitIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"threads", "pool"})
-    void sigterm_whileAHandlerRuns_commitsItsResult(String kind) throws Exception {
-        launch(kind, "5m", "wait");
+    @CsvSource({"threads, connect", "pool, wait"})
+    void sigterm_whileAHandlerRuns_commitsItsResult(String kind, String action) throws Exception {
+        launch(kind, "5m", action);
 
         program.signal("TERM");
         program.awaitErr("The consumer of " + Work.class.getName() + " waits up to 300 s");
@@ -163,6 +174,18 @@ class ConsumerExitIT {
         program.awaitExit(LONG);
         assertThat(String.join("\n", program.err())).contains(message);
         assertThat(nextAttempt()).isEqualTo(1);
+    }
+
+    @Test
+    void exit_byTheListenerOfAPool_commitsWhatIsStillRunning() throws Exception {
+        launch("pool", "5m", "wait");
+
+        space.write(new Work("reject", ""), TypedSpace.FOREVER);
+        program.awaitErr("The consumer of " + Work.class.getName() + " waits up to 300 s");
+        Files.createFile(folder.resolve("go"));
+
+        assertThat(program.awaitExit(LONG)).isEqualTo(9);
+        assertThat(space.contents(Query.of(Done.class))).containsExactly(new Done(1));
     }
 
     @Test

@@ -24,6 +24,9 @@ public final class TypeStatistics {
     private long refilledMillis;
     private long committedMillis = -1;
     private long retryCommittedMillis = -1;
+    private long lastFailer;
+    private long failedMillis = -1;
+    private long secondFailerMillis = -1;
     private final Long2LongLinkedOpenHashMap takers = new Long2LongLinkedOpenHashMap(0);
     private long lastTaker;
     private long askedMillis;
@@ -76,6 +79,18 @@ public final class TypeStatistics {
     /** Like {@link #committedMillis}, for the claims of entries that had failed before. */
     public long retryCommittedMillis() {
         return retryCommittedMillis;
+    }
+
+    /** Records that a session has reported a failed attempt. */
+    public void failedBy(long session, long nowMillis) {
+        secondFailerMillis = session == lastFailer ? secondFailerMillis : failedMillis;
+        lastFailer = session;
+        failedMillis = nowMillis;
+    }
+
+    /** Returns the time of the latest failure of any session but the one that has failed last, or -1. */
+    public long secondFailerMillis() {
+        return secondFailerMillis;
     }
 
     /** Returns the time of the last take, or 0. */

@@ -74,6 +74,7 @@ final class QueueInspector {
         var sessions = new LongOpenHashSet();
         long committed = -1;
         long retryCommitted = -1;
+        long secondFailer = -1;
         long ready = 0;
         long held = 0;
         for (TypeNode type : state.types().nodes()) {
@@ -81,11 +82,13 @@ final class QueueInspector {
                 sessions.addAll(consumers(type));
                 committed = Math.max(committed, type.statistics().committedMillis());
                 retryCommitted = Math.max(retryCommitted, type.statistics().retryCommittedMillis());
+                secondFailer = Math.max(secondFailer, type.statistics().secondFailerMillis());
                 ready += store.visible().count(type);
                 held += store.held().count(type);
             }
         }
-        return new Answer.Consumption(ageOf(committed), ageOf(retryCommitted), sessions.size(), ready, held);
+        return new Answer.Consumption(
+                ageOf(committed), ageOf(retryCommitted), ageOf(secondFailer), sessions.size(), ready, held);
     }
 
     private long ageOf(long millis) {

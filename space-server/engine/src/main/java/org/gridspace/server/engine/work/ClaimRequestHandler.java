@@ -77,6 +77,13 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                 || request.reason().length() > RequestLimits.REASON_CHARS) {
             return refused(Refusal.BAD_REQUEST, "the release of a claim has an invalid delay or reason");
         }
+        long id = transaction.claim().entryId();
+        if (request.kind() != ClaimRequest.Release.Kind.POSTPONED
+                && store.table().contains(id)) {
+            store.typeOf(id)
+                    .statistics()
+                    .failedBy(session.number(), state.context().nowMillis());
+        }
         state.terminations().releaseClaim(transaction, request.kind(), request.delayMillis(), request.reason());
         state.terminations().abort(transaction);
         return new Outcome.Done();

@@ -8,22 +8,28 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.common.Backoff;
 
 /**
- * Limits how often a consumer leaves an entry that it cannot unpack to other consumers, which may not be able to unpack it either.
+ * Limits how often a consumer leaves an entry to other consumers, which may not handle it either.
  * Thread-safe.
  */
-public final class UnpackReturns {
-    private static final int MAX_RETURNS = 8;
+public final class EntryReturns {
     private static final Backoff DELAY_MILLIS = new Backoff(250, 8_000);
     private static final int MAX_ENTRIES = 100_000;
 
     /** Longer than all the delays of an entry, so that forgetting cannot keep it from reaching its limit. */
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
+    private final int maxReturns;
+
     @GuardedBy("this")
     private Map<Long, Integer> returns = new HashMap<>();
 
     @GuardedBy("this")
     private long sinceNanos;
+
+    /** @param maxReturns at most 32 */
+    public EntryReturns(int maxReturns) {
+        this.maxReturns = maxReturns;
+    }
 
     /** Counts a return of the entry, and returns its delay in milliseconds. The result is empty if the attempt must count. */
     public synchronized OptionalLong next(long entryId, long nowNanos) {
@@ -32,7 +38,7 @@ public final class UnpackReturns {
             sinceNanos = nowNanos;
         }
         int earlier = returns.getOrDefault(entryId, 0);
-        if (earlier == MAX_RETURNS || earlier == 0 && returns.size() >= MAX_ENTRIES) {
+        if (earlier == maxReturns || earlier == 0 && returns.size() >= MAX_ENTRIES) {
             return OptionalLong.empty();
         }
         returns.put(entryId, earlier + 1);

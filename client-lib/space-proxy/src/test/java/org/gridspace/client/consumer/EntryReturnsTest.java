@@ -8,8 +8,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class UnpackReturnsTest {
-    private final UnpackReturns returns = new UnpackReturns();
+class EntryReturnsTest {
+    private final EntryReturns returns = new EntryReturns(8);
 
     @Test
     void next_forOneEntry_endsAfterHalfAMinuteOfDelays() {
