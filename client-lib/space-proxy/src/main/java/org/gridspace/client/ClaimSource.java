@@ -54,7 +54,9 @@ final class ClaimSource<T> {
         try {
             Session session = ClaimOperations.open(client);
             if (session.version() >= ClaimRequest.SINCE) {
-                watch(session);
+                if (session != current) {
+                    watch(session);
+                }
                 return session;
             }
             pause("waits for an upgrade: " + ClaimOperations.NEEDS_UPGRADE);
@@ -65,8 +67,15 @@ final class ClaimSource<T> {
     }
 
     /** Arranges that the handlers are ended with the session, because other consumers then get their entries. */
-    private void watch(Session session) {
+    private synchronized void watch(Session session) {
         if (session != current) {
+            Session previous = current;
+            if (previous != null
+                    && !previous.space().spaceId().equals(session.space().spaceId())) {
+                consumer.log.tell(
+                        "has found a new space named " + client.address().name()
+                                + ". Unless that was restored from a backup, the entries of the previous one are lost");
+            }
             CLAIMING.add(consumer);
             if (WATCHED.add(session)) {
                 session.ended().whenComplete((done, problem) -> CLAIMING.forEach(ConsumerCore::wake));

@@ -167,8 +167,10 @@ abstract class ConsumerCore<T> implements EntryConsumer {
             int unfinished = awaitClaims();
             if (unfinished > 0) {
                 log.tell("gives up " + entries(unfinished)
-                        + ", because the program must exit. The results are discarded,"
-                        + " and the handlers will run again without using an attempt");
+                        + ", because the program must exit. The results are discarded, and "
+                        + (source.isWaiting()
+                                ? "the attempts count, because the space is unreachable"
+                                : "the handlers will run again without using an attempt"));
                 isGraceOver = true;
                 wake();
             }
@@ -199,7 +201,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
                 return open;
             } else if (!hasTold) {
                 log.tell("waits up to " + (graceMillis % 1_000 == 0 ? graceMillis / 1_000 + " s" : graceMillis + " ms")
-                        + " for the handlers of " + entries(open) + " before the program exits");
+                        + " to finish " + entries(open) + " before the program exits");
             }
         }
     }
@@ -240,8 +242,8 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     public final State state() {
         if (failure.get() != null) {
             return State.FAILED;
-        } else if (isStopping()) {
-            return ended.isDone() ? State.STOPPED : State.RUNNING;
+        } else if (ended.isDone()) {
+            return State.STOPPED;
         }
         return source.isWaiting() || !hasWorker() || admission.isAside() ? State.WAITING : State.RUNNING;
     }

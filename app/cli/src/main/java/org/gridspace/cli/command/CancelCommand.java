@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.vocabulary.Timeout;
 import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.vocabulary.Timeout;
 import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.JobCanceller;
 import org.gridspace.webui.model.JobInspector;

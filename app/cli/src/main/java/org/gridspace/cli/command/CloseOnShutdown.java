@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.ExitDrain;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.ExitDrain;
 import org.gridspace.server.chunk.ChunkDirectory;
 
 /**

@@ -178,6 +178,11 @@ class BadWeekIT extends SecuredShop {
             awaitShipments(0);
         }
         assertNoRunWasRepeated();
+        Launched jobs = start("admin", "jobs --all");
+        assertThat(jobs.awaitExit(LONG)).isZero();
+        assertThat(jobs.out())
+                .anyMatch(line -> line.matches(".*shipping .* over .*"))
+                .noneMatch(line -> line.contains(" lost "));
     }
 
     private void badRelease() throws Exception {

@@ -322,6 +322,9 @@ class ConsumeIT {
 
             await().atMost(LONG).until(() -> space.readIfExists(WORK, LONG).isEmpty());
         }
+        assertThat(consumer.err())
+                .filteredOn(line -> line.contains("has found a new space"))
+                .hasSize(1);
     }
 
     @Test
