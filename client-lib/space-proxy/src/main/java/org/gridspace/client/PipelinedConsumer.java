@@ -57,7 +57,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private Pace requestPace = Pace.FULL;
     private @Nullable Throwable claimFailure;
     private int idleTicks; // for which no entry is claimed ahead, because the last request has found none
-    private int delayed; // settlements that a full space holds up, each of which occupies a slot
+    private int delayed; // by how many the settlements that a full space holds up exceed their limit
 
     private int ahead = 1;
     private boolean isSlow;
@@ -132,6 +132,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
         }
         claimed.forEach(SessionClaim::abort);
         claimed.clear();
+        settling.removeIf(Settlement::abortIfRefused);
         running.forEach(Run::abandon);
         if (!running.isEmpty()) {
             running.clear();
@@ -243,10 +244,15 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
 
     private void settle() {
         settling.removeIf(Settlement::advance);
-        delayed = Math.max(0, settling.size() - 2 * RequestLimits.CLAIMED_ENTRIES);
+        int refused = 0;
         for (Settlement<T> each : settling) {
-            delayed += each.pauseNanos() > 0 ? 1 : 0;
+            refused += each.isRefused() ? 1 : 0;
         }
+        delayed = Math.max(
+                0,
+                Math.max(
+                        refused - Settlement.MAX_REFUSED * runner.slots(),
+                        settling.size() - 2 * RequestLimits.CLAIMED_ENTRIES));
         countClaims();
     }
 

@@ -22,11 +22,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Ends one claim of a consumer as its verdict says, and deals with the space's reply. Confined to the consumer's thread. */
 final class Settlement<T> {
+    /** The number of refused commits that each thread or slot keeps before it stops claiming. */
+    static final int MAX_REFUSED = 4;
+
     private static final Backoff REFUSAL_PAUSE_NANOS =
             new Backoff(TimeUnit.MILLISECONDS.toNanos(10), TimeUnit.SECONDS.toNanos(1));
 
-    /** The time for which results are kept while the space refuses them. They may never fit, and they occupy a slot. */
+    /** The time for which results are kept while the space refuses them. They may never fit. */
     private static final long REFUSAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The same time for a consumer that is stopping. */
+    private static final long LAST_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ConsumerCore<T> consumer;
     private final SessionClaim<T> claim;
@@ -159,9 +165,17 @@ final class Settlement<T> {
         }
     }
 
-    /** Returns the time after which to {@link #advance} again if the space has refused the results, and otherwise 0. */
-    long pauseNanos() {
-        return commit == null ? 0 : pauseNanos;
+    /** Returns whether the space has refused the results, which are kept for another try. */
+    boolean isRefused() {
+        return commit != null && pauseNanos > 0;
+    }
+
+    /** Returns the entry if the space has refused its results, and tells whether it has. */
+    boolean abortIfRefused() {
+        if (isRefused()) {
+            claim.abort();
+        }
+        return isRefused();
     }
 
     /** Takes the next step if the reply has arrived. Returns true once, when the claim has ended. */
@@ -196,13 +210,13 @@ final class Settlement<T> {
             firstRefusedNanos = now;
             sentNanos = now;
             pauseNanos = REFUSAL_PAUSE_NANOS.first();
-        } else if (now - firstRefusedNanos >= REFUSAL_NANOS) {
+        } else if (sentNanos - firstRefusedNanos >= (consumer.isStopping() ? LAST_REFUSAL_NANOS : REFUSAL_NANOS)) {
             commit = null;
             reply = postpone(new HandlerRunner.Postponed("the handler's results are discarded: " + why));
         } else if (now - sentNanos >= pauseNanos) {
             sentNanos = now;
             pauseNanos = REFUSAL_PAUSE_NANOS.after(pauseNanos);
-            reply = claim.send(call, isAwaited);
+            reply = claim.send(call, false);
         }
     }
 

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.gridspace.client.ClaimAdmission.Pace;
 import org.gridspace.client.consumer.HandlerRunner;
@@ -22,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThreadConsumer<T> extends ConsumerCore<T> {
     private static final int YIELDS_PER_SECOND = 4;
+
+    /** How long a thread with refused results pauses, and how long it waits for an entry, before it looks at them again. */
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private static final long RETRY_WAIT_MILLIS = 100;
 
     private final EntryHandler<? super T> handler;
     private final Map<Thread, Slot> slots = new ConcurrentHashMap<>();
@@ -43,7 +51,7 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
         while (!isStopping()) {
             slot.claimAndHandle();
         }
-        slot.settle();
+        slot.settleDownTo(0);
     }
 
     @Override
@@ -69,7 +77,9 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
 
     @Override
     int openClaims() {
-        return (int) slots.values().stream().filter(slot -> slot.claim != null).count();
+        return slots.values().stream()
+                .mapToInt(slot -> (slot.claim == null ? 0 : 1) + slot.refused.size())
+                .sum();
     }
 
     /** An exit counts only against an entry whose handler has caused it. */
@@ -83,12 +93,13 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
         }
     }
 
-    /** The state of one thread. Other threads only wake it, and read its claim. */
+    /** The state of one thread. Other threads only wake it, and count its claims. */
     private final class Slot {
         private final Thread thread;
         private final SoloGate.Member gate = admission.newGateMember();
         private volatile @Nullable PendingMatch<List<SessionClaim<T>>> request;
         private volatile @Nullable SessionClaim<T> claim; // until its settlement has ended
+        private final Queue<Settlement<T>> refused = new ConcurrentLinkedQueue<>();
         private @Nullable Settlement<T> settlement;
 
         @GuardedBy("this")
@@ -100,23 +111,22 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
 
         void claimAndHandle() throws InterruptedException {
             Pace pace = admission.pace(gate);
-            if (pace != Pace.FULL) {
-                settle();
+            if (pace != Pace.FULL || !refused.isEmpty()) {
+                settleDownTo(pace == Pace.FULL ? Settlement.MAX_REFUSED - 1 : 0);
             }
             Session session = pace == Pace.NONE ? null : source.session();
             if (session == null) {
                 standBy(pace);
                 return;
             }
-            long timeoutMillis = pace == Pace.SOLO ? ClaimAdmission.SOLO_WAIT_MILLIS : Long.MAX_VALUE;
+            long timeoutMillis = pace == Pace.SOLO
+                    ? ClaimAdmission.SOLO_WAIT_MILLIS
+                    : refused.isEmpty() ? Long.MAX_VALUE : RETRY_WAIT_MILLIS;
             PendingMatch<List<SessionClaim<T>>> next =
                     source.newClaim(session, timeoutMillis, 1, 0).awaited().start();
             request = next;
-            if (!trySettle()) { // the space has refused the results, so the next entry would have to wait
-                abandonRequest();
-                settle();
-                return;
-            } else if (isStopping() || gate.isBarred()) {
+            awaitSettlement();
+            if (isStopping() || gate.isBarred() || timeoutMillis == Long.MAX_VALUE && !refused.isEmpty()) {
                 next.withdraw();
             }
             try {
@@ -131,7 +141,7 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
         }
 
         private void standBy(Pace pace) throws InterruptedException {
-            settle();
+            settleDownTo(0);
             gate.leave();
             if (pace == Pace.NONE) {
                 pause(TICK_NANOS);
@@ -174,41 +184,41 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
             inHandler = claimed;
         }
 
-        /** Waits for one reply about the previous claim, and returns whether that claim has ended. */
-        private boolean trySettle() {
+        /** Waits for the reply about the previous claim. Results that are refused must not hold up the next entry. */
+        private void awaitSettlement() {
             if (settlement != null) {
                 settlement.awaitReply();
                 if (!settlement.advance()) {
-                    return false;
+                    refused.add(settlement);
                 }
                 settlement = null;
                 claim = null;
             }
-            return true;
         }
 
-        void settle() {
-            while (!trySettle()) {
-                LockSupport.parkNanos(Objects.requireNonNull(settlement).pauseNanos());
+        /** Waits until at most the given number of claims is open. */
+        void settleDownTo(int limit) {
+            awaitSettlement();
+            refused.removeIf(Settlement::advance);
+            while (refused.size() > limit) {
+                LockSupport.parkNanos(RETRY_NANOS);
+                refused.removeIf(Settlement::advance);
             }
         }
 
-        private void abandonRequest() {
+        void cleanUp() {
             PendingMatch<List<SessionClaim<T>>> pending = request;
             if (pending != null) {
                 SessionClaim.withdrawAndAbort(pending);
                 request = null;
             }
-        }
-
-        void cleanUp() {
-            abandonRequest();
             SessionClaim<T> open = claim;
             if (open != null) {
                 open.abort();
             }
             claim = null;
             settlement = null;
+            refused.removeIf(Settlement::abortIfRefused);
             gate.endTurn();
             gate.leave();
         }

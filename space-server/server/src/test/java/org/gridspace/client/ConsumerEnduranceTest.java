@@ -133,36 +133,34 @@ class ConsumerEnduranceTest extends ConsumerRig {
     @Test
     void commit_refusedForAWhile_isSentAgainWithoutASecondRun() throws Exception {
         var runs = new AtomicInteger();
-        write(0, 3);
+        write(0, 10);
         isFull = true;
         space.consume(WORK, OPTIONS, work -> {
             runs.incrementAndGet();
             return solve(work);
         });
 
-        await().until(() -> refusals.get() >= 3);
-        assertThat(space.contents(WORK)).as("entries that others can claim").hasSize(2);
+        await().until(() -> refusals.get() >= 20);
+        assertThat(space.contents(WORK)).as("entries that others can claim").hasSize(10 - Settlement.MAX_REFUSED);
         isFull = false;
 
-        awaitDone(3);
-        assertThat(runs).hasValue(3);
+        awaitDone(10);
+        assertThat(runs).hasValue(10);
     }
 
     @Test
-    void commit_refusedForGood_postponesTheEntryAndGoesOn() throws Exception {
-        write(0, 2);
+    void commit_refusedForGood_postponesTheEntry() throws Exception {
+        write(0, 1);
         isFull = true;
-        space.consume(WORK, ConsumeOptions.builder().retry(atOnce(1)).build(), work -> {
-            isFull = work.number() == 0;
-            return solve(work);
-        });
+        var consumer = (ConsumerCore<?>) space.consume(WORK, atOnce(1), 1, ConsumerRig::solve);
+        await().until(() -> refusals.get() > 0);
 
         await().until(() -> {
             advance(Duration.ofMinutes(1));
-            return space.read(DONE, Duration.ZERO).isPresent();
+            return consumer.openClaims() == 0;
         });
 
-        assertThat(space.contents(DONE)).containsExactly(new Done(1));
+        assertThat(space.readIfExists(WORK, LONG)).as("it is delayed").isEmpty();
         assertThat(space.dead(WORK)).isEmpty();
     }
 

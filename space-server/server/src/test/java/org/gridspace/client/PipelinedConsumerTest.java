@@ -152,7 +152,7 @@ class PipelinedConsumerTest extends ConsumerRig {
     }
 
     @Test
-    void commits_refusedForAWhile_occupyTheirSlotsAndAreSentAgain() {
+    void commits_refusedForAWhile_endTheClaimingAndAreSentAgain() {
         workers.quickBelow = 1_000;
         write(0, 1_000);
         isFull = true;
