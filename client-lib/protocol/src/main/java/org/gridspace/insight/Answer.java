@@ -206,7 +206,7 @@ public sealed interface Answer {
     }
 
     /**
-     * How one class is being consumed.
+     * Describes how one class is being consumed.
      *
      * @param commitAgeMillis the time since a claim was last committed, or {@link Long#MAX_VALUE} if no commit is known
      * @param retryCommitAgeMillis the same for claims of entries that had failed before

@@ -7,8 +7,7 @@ import org.gridspace.annotation.PublicApi;
 /**
  * An entry that this program has reserved for one attempt. The claim lasts as long as the program's session, which renews
  * itself. It ends with one decision: {@link #commit}, {@link #retryIn}, {@link #postpone}, {@link #reject} or
- * {@link #release}. Closing it without a
- * decision is a failed attempt, as is a crash of the program. Thread-safe.
+ * {@link #release}. Closing it without a decision is a failed attempt, as is a crash of the program. Thread-safe.
  *
  * <p>A decision throws {@code IllegalStateException} if the claim has already been decided, and
  * {@link org.gridspace.failure.TransactionEnded} if the claim has been lost, in which case the entry has returned to the space.

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * dead. Thread-safe.
  */
 final class ClaimAdmission<T> {
-    /** How many entries a thread may claim. */
+    /** Limits how many entries a thread may claim. */
     enum Pace {
         /** As many as it can handle. */
         FULL,

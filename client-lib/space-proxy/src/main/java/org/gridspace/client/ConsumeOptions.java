@@ -66,7 +66,6 @@ public final class ConsumeOptions {
     }
 
     /** Builds {@link ConsumeOptions}. Not thread-safe. */
-    @PublicApi
     public static final class Builder {
         private Retry retry = Retry.DEFAULT;
         private int threads = 1;

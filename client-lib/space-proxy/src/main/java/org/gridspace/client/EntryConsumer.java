@@ -9,8 +9,7 @@ import org.gridspace.annotation.PublicApi;
  */
 @PublicApi
 public interface EntryConsumer extends AutoCloseable {
-    /** What a consumer is doing. */
-    @PublicApi
+    /** The state of a consumer. */
     enum State {
         /** It handles entries, or is ready to. */
         RUNNING,

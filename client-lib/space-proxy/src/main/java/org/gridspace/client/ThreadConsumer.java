@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ThreadConsumer<T> extends ConsumerCore<T> {
     private static final int YIELDS_PER_SECOND = 4;
 
-    /** How long a thread with refused results pauses, and how long it waits for an entry, before it looks at them again. */
+    /** The times for which a thread with refused results pauses, or waits for an entry, before it tries them again. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final long RETRY_WAIT_MILLIS = 100;

@@ -301,9 +301,9 @@ class EngineImageTest {
     @Test
     void anotherVersion_isRefusedByName() {
         byte[] bytes = Images.of(new SpaceEngine(1));
-        bytes[8] = 7;
+        bytes[8] = 8;
         assertThatThrownBy(() -> restore(bytes))
-                .hasMessage("unsupported format version 7; this release reads versions 1 to 6 (at byte 9)");
+                .hasMessage("unsupported format version 8; this release reads versions 1 to 7 (at byte 9)");
         bytes[0] = 0;
         assertThatThrownBy(() -> restore(bytes))
                 .hasMessage("unrecognized format: the magic number is wrong (at byte 0)");

@@ -46,7 +46,7 @@ public final class SessionConnection {
         OVER
     }
 
-    /** How long a claim stays open if the space has no memory to record its release. */
+    /** The time for which a claim stays open if the space has no memory to record its release. */
     private static final long RELEASE_PAUSE_MILLIS = 1_000;
 
     private final SpaceService service;
