@@ -41,7 +41,7 @@ abstract class SecuredShop {
     void startTracker() throws Exception {
         keys = new KeyFolders(folder);
         keys.found();
-        start("admin", "tracker --host 127.0.0.1 --port " + port).awaitReady();
+        start("admin", "tracker --host 127.0.0.1 --http 0 --port " + port).awaitReady();
         join("ada", Role.USER, "ada");
     }
 
