@@ -52,7 +52,8 @@ final class NoMatchAnalyzer {
         return found.found().findings().get(i).values().stream()
                 .filter(each -> found.missedAlone(i) > 0)
                 .flatMap(each -> reason(demand, each.value())
-                        .map(reason -> new TemplateMatchClaim.HiddenDifference(demand, each.value(), reason))
+                        .map(reason ->
+                                new TemplateMatchClaim.HiddenDifference(found.counted(), demand, each.value(), reason))
                         .stream())
                 .findFirst()
                 .map(claim -> new WaitCause(

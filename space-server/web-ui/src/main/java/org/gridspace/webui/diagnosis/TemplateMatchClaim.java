@@ -38,7 +38,8 @@ sealed interface TemplateMatchClaim extends DiagnosisClaim {
     }
 
     /** States that an entry's value fails a condition for a reason that the value does not show. */
-    record HiddenDifference(Answer.Demand demand, Cell value, String reason) implements TemplateMatchClaim {
+    record HiddenDifference(Extent extent, Answer.Demand demand, Cell value, String reason)
+            implements TemplateMatchClaim {
         @Override
         public String text() {
             return "An entry with the " + demand.field() + " " + FieldValueFormat.quoted(value)

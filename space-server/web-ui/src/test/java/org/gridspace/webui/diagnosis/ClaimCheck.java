@@ -84,8 +84,9 @@ final class ClaimCheck {
                                     && (!some.otherwise() || missesOnly(entry, some.demand())),
                             some.count());
         } else if (claim instanceof TemplateMatchClaim.HiddenDifference some) {
-            return all().anyMatch(entry ->
-                    has(entry, some.demand().field(), some.value()) && missesOnly(entry, some.demand()));
+            return among(some.extent())
+                    .anyMatch(entry ->
+                            has(entry, some.demand().field(), some.value()) && missesOnly(entry, some.demand()));
         } else if (claim instanceof TemplateMatchClaim.AllBut some) {
             return isCount(some.extent(), entry -> missesOnly(entry, some.demand()), some.count());
         } else if (claim instanceof TemplateMatchClaim.Others others) {

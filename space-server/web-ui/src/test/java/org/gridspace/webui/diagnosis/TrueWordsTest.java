@@ -11,4 +11,9 @@ class TrueWordsTest {
         long seed = System.nanoTime();
         assertThat(new TrueWords(seed).faults(400, 2_000)).as("seed %d", seed).isEmpty();
     }
+
+    @Test
+    void hiddenDifference_ofAnEntryThatIsTakenDuringTheScan_isClaimedOnlyOfTheScannedEntries() {
+        assertThat(new TrueWords(6_994_930_658_484L).faults(1, 2_000)).isEmpty();
+    }
 }
