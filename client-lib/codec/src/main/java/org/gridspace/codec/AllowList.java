@@ -3,20 +3,23 @@ package org.gridspace.codec;
 import java.lang.reflect.Proxy;
 import java.security.Key;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which classes may be instantiated when field values are decoded.
  *
  * <p>The following classes are trusted, so their code may run during decoding: JDK value classes, all classes from the
- * code sources of this codec's entry classes, the declared types of entry fields, and the classes listed in
+ * code sources of this codec's entry classes, the types that entry classes declare, and the classes listed in
  * {@value #PROPERTY}. {@linkplain PassiveClassDetector Passive} classes from any code source are also allowed, but only
  * at positions in a value where deserialization runs none of their code. Gridspace and Jini classes are allowed only if
  * they are value classes.
@@ -152,33 +155,48 @@ final class AllowList {
     }
 
     /** Returns whether the class belongs to Gridspace or Jini. */
-    private static boolean isGridspaceOrJini(Class<?> type) {
+    static boolean isGridspaceOrJini(Class<?> type) {
         String name = type.getName();
         return RIVER.stream().anyMatch(name::startsWith)
                 || name.startsWith("org.gridspace.") && Objects.equals(PrivilegedReflection.source(type), OWN_SOURCE);
     }
 
     private boolean matches(String name) {
-        for (String pattern : patterns) {
-            boolean matches = pattern.endsWith(".**")
-                    ? name.startsWith(pattern.substring(0, pattern.length() - 2))
-                    : name.equals(pattern);
-            if (matches) {
-                return true;
-            }
-        }
-        return false;
+        return patterns.stream().anyMatch(pattern -> matches(pattern, name));
+    }
+
+    private static boolean matches(String pattern, String name) {
+        return pattern.endsWith(".**")
+                ? name.startsWith(pattern.substring(0, pattern.length() - 2))
+                : name.equals(pattern);
     }
 
     /** Returns an exception that explains why the class must not be instantiated. */
-    static UnreadableValue refusal(Class<?> type) {
+    UnreadableValue refusal(Class<?> type) {
         Class<?> element = element(type);
         String name = element.getName();
         String why = isData(element)
                 ? " is not allowed as a map key, set element or comparator, because"
                         + " its code would run during deserialization"
                 : " is not on the deserialization allow list";
-        return new UnreadableValue("class " + name + why + "; to allow it, start Java with -D" + PROPERTY + "=" + name);
+        return new UnreadableValue(
+                "class " + name + why + "; to allow it, start Java with " + settingFor(List.of(type)));
+    }
+
+    /**
+     * Returns the option that adds the given classes to this list, quoted for a shell. It names the package of a
+     * library's class, because other values of the library consist of other classes.
+     */
+    String settingFor(Collection<Class<?>> types) {
+        var wanted = new TreeSet<>(patterns);
+        for (Class<?> each : types) {
+            Class<?> type = element(each);
+            boolean isLibrary = !PrivilegedReflection.isJdkClass(type) && !isGridspaceOrJini(type);
+            wanted.add(isLibrary && !type.getPackageName().isEmpty() ? type.getPackageName() + ".**" : type.getName());
+        }
+        return wanted.stream()
+                .filter(one -> wanted.stream().noneMatch(other -> !other.equals(one) && matches(other, one)))
+                .collect(Collectors.joining(",", "'-D" + PROPERTY + "=", "'"));
     }
 
     private static Class<?> element(Class<?> type) {

@@ -163,7 +163,7 @@ final class ArrayCodecs {
 
     private static Object readObjects(ValueReader in) throws UnreadableValue {
         in.enter();
-        Class<?> component = in.namedClass().type;
+        Class<?> component = in.namedClass().type();
         var elements = new ArrayList<Object>();
         while (in.more()) {
             elements.add(in.value());

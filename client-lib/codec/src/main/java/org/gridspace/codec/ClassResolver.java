@@ -1,25 +1,48 @@
 package org.gridspace.codec;
 
 import java.lang.reflect.Proxy;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves class names while an entry is decoded and checks them against the allow list. Tries the loader of the entry
  * class first, then the thread's context class loader.
+ *
+ * <p>Within this entry, a trusted type that the entry class {@linkplain DeclaredTypes declares} also covers some
+ * classes of its own code source: its serialized forms and those of its subclasses and, where they are only stored, the
+ * subclasses that add no deserialization code.
  */
 final class ClassResolver {
     private final AllowList allowed;
     private final @Nullable Class<?> entryClass;
+    private final CodecWarnings warnings;
 
     /**
      * Creates a resolver for the fields of an entry.
      *
      * @param entryClass the class whose loader is tried first, or {@code null} to use only the context class loader
      */
-    ClassResolver(AllowList allowed, @Nullable Class<?> entryClass) {
+    ClassResolver(AllowList allowed, @Nullable Class<?> entryClass, CodecWarnings warnings) {
         this.allowed = allowed;
         this.entryClass = entryClass;
+        this.warnings = warnings;
+    }
+
+    ClassResolver(AllowList allowed, @Nullable Class<?> entryClass) {
+        this(allowed, entryClass, CodecWarnings.NONE);
+    }
+
+    CodecWarnings warnings() {
+        return warnings;
+    }
+
+    /** See {@link AllowList#settingFor}. */
+    String settingFor(Collection<Class<?>> types) {
+        return allowed.settingFor(types);
     }
 
     /**
@@ -34,7 +57,7 @@ final class ClassResolver {
     }
 
     void require(Class<?> type, ObjectUsage use) throws UnreadableValue {
-        if (!allowed.permits(type, use)) {
+        if (!permits(type, use)) {
             throw allowed.refusal(type);
         }
     }
@@ -61,15 +84,51 @@ final class ClassResolver {
         return type;
     }
 
-    /** Returns whether the entry class {@linkplain DeclaredRecords declares} a record. */
-    boolean isDeclared(Class<?> record) {
-        return entryClass != null
-                && EntryClassMetadata.of(entryClass).declaredRecords().contains(record);
+    /** Returns the types that the entry class {@linkplain DeclaredTypes declares}. */
+    Set<Class<?>> declared() {
+        return entryClass == null ? Set.of() : EntryClassMetadata.of(entryClass).declaredTypes();
     }
 
     /** Returns whether the class may be instantiated for any use. */
     boolean permits(Class<?> type) {
-        return allowed.permits(type);
+        return allowed.permits(type) || isTrustedForm(type);
+    }
+
+    /** Returns whether the class may be instantiated for the given use. */
+    boolean permits(Class<?> type, ObjectUsage use) {
+        return allowed.permits(type, use)
+                || isTrustedForm(type)
+                || use == ObjectUsage.HELD
+                        && isDeclaredSubclass(type)
+                        && PassiveClassDetector.addsNoHooks(type, allowed::permits);
+    }
+
+    /**
+     * Returns how an allowed object uses the objects in its fields. A subclass that only a declared type covers may be
+     * a view that calls them when it is iterated.
+     */
+    ObjectUsage usageOfFields(Class<?> type) {
+        return allowed.permits(type, ObjectUsage.HELD) || isTrustedForm(type) ? ObjectUsage.HELD : ObjectUsage.CALLED;
+    }
+
+    private boolean isTrustedForm(Class<?> type) {
+        return SerializedForms.isJson(type)
+                || SerializedForms.ownerOf(type)
+                        .filter(owner -> isDeclaredSubclass(owner) || declaresLibraryType(owner::isAssignableFrom))
+                        .isPresent();
+    }
+
+    private boolean isDeclaredSubclass(Class<?> type) {
+        return declaresLibraryType(declared -> declared.isAssignableFrom(type)
+                && Objects.equals(PrivilegedReflection.source(declared), PrivilegedReflection.source(type)));
+    }
+
+    private boolean declaresLibraryType(Predicate<Class<?>> condition) {
+        return declared().stream()
+                .anyMatch(type -> condition.test(type)
+                        && !PrivilegedReflection.isJdkClass(type)
+                        && !AllowList.isGridspaceOrJini(type)
+                        && allowed.permits(type));
     }
 
     /** Returns the proxy class for the given resolved interfaces, defined by a loader that can see all of them. */

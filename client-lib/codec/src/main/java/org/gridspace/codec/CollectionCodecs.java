@@ -56,7 +56,8 @@ final class CollectionCodecs {
                 Collections.singleton(1).getClass(),
                 elements -> Collections.singleton(only(elements)));
         unordered(registry, TypeTag.HASH_SET, HashSet.class, HashSet::new);
-        unordered(registry, TypeTag.IMMUTABLE_SET, Set.of().getClass(), elements -> Set.of(elements.toArray()));
+        // Stored elements may have become equal, if their class has lost a field.
+        unordered(registry, TypeTag.IMMUTABLE_SET, Set.of().getClass(), Set::copyOf);
         registry.alias(Set.of(1).getClass(), Set.of().getClass());
         sorted(registry, TypeTag.TREE_SET, TreeSet.class, TreeSet::new);
         sorted(registry, TypeTag.SKIP_LIST_SET, ConcurrentSkipListSet.class, ConcurrentSkipListSet::new);
@@ -66,22 +67,22 @@ final class CollectionCodecs {
     /** Registers an ordered collection that calls no method of its elements during decoding. */
     private static void ordered(
             CodecRegistry registry, int tag, Class<?> type, Function<List<Object>, Collection<?>> maker) {
-        ordered(registry, tag, type);
+        ordered(registry, tag, type, ObjectUsage.HELD);
         registry.reading(tag, in -> maker.apply(readElements(in, false)));
     }
 
     /** Registers an ordered collection that compares its elements for equality during decoding. */
     private static void comparing(
             CodecRegistry registry, int tag, Class<?> type, Function<List<Object>, Collection<?>> maker) {
-        ordered(registry, tag, type);
+        ordered(registry, tag, type, ObjectUsage.HASHED);
         registry.reading(tag, in -> maker.apply(readElements(in, true)));
     }
 
-    private static void ordered(CodecRegistry registry, int tag, Class<?> type) {
+    private static void ordered(CodecRegistry registry, int tag, Class<?> type, ObjectUsage use) {
         registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
-            writeElements(out, (Collection<?>) value);
+            writeElements(out, (Collection<?>) value, use);
             out.leave();
         });
     }
@@ -93,7 +94,7 @@ final class CollectionCodecs {
             out.writeByte(tag);
             var sorted = new ByteRangeSorter(out);
             for (Object element : (Collection<?>) value) {
-                out.putScoped(element);
+                out.putForUsage(element, ObjectUsage.HASHED, true);
                 sorted.endPart();
             }
             sorted.finish();
@@ -119,8 +120,8 @@ final class CollectionCodecs {
         registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
-            out.putValue(((SortedSet<?>) value).comparator());
-            writeElements(out, (SortedSet<?>) value);
+            out.putForUsage(((SortedSet<?>) value).comparator(), ObjectUsage.CALLED, false);
+            writeElements(out, (SortedSet<?>) value, ObjectUsage.HASHED);
             out.leave();
         });
         registry.reading(tag, in -> {
@@ -143,9 +144,9 @@ final class CollectionCodecs {
         return (Comparator<Object>) comparator;
     }
 
-    private static void writeElements(ValueWriter out, Collection<?> elements) {
+    private static void writeElements(ValueWriter out, Collection<?> elements, ObjectUsage use) {
         for (Object element : elements) {
-            out.putValue(element);
+            out.putForUsage(element, use, false);
         }
         out.writeByte(TypeTag.END);
     }

@@ -77,7 +77,9 @@ final class EncoderSelector {
 
     private static ValueEncoder refusing(String reason) {
         return (out, value) -> {
-            throw new UnwritableValueException(reason);
+            if (!out.putPlainCopy(value)) {
+                throw new UnwritableValueException(reason);
+            }
         };
     }
 

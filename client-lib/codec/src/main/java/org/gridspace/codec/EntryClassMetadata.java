@@ -1,6 +1,5 @@
 package org.gridspace.codec;
 
-import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -8,11 +7,14 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import net.jini.core.entry.Entry;
 import org.gridspace.entry.EntryType;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +36,8 @@ final class EntryClassMetadata {
     private final EntryType type;
     private final Field[] fields;
     private final Constructor<?> constructor;
-    private final Set<Class<?>> declaredRecords;
+    private final Set<Class<?>> declaredTypes;
+    private final List<String> unstoredData;
     /** For a record, the index of each field among the constructor parameters; otherwise null. */
     private final int @Nullable [] parameters;
 
@@ -69,7 +72,10 @@ final class EntryClassMetadata {
         all.forEach(PrivilegedReflection::makeAccessible);
         type = new EntryType(levels);
         fields = all.toArray(Field[]::new);
-        declaredRecords = DeclaredRecords.of(fields);
+        declaredTypes = DeclaredTypes.of(entryClass, all);
+        unstoredData = all.stream().allMatch(field -> field.getName().equals("job") && field.getType() == UUID.class)
+                ? unstoredFields(hierarchy, all)
+                : List.of();
         parameters = record ? FieldByFieldCodec.componentsOf(entryClass, fields) : null;
     }
 
@@ -84,15 +90,31 @@ final class EntryClassMetadata {
         return stored;
     }
 
+    private static List<String> unstoredFields(Collection<Class<?>> hierarchy, List<Field> stored) {
+        return hierarchy.stream()
+                .filter(type -> !PrivilegedReflection.isJdkClass(type) && !AllowList.isGridspaceOrJini(type))
+                .flatMap(type -> Arrays.stream(PrivilegedReflection.declaredFields(type)))
+                .filter(f -> (f.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+                .filter(f -> !f.isSynthetic() && !stored.contains(f))
+                .map(Field::getName)
+                .toList();
+    }
+
     private static boolean isStored(Field field) {
         return Modifier.isPublic(field.getModifiers()) && (field.getModifiers() & NOT_STORED) == 0;
     }
 
     private static Constructor<?> constructorOf(Class<?> entryClass) {
         String name = entryClass.getName();
+        if (entryClass.isInterface() || entryClass.isSealed() && !Entry.class.isAssignableFrom(entryClass)) {
+            throw new IllegalArgumentException(name + " is not an entry class: a space matches a record only by its own"
+                    + " class, not by a type that it implements. Use one query or consumer for each class"
+                    + subclassNames(entryClass) + ", or write and query one record that has a component of type "
+                    + entryClass.getSimpleName());
+        }
         if (!Entry.class.isAssignableFrom(entryClass)) {
-            throw new IllegalArgumentException(
-                    name + " is not an entry class: it does not implement " + Entry.class.getName());
+            throw new IllegalArgumentException(name + " is not an entry class. Use a record (in Kotlin, a data class"
+                    + " with @JvmRecord), or a class with public fields that implements " + Entry.class.getName());
         }
         if (!Modifier.isPublic(entryClass.getModifiers())) {
             throw new IllegalArgumentException("entry class " + name + " is not public; declare it public");
@@ -101,12 +123,21 @@ final class EntryClassMetadata {
                 .filter(c -> c.getParameterCount() == 0)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("entry class " + name
-                        + " has no public no-arg constructor; add one, and declare a nested class static")));
+                        + " has no public no-arg constructor; add one, and declare a nested class static."
+                        + " The typed API also accepts a record")));
         if (Modifier.isAbstract(entryClass.getModifiers())) {
             throw new IllegalArgumentException("entry class " + name + " is abstract; use a concrete subclass");
         }
         PrivilegedReflection.makeAccessible(constructor);
         return constructor;
+    }
+
+    private static String subclassNames(Class<?> type) {
+        return type.isSealed()
+                ? Arrays.stream(PrivilegedReflection.privileged(type::getPermittedSubclasses))
+                        .map(Class::getSimpleName)
+                        .collect(Collectors.joining(", ", " (", ")"))
+                : "";
     }
 
     private static void requireObject(Field field) {
@@ -125,22 +156,24 @@ final class EntryClassMetadata {
     }
 
     /**
-     * Adds to the allow list the code sources of the entry class and its superclasses, the declared types of its
-     * fields, and its declared records.
+     * Adds to the allow list the code sources of the entry class and its superclasses, and the types that it
+     * declares.
      */
     void trustedBy(AllowList allowed) {
         for (Class<?> c = entryClass(); c != null; c = c.getSuperclass()) {
             allowed.addSourceOf(c);
         }
-        for (Field field : fields) {
-            allowed.add(field.getType());
-        }
-        declaredRecords.forEach(allowed::add);
+        declaredTypes.forEach(allowed::add);
     }
 
-    /** Returns the records that values in this class's fields may contain without being serializable. */
-    Set<Class<?>> declaredRecords() {
-        return declaredRecords;
+    /** Returns the types that the class {@linkplain DeclaredTypes declares}. */
+    Set<Class<?>> declaredTypes() {
+        return declaredTypes;
+    }
+
+    /** Returns the names of the instance fields if none of them is stored, and otherwise an empty list. */
+    List<String> unstoredData() {
+        return unstoredData;
     }
 
     int fieldCount() {
@@ -159,8 +192,7 @@ final class EntryClassMetadata {
     /** Returns the default value of a field: null, or 0 or false for a primitive field. */
     @Nullable
     Object initialValue(int index) {
-        Class<?> type = fields[index].getType();
-        return type.isPrimitive() ? Array.get(Array.newInstance(type, 1), 0) : null;
+        return FieldByFieldCodec.initialValue(fields[index].getType());
     }
 
     boolean isRecord() {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryClassRegistry {
     private final AllowList allowed;
+    private final CodecWarnings warnings;
     private final Map<String, WeakReference<Class<?>>> byName = new ConcurrentHashMap<>();
     private final Map<ClassLoader, Map<EntryType, CachedLookup>> found =
             Collections.synchronizedMap(new WeakHashMap<>());
@@ -52,8 +53,9 @@ final class EntryClassRegistry {
         }
     }
 
-    EntryClassRegistry(AllowList allowed) {
+    EntryClassRegistry(AllowList allowed, CodecWarnings warnings) {
         this.allowed = allowed;
+        this.warnings = warnings;
     }
 
     /**
@@ -86,7 +88,7 @@ final class EntryClassRegistry {
         return new DecodingPlan(plan, common);
     }
 
-    private static void warnAboutDroppedFields(EntryType written, EntryType here) {
+    private void warnAboutDroppedFields(EntryType written, EntryType here) {
         FieldMapping kept = FieldMapping.of(here, written);
         var lost = new ArrayList<String>();
         List<EntryType.Field> fields = written.fields();
@@ -95,16 +97,7 @@ final class EntryClassRegistry {
                 lost.add(fields.get(i).name());
             }
         }
-        if (!lost.isEmpty()) {
-            System.getLogger(EntryClassRegistry.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "Entries of class {0} have fields that the local version of the class"
-                                    + " lacks: {1}. These fields are dropped on reading, and are lost"
-                                    + " if this program writes such an entry back",
-                            written.className(),
-                            lost);
-        }
+        warnings.fieldsDropped(written.className(), lost);
     }
 
     private EntryClassMetadata search(EntryType type, ClassLoader loader) throws UnusableEntryException {
@@ -117,7 +110,7 @@ final class EntryClassRegistry {
             }
             if (visible != null && visible.isRecord() && !allowed.permits(visible, ObjectUsage.HELD)) {
                 throw new UnusableEntryException(
-                        AllowList.refusal(visible)); // other classes only need to implement Entry
+                        allowed.refusal(visible)); // other classes only need to implement Entry
             }
             if (visible != null && EntryClassMetadata.of(visible).type().equals(type)) {
                 return EntryClassMetadata.of(visible);

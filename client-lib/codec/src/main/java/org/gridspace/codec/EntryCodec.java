@@ -4,7 +4,6 @@ import com.esotericsoftware.kryo.io.KryoBufferOverflowException;
 import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import net.jini.core.entry.Entry;
 import net.jini.core.entry.UnusableEntryException;
 import org.gridspace.entry.EntryType;
@@ -37,10 +36,13 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>JDK value and collection classes.
  *   <li>Classes from the code source (jar or directory) of an entry class that this codec has packed or described.
- *   <li>The declared types of the fields of these entry classes, and the records that these types name.
+ *   <li>The types that the fields of these entry classes declare, directly or inside records, and their serialized forms.
  *   <li>Classes listed in the system property {@code gridspace.allow} when the codec is created. The property is a
  *       comma-separated list of class names and {@code package.**} patterns.
  * </ul>
+ *
+ * <p>A list, set or map that this codec could not read back is stored as an equal collection of the JDK, if the entry
+ * class declares it with an interface. For any other such value, packing logs a warning.
  *
  * <p>Entry classes themselves only need to implement {@link Entry}.
  *
@@ -49,12 +51,20 @@ import org.jspecify.annotations.Nullable;
 public final class EntryCodec {
     private final AllowList allowed =
             new AllowList(PrivilegedReflection.privileged(() -> System.getProperty(AllowList.PROPERTY)));
-    private final EntryClassRegistry classes = new EntryClassRegistry(allowed);
+    private final CodecWarnings warnings;
+    private final EntryClassRegistry classes;
     private final ThreadLocal<ValueWriter> writers =
             ThreadLocal.withInitial(() -> new ValueWriter(EncoderSelector::of));
 
     /** Creates a codec that does not know any entry class yet. */
-    public EntryCodec() {}
+    public EntryCodec() {
+        this(CodecWarnings.logged());
+    }
+
+    EntryCodec(CodecWarnings warnings) {
+        this.warnings = warnings;
+        classes = new EntryClassRegistry(allowed, warnings);
+    }
 
     /**
      * Returns the entry type of an entry class or a record class.
@@ -121,15 +131,22 @@ public final class EntryCodec {
     }
 
     private PackedEntry pack(EntryClassMetadata plan, Object entry) {
+        if (!plan.unstoredData().isEmpty()) {
+            warnings.warn("Nothing is stored of the fields " + plan.unstoredData() + " of entry class "
+                    + plan.entryClass().getName() + ", because an Entry consists of its public fields that are not"
+                    + " final. Use a record, or make the fields public. Declare a field transient if it is no data");
+        }
         ValueWriter out = writers.get();
         if (!out.begin()) {
             out = new ValueWriter(EncoderSelector::of);
         }
         try {
-            out.declare(plan.declaredRecords());
+            ReadabilityCheck check = checkFor(plan);
+            out.checkWith(check);
             int[] ends = new int[plan.fieldCount()];
             for (int i = 0; i < ends.length; i++) {
                 write(out, plan, i, plan.get(entry, i));
+                check.report(plan, i);
                 ends[i] = out.position();
             }
             return new PackedEntry(plan.type(), PackedFields.pack(out.getBuffer(), ends));
@@ -138,13 +155,21 @@ public final class EntryCodec {
         }
     }
 
+    private ReadabilityCheck checkFor(EntryClassMetadata plan) {
+        return new ReadabilityCheck(resolverFor(plan), plan.declaredTypes());
+    }
+
+    private ClassResolver resolverFor(EntryClassMetadata plan) {
+        return new ClassResolver(allowed, plan.entryClass(), warnings);
+    }
+
     /**
      * Encodes a single value in the same way as a field of an entry.
      *
      * @throws UnstorableValue if the value cannot be stored
      */
     public byte[] encode(Object value) {
-        return encode(value, Set.of());
+        return encode(value, null);
     }
 
     /**
@@ -153,12 +178,12 @@ public final class EntryCodec {
      * @throws UnstorableValue if the value cannot be stored
      */
     public byte[] encodeFor(Class<?> entryClass, Object value) {
-        return encode(value, classes.planOf(entryClass).declaredRecords());
+        return encode(value, checkFor(classes.planOf(entryClass)));
     }
 
-    private static byte[] encode(Object value, Set<Class<?>> declaredRecords) {
+    private static byte[] encode(Object value, @Nullable ReadabilityCheck check) {
         try (var out = new ValueWriter(EncoderSelector::of)) {
-            out.declare(declaredRecords);
+            out.checkWith(check);
             writeValue(out, value);
             return out.toBytes();
         } catch (UnwritableValueException | KryoBufferOverflowException | StackOverflowError e) {
@@ -172,7 +197,7 @@ public final class EntryCodec {
             out.putScoped(value);
         } catch (ValueWriter.CyclicOrTooDeepException e) {
             out.rewind(start);
-            JavaSerializationCodec.write(out, value);
+            JavaSerializationCodec.writeStream(out, value);
         }
     }
 
@@ -254,7 +279,7 @@ public final class EntryCodec {
 
     private Object unpackRecord(EntryClassMetadata plan, byte[] bytes, boolean mayLackFields)
             throws UnusableEntryException {
-        var in = new ValueReader(bytes, new ClassResolver(allowed, plan.entryClass()));
+        var in = new ValueReader(bytes, resolverFor(plan));
         @Nullable Object[] values = new @Nullable Object[plan.fieldCount()];
         int at = 0;
         try {
@@ -289,7 +314,7 @@ public final class EntryCodec {
     private void fill(Entry entry, EntryClassMetadata plan, byte[] bytes) throws UnusableEntryException {
         var unusable = new ArrayList<String>(0);
         var failures = new ArrayList<Throwable>(0);
-        var in = new ValueReader(bytes, new ClassResolver(allowed, plan.entryClass()));
+        var in = new ValueReader(bytes, resolverFor(plan));
         int at = 0;
         for (int i = 0; i < plan.fieldCount(); i++) {
             int start = PackedFields.valueStart(bytes, at);

@@ -3,6 +3,7 @@ package org.gridspace.codec;
 import java.io.IOException;
 import java.io.Serializable;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,14 +23,20 @@ import org.jspecify.annotations.Nullable;
  * Encodes and decodes an ordinary object or a record field by field. It writes the same fields as Java serialization:
  * superclass fields first, sorted by name within each class. Objects are created with the no-arg constructor,
  * regardless of its visibility, and records with the canonical constructor. A record that is not serializable is
- * written and read only if the entry class {@linkplain DeclaredRecords declares} it.
+ * written and read only if the entry class {@linkplain DeclaredTypes declares} it.
+ *
+ * <p>A value that another version of the class has written is read by the names of its fields. A missing field is null,
+ * 0 or false, and a field that the local class lacks is dropped.
  */
 final class FieldByFieldCodec implements ValueEncoder {
     private final Class<?> type;
     private final Constructor<?> constructor;
     private final Field[] fields;
+    private final List<String> names;
     private final byte[] shape;
+    private final boolean isPassive;
     private final boolean isSerializable;
+    private final boolean isCollection;
     /** Creates the objects if reflection must not set their final fields; otherwise null. */
     private final @Nullable FinalFieldInstantiator finals;
     /** For a record, the index of each field among the constructor parameters; otherwise null. */
@@ -40,7 +48,10 @@ final class FieldByFieldCodec implements ValueEncoder {
         this.fields = fields;
         this.parameters = parameters;
         this.finals = parameters == null ? FinalFieldInstantiator.ifNeeded(type, fields) : null;
+        this.names = Arrays.stream(fields).map(Field::getName).toList();
         this.shape = shapeOf(fields);
+        this.isPassive = PassiveClassDetector.isPassive(type);
+        this.isCollection = PassiveClassDetector.isContainer(type);
         this.isSerializable = Serializable.class.isAssignableFrom(type);
     }
 
@@ -122,15 +133,20 @@ final class FieldByFieldCodec implements ValueEncoder {
 
     @Override
     public void write(ValueWriter out, Object value) {
-        if (!isSerializable && !out.isDeclared(type)) {
+        ReadabilityCheck check = out.check();
+        if (!isSerializable && (check == null || !check.declared().contains(type))) {
             throw new UnwritableValueException(undeclared());
         }
+        if (check != null && isCollection && !check.classes().permits(type, out.use()) && out.putPlainCopy(value)) {
+            return;
+        }
+        ObjectUsage use = check == null ? ObjectUsage.HELD : usageOfFields(check.classes());
         out.enter(value);
         out.writeByte(parameters == null ? TypeTag.OBJECT : TypeTag.RECORD);
         out.putShape(type, shape);
         for (Field field : fields) {
             try {
-                out.putValue(field.get(value));
+                out.putForUsage(field.get(value), use, false);
             } catch (UnwritableValueException e) {
                 throw e.within(field.getName());
             } catch (IllegalAccessException e) {
@@ -141,20 +157,63 @@ final class FieldByFieldCodec implements ValueEncoder {
     }
 
     static Object read(ValueReader in, boolean record) throws UnreadableValue {
-        ValueReader.NamedClass named = in.namedClass();
-        if (!(EncoderSelector.of(named.type) instanceof FieldByFieldCodec form)
+        ScopedNames.Named named = in.namedClass();
+        if (!(EncoderSelector.of(named.type()) instanceof FieldByFieldCodec form)
                 || record != (form.parameters != null)) {
-            throw new UnreadableValue("the local version of class " + named.type.getName()
+            throw new UnreadableValue("the local version of class " + named.name
                     + " is encoded differently than the version that wrote the value");
         }
-        if (!form.isSerializable && !in.classes().isDeclared(named.type)) {
+        if (!form.isSerializable && !in.classes().declared().contains(form.type)) {
             throw new UnreadableValue(form.undeclared());
         }
-        in.expectShape(named, form.shape, form.fields);
+        List<String> stored = named.fields(in, form.names, form.shape);
         in.enter();
-        Object value = record ? form.readRecord(in) : form.readObject(in);
+        @Nullable Object[] values = form.readFields(in, stored);
         in.leave();
-        return value;
+        return record ? form.createRecord(values) : form.createObject(values);
+    }
+
+    private ObjectUsage usageOfFields(ClassResolver classes) {
+        return isPassive ? ObjectUsage.HELD : classes.usageOfFields(type);
+    }
+
+    /** Reads the values of the stored fields, and returns them in the order of the local ones. */
+    private @Nullable Object[] readFields(ValueReader in, List<String> stored) throws UnreadableValue {
+        ObjectUsage use = usageOfFields(in.classes());
+        @Nullable Object[] values = new @Nullable Object[fields.length];
+        if (stored.equals(names)) {
+            for (int i = 0; i < values.length; i++) {
+                values[i] = in.readForUsage(use, false);
+            }
+            return values;
+        }
+        if (hasDuplicates(names) || hasDuplicates(stored)) {
+            throw new UnreadableValue("the local version of class " + type.getName() + " has different fields than the"
+                    + " version that wrote the value, and a field name occurs twice; the local ones are " + names);
+        }
+        Arrays.setAll(values, i -> initialValue(fields[i].getType()));
+        var dropped = new ArrayList<String>();
+        for (String name : stored) {
+            int index = names.indexOf(name);
+            if (index < 0) {
+                in.skipValue();
+                dropped.add(name);
+            } else {
+                values[index] = in.readForUsage(use, false);
+            }
+        }
+        in.classes().warnings().fieldsDropped(type.getName(), dropped);
+        return values;
+    }
+
+    /** Returns whether a name occurs twice, as it does if a field hides one of a superclass. */
+    private static boolean hasDuplicates(List<String> names) {
+        return new HashSet<>(names).size() < names.size();
+    }
+
+    /** Returns the default value of a type: null, or 0 or false for a primitive type. */
+    static @Nullable Object initialValue(Class<?> type) {
+        return type.isPrimitive() ? Array.get(Array.newInstance(type, 1), 0) : null;
     }
 
     private String undeclared() {
@@ -162,42 +221,31 @@ final class FieldByFieldCodec implements ValueEncoder {
                 + " name the record in the type of a field, or let it implement Serializable";
     }
 
-    private Object readObject(ValueReader in) throws UnreadableValue {
+    private Object createObject(@Nullable Object[] values) throws UnreadableValue {
         Object value = create();
-        if (finals != null) {
-            return readFinals(in, value, finals);
-        }
-        for (Field field : fields) {
-            Object read = in.value();
-            if (read == null && field.getType().isPrimitive()) {
-                throw UnreadableValue.malformed("null in a primitive field");
-            }
-            try {
-                field.set(value, read);
-            } catch (IllegalAccessException e) {
-                throw new UnreadableValue(e.toString(), e);
-            }
-        }
-        return value;
-    }
-
-    private Object readFinals(ValueReader in, Object sample, FinalFieldInstantiator maker) throws UnreadableValue {
-        @Nullable Object[] values = new @Nullable Object[fields.length];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = in.value();
-        }
         try {
-            return maker.make(sample, values);
-        } catch (IOException | ClassNotFoundException e) {
+            if (finals != null) {
+                return finals.make(value, values);
+            }
+            for (int i = 0; i < fields.length; i++) {
+                if (values[i] == null && fields[i].getType().isPrimitive()) {
+                    throw UnreadableValue.malformed("null in a primitive field");
+                }
+                fields[i].set(value, values[i]);
+            }
+            return value;
+        } catch (UnreadableValue e) {
+            throw e;
+        } catch (IOException | ReflectiveOperationException e) {
             throw new UnreadableValue(e.toString(), e);
         }
     }
 
-    private Object readRecord(ValueReader in) throws UnreadableValue {
+    private Object createRecord(@Nullable Object[] values) throws UnreadableValue {
         int[] places = Objects.requireNonNull(parameters);
         @Nullable Object[] arguments = new @Nullable Object[places.length];
-        for (int place : places) {
-            arguments[place] = in.value();
+        for (int i = 0; i < places.length; i++) {
+            arguments[places[i]] = values[i];
         }
         try {
             return create(arguments);

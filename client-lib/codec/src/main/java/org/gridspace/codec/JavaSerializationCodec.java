@@ -1,17 +1,15 @@
 package org.gridspace.codec;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InvalidObjectException;
 import java.io.NotActiveException;
-import java.io.NotSerializableException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectInputValidation;
-import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
+import java.io.ObjectStreamField;
 import java.util.ArrayList;
 import org.gridspace.codec.rmi.RemoteObjectInvocationHandler;
 import org.jspecify.annotations.Nullable;
@@ -34,32 +32,34 @@ final class JavaSerializationCodec {
 
     private JavaSerializationCodec() {}
 
+    /** Writes a value as a stream or, if it is a library's collection that could not be read back, as a plain copy. */
     static void write(ValueWriter out, Object value) {
-        out.enter(value);
-        var bytes = new ByteArrayOutputStream(256);
-        try (var stream = new ObjectOutputStream(bytes)) {
-            stream.writeObject(value);
-        } catch (NotSerializableException e) {
-            throw new UnwritableValueException(
-                    e.getMessage()
-                            + " is not Serializable; let it implement Serializable, or make the field that holds it transient",
-                    e);
-        } catch (StackOverflowError e) {
-            throw new UnwritableValueException(
-                    "the value is nested too deeply for Java serialization; use a list instead of a long chain of objects",
-                    e);
-        } catch (IOException e) {
-            throw new UnwritableValueException(e.toString(), e);
+        var stream = new SerializationStreamWriter(out, value, false);
+        boolean isCopied =
+                !stream.isReadable() && !PrivilegedReflection.isJdkClass(value.getClass()) && out.putPlainCopy(value);
+        if (!isCopied) {
+            write(out, value, stream);
         }
-        out.writeByte(TypeTag.SERIALIZED);
-        out.writeVarInt(bytes.size(), true);
-        out.writeBytes(bytes.toByteArray());
+    }
+
+    /** Writes a value as a stream, which can have cycles. */
+    static void writeStream(ValueWriter out, Object value) {
+        write(out, value, new SerializationStreamWriter(out, value, false));
+    }
+
+    private static void write(ValueWriter out, Object value, SerializationStreamWriter stream) {
+        SerializationStreamWriter best = stream.isReadable() ? stream : new SerializationStreamWriter(out, value, true);
+        out.enter(value);
+        best.write();
         out.leave();
     }
 
     static Object read(ValueReader in) throws UnreadableValue {
-        byte[] bytes = in.readBytes(in.byteLength(1));
-        var guard = new StreamFilter(in.classes(), bytes, in.use());
+        return read(in.readBytes(in.byteLength(1)), in.classes(), in.use());
+    }
+
+    static Object read(byte[] bytes, ClassResolver classes, ObjectUsage use) throws UnreadableValue {
+        var guard = new StreamFilter(classes, bytes, use);
         try (var stream = new FilteredInputStream(new ByteArrayInputStream(bytes), guard)) {
             Object value = stream.readObject();
             if (value == null) {
@@ -137,9 +137,17 @@ final class JavaSerializationCodec {
         @Override
         protected Class<?> resolveClass(ObjectStreamClass described) throws IOException {
             Class<?> lazyStubClass = RemoteObjectInvocationHandler.replacementFor(described.getName());
-            return lazyStubClass == null
-                    ? guard.classes.named(described.getName())
-                    : lazyStubClass; // the filter checks the class next
+            Class<?> type = lazyStubClass == null ? guard.classes.named(described.getName()) : lazyStubClass;
+            if (type.isRecord()) {
+                var dropped = new ArrayList<String>();
+                for (ObjectStreamField field : described.getFields()) {
+                    if (!PrivilegedReflection.declaredField(type, field.getName())) {
+                        dropped.add(field.getName());
+                    }
+                }
+                guard.classes.warnings().fieldsDropped(type.getName(), dropped);
+            }
+            return type; // the filter checks the class next
         }
 
         @Override

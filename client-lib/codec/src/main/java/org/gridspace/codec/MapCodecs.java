@@ -55,7 +55,7 @@ final class MapCodecs {
             out.writeByte(tag);
             var sorted = new ByteRangeSorter(out);
             for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
-                out.putScoped(entry.getKey());
+                out.putForUsage(entry.getKey(), ObjectUsage.HASHED, true);
                 out.putScoped(entry.getValue());
                 sorted.endPart();
             }
@@ -74,7 +74,7 @@ final class MapCodecs {
         registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
-            out.putValue(((SortedMap<?, ?>) value).comparator());
+            out.putForUsage(((SortedMap<?, ?>) value).comparator(), ObjectUsage.CALLED, false);
             writeEntries(out, (Map<?, ?>) value);
             out.leave();
         });
@@ -91,7 +91,7 @@ final class MapCodecs {
 
     private static void writeEntries(ValueWriter out, Map<?, ?> map) {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            out.putValue(entry.getKey());
+            out.putForUsage(entry.getKey(), ObjectUsage.HASHED, false);
             out.putValue(entry.getValue());
         }
         out.writeByte(TypeTag.END);

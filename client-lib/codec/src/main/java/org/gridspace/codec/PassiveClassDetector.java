@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,23 +47,32 @@ final class PassiveClassDetector {
         if (type.isInterface()) {
             return true; // only a declared type; it is never instantiated
         }
-        if (Proxy.isProxyClass(type) || type.isHidden()) {
+        if (!addsNoHooks(type, superclass -> false)) {
             return false;
         }
-        Class<?> own = type;
-        while (!PrivilegedReflection.isJdkClass(own)) {
-            if (customizesDeserialization(own) || PrivilegedReflection.declaredMethod(own, "finalize")) {
-                return false;
-            }
-            own = own.getSuperclass();
-        }
-        boolean holdsData = !Serializable.class.isAssignableFrom(own) || SafeJdkClasses.isData(own);
         if (type.isEnum() && isContainer(type)) {
             return false; // its constants may override methods
         }
         boolean isCalledByJdk = isContainer(type)
                 || Format.class.isAssignableFrom(type); // a Format calls its own methods while it is read
-        return holdsData && !(isCalledByJdk && overridesJdkMethod(type));
+        return !(isCalledByJdk && overridesJdkMethod(type));
+    }
+
+    /** Returns whether neither a class nor any of its untrusted superclasses has code that deserialization runs. */
+    static boolean addsNoHooks(Class<?> type, Predicate<Class<?>> isTrusted) {
+        if (Proxy.isProxyClass(type) || type.isHidden() || type.isInterface()) {
+            return false;
+        }
+        Class<?> own = type;
+        while (!PrivilegedReflection.isJdkClass(own)) {
+            if (isTrusted.test(own)) {
+                return true;
+            } else if (customizesDeserialization(own) || PrivilegedReflection.declaredMethod(own, "finalize")) {
+                return false;
+            }
+            own = own.getSuperclass();
+        }
+        return !Serializable.class.isAssignableFrom(own) || SafeJdkClasses.isData(own);
     }
 
     /** Returns whether the class has the compiler-generated method that deserializes lambdas. */

@@ -2,9 +2,10 @@ package org.gridspace.codec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The class names of one scope of an encoded value, which are read without loading the classes. Confined to one thread. */
+/** The class names of one scope of an encoded value, whose classes are loaded only on request. Confined to one thread. */
 final class ScopedNames {
     private final List<Named> names = new ArrayList<>(0);
 
@@ -12,9 +13,32 @@ final class ScopedNames {
     static final class Named {
         final String name;
         private @Nullable List<String> fields;
+        private @Nullable Class<?> type;
 
         private Named(String name) {
             this.name = name;
+        }
+
+        /** Loads the class if necessary, and checks that it is allowed for the given use. */
+        void resolve(ClassResolver classes, ObjectUsage use) throws UnreadableValue {
+            if (type == null) {
+                type = classes.resolve(name, use);
+            } else if (use != ObjectUsage.HELD) {
+                classes.require(type, use); // the class may have been checked only for a weaker usage
+            }
+        }
+
+        /** Returns the class that {@link #resolve} has loaded. */
+        Class<?> type() {
+            return Objects.requireNonNull(type);
+        }
+
+        /** Returns the field names like {@link #fields(ValueReader)}, but quickly if they are the expected ones. */
+        List<String> fields(ValueReader in, List<String> expected, byte[] encoded) throws UnreadableValue {
+            if (fields == null && in.skipIfNext(encoded)) {
+                fields = expected;
+            }
+            return fields(in);
         }
 
         /** Returns the field names, which follow the first reference to an object's class. */
@@ -28,6 +52,10 @@ final class ScopedNames {
             }
             return fields;
         }
+    }
+
+    void clear() {
+        names.clear();
     }
 
     /** Reads a class reference. */

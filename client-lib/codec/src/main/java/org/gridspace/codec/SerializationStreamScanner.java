@@ -187,14 +187,22 @@ final class SerializationStreamScanner {
         boolean isStubs = type.isProxy || STUB.contains(type.name) || PROXIES.contains(type.name);
         boolean begins = use == ObjectUsage.HELD && (type.isProxy ? !type.isContainer : PROXIES.contains(type.name));
         inStub = isStubs && (inStub || begins); // any other object inside a proxy could call the stubs that it holds
+        ObjectUsage ofFields = ObjectUsage.HELD;
         if (type.isProxy || inStub) {
             restricted = restricted.and(false, true, false);
-        } else {
-            restricted = restricted.and(!classes.permits(classes.resolve(type.name, use)), false, false);
+        } else if (!isMessageForm(classes.named(type.name))) {
+            Class<?> resolved = classes.resolve(type.name, use);
+            restricted = restricted.and(!classes.permits(resolved), false, false);
+            ofFields = classes.usageOfFields(resolved);
         }
-        parts(type, use);
+        parts(type, use.with(ofFields));
         inStub = outer;
         object.complete(before, restricted);
+    }
+
+    /** Returns whether a class is protobuf's form, and is allowed only because the scan finds a message in it. */
+    private boolean isMessageForm(Class<?> type) {
+        return SerializedForms.isMessage(type) && !classes.permits(type);
     }
 
     /** Scans the data of each class of an object, superclasses first. */
@@ -209,7 +217,10 @@ final class SerializationStreamScanner {
 
     /** Scans the data that one class of an object has written. */
     private void part(ClassDescriptor type, ObjectUsage outer) throws IOException {
-        DeserializationBehavior behavior = DeserializationBehavior.of(classes.named(type.name));
+        Class<?> local = classes.named(type.name);
+        DeserializationBehavior behavior = DeserializationBehavior.of(local);
+        boolean needsMessage = isMessageForm(local);
+        boolean hasMessage = false;
         long number = 0;
         if ((type.flags & ObjectStreamConstants.SC_SERIALIZABLE) != 0) {
             for (Field field : type.fields) {
@@ -217,6 +228,9 @@ final class SerializationStreamScanner {
                     byte kind = in.readByte();
                     if (type.name.equals("java.lang.invoke.SerializedLambda") && field.name.equals("capturingClass")) {
                         capturing(kind, outer);
+                    } else if (needsMessage && field.name.equals(SerializedForms.MESSAGE_CLASS)) {
+                        hasMessage = SerializedForms.isMessageClass(classValue(kind), local);
+                        requireMessage(hasMessage);
                     } else {
                         content(kind, outer.with(behavior.ofField(field.name)));
                     }
@@ -226,6 +240,7 @@ final class SerializationStreamScanner {
                 }
             }
         }
+        requireMessage(hasMessage || !needsMessage);
         boolean isSerializable = (type.flags & ObjectStreamConstants.SC_SERIALIZABLE) != 0;
         int more = isSerializable ? ObjectStreamConstants.SC_WRITE_METHOD : ObjectStreamConstants.SC_BLOCK_DATA;
         if ((type.flags & more) != 0) {
@@ -244,26 +259,37 @@ final class SerializationStreamScanner {
         }
     }
 
+    private static void requireMessage(boolean isMessage) throws UnreadableValue {
+        if (!isMessage) {
+            throw UnreadableValue.malformed("a protobuf message names no message class");
+        }
+    }
+
     /** Checks the capturing class of a lambda, because that class contains the lambda's code. */
     private void capturing(byte kind, ObjectUsage outer) throws IOException {
-        int next = handles.size();
-        Object met;
-        if (kind == ObjectStreamConstants.TC_REFERENCE) {
-            met = handles.get(in.readInt() - ObjectStreamConstants.baseWireHandle);
-        } else {
-            content(kind, ObjectUsage.HELD);
-            met = handles.size() > next ? handles.get(handles.size() - 1) : null;
-        }
-        if (!(met instanceof Named source && source.isClass)) {
-            throw UnreadableValue.malformed("lambda without a capturing class");
-        }
-        if (!PassiveClassDetector.deserializesLambdas(classes.named(source.name))) {
-            throw UnreadableValue.malformed(source.name + " does not declare serializable lambdas");
+        Class<?> source = classValue(kind);
+        if (!PassiveClassDetector.deserializesLambdas(source)) {
+            throw UnreadableValue.malformed(source.getName() + " does not declare serializable lambdas");
         }
         if (outer != ObjectUsage.HELD) {
-            classes.resolve(source.name, ObjectUsage.CALLED);
+            classes.require(source, ObjectUsage.CALLED);
         }
-        restricted = restricted.and(!classes.permits(classes.named(source.name)), false, false);
+        restricted = restricted.and(!classes.permits(source), false, false);
+    }
+
+    /** Scans the value of a field that must hold a class. */
+    private Class<?> classValue(byte kind) throws IOException {
+        Object met = null;
+        if (kind == ObjectStreamConstants.TC_REFERENCE) {
+            met = handles.get(in.readInt() - ObjectStreamConstants.baseWireHandle);
+        } else if (kind == ObjectStreamConstants.TC_CLASS) {
+            content(kind, ObjectUsage.HELD);
+            met = handles.get(handles.size() - 1);
+        }
+        if (!(met instanceof Named source && source.isClass)) {
+            throw UnreadableValue.malformed("a lambda or a message without its class");
+        }
+        return classes.named(source.name);
     }
 
     private long number(int bytes) throws IOException {

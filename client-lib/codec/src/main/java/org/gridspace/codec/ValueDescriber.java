@@ -21,7 +21,7 @@ final class ValueDescriber {
 
     private final ValueReader in;
     private final Observer observer;
-    private ScopedNames names = new ScopedNames();
+    private ScopedNames names;
 
     /** Receives the parts of an encoding that a description omits. */
     interface Observer {
@@ -33,8 +33,18 @@ final class ValueDescriber {
     }
 
     private ValueDescriber(byte[] value, Observer observer) {
+        this(new ValueReader(value, new ClassResolver(new AllowList(null), null)), new ScopedNames(), observer);
+    }
+
+    private ValueDescriber(ValueReader in, ScopedNames names, Observer observer) {
+        this.in = in;
+        this.names = names;
         this.observer = observer;
-        in = new ValueReader(value, new ClassResolver(new AllowList(null), null));
+    }
+
+    /** Consumes the next value of a reader, and adds the class names that it defines to the reader's scope. */
+    static void skip(ValueReader in, ScopedNames names) throws UnreadableValue {
+        new ValueDescriber(in, names, Observer.NONE).value();
     }
 
     static ValueDescription describe(byte[] encoded) throws UnreadableValue {

@@ -4,12 +4,9 @@ import com.esotericsoftware.kryo.KryoException;
 import com.esotericsoftware.kryo.io.Input;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.lang.reflect.Field;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,17 +24,7 @@ final class ValueReader extends Input {
     private int depth;
     private ObjectUsage use = ObjectUsage.HELD;
 
-    private List<NamedClass> names = new ArrayList<>(0);
-
-    /** A class that has been named in the current scope. */
-    static final class NamedClass {
-        final Class<?> type;
-        boolean shaped;
-
-        NamedClass(Class<?> type) {
-            this.type = type;
-        }
-    }
+    private ScopedNames names = new ScopedNames();
 
     ValueReader(byte[] bytes, ClassResolver classes) {
         super(bytes);
@@ -87,8 +74,8 @@ final class ValueReader extends Input {
     /** Reads a value in a new class name scope. */
     @Nullable
     Object scoped() throws UnreadableValue {
-        List<NamedClass> outer = names;
-        names = new ArrayList<>(0);
+        ScopedNames outer = names;
+        names = new ScopedNames();
         Object value = value();
         names = outer;
         return value;
@@ -122,44 +109,31 @@ final class ValueReader extends Input {
         depth--;
     }
 
-    NamedClass namedClass() throws UnreadableValue {
-        int index = readVarInt(true);
-        if (index == 0) {
-            var named = new NamedClass(classes.resolve(text(), use));
-            names.add(named);
-            return named;
-        }
-        if (index < 0 || index > names.size()) {
-            throw UnreadableValue.malformed("reference to an undefined class name");
-        }
-        NamedClass named = names.get(index - 1);
-        if (use != ObjectUsage.HELD) {
-            classes.require(named.type, use); // the class may have been checked only for a weaker usage
-        }
+    /** Skips a value without loading any of its classes. */
+    void skipValue() throws UnreadableValue {
+        ValueDescriber.skip(this, names);
+    }
+
+    ScopedNames.Named namedClass() throws UnreadableValue {
+        ScopedNames.Named named = names.read(this);
+        named.resolve(classes, use);
         return named;
     }
 
     Class<?> namedEnum() throws UnreadableValue {
-        Class<?> type = namedClass().type;
+        Class<?> type = namedClass().type();
         if (!type.isEnum()) {
             throw UnreadableValue.malformed(type.getName() + " is not an enum");
         }
         return type;
     }
 
-    /** Consumes the encoded field names of a class, which must equal {@code shape}. */
-    void expectShape(NamedClass named, byte[] shape, Field[] fields) throws UnreadableValue {
-        if (named.shaped) {
-            return;
-        }
-        int end = position + shape.length;
-        if (end > limit || !Arrays.equals(buffer, position, end, shape, 0, shape.length)) {
-            throw new UnreadableValue("the local version of class " + named.type.getName()
-                    + " has different fields than the version that wrote the value; the local ones are "
-                    + Arrays.stream(fields).map(Field::getName).toList());
-        }
-        position = end;
-        named.shaped = true;
+    /** Consumes the given bytes if they follow. */
+    boolean skipIfNext(byte[] expected) {
+        int end = position + expected.length;
+        boolean follows = end <= limit && Arrays.equals(buffer, position, end, expected, 0, expected.length);
+        position = follows ? end : position;
+        return follows;
     }
 
     int getInt() {

@@ -4,8 +4,9 @@ import com.esotericsoftware.kryo.io.Output;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Set;
+import java.util.List;
 import java.util.function.Function;
 import org.gridspace.entry.PackedFields;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,8 @@ final class ValueWriter extends Output {
     private int nameBase;
     private int nameCount;
     private boolean busy;
-    private Set<Class<?>> declaredRecords = Set.of();
+    private @Nullable ReadabilityCheck check;
+    private ObjectUsage use = ObjectUsage.HELD;
 
     ValueWriter(Function<Class<?>, ValueEncoder> forms) {
         super(INITIAL_BYTES, PackedFields.MAX_BYTES);
@@ -57,7 +59,7 @@ final class ValueWriter extends Output {
     /** Resets and releases the writer. A buffer that has grown large is discarded. */
     void end() {
         busy = false;
-        declaredRecords = Set.of();
+        check = null;
         position = 0;
         forget();
         if (buffer.length > MAX_RETAINED_BYTES) {
@@ -65,13 +67,19 @@ final class ValueWriter extends Output {
         }
     }
 
-    /** Allows the given records until {@link #end}, even if they are not serializable. */
-    void declare(Set<Class<?>> records) {
-        declaredRecords = records;
+    /** Sets the check for the entry whose fields follow, until {@link #end}. Without one, nothing is declared. */
+    void checkWith(@Nullable ReadabilityCheck ofEntry) {
+        check = ofEntry;
     }
 
-    boolean isDeclared(Class<?> record) {
-        return declaredRecords.contains(record);
+    @Nullable
+    ReadabilityCheck check() {
+        return check;
+    }
+
+    /** Returns how decoding will use the value that is being written. */
+    ObjectUsage use() {
+        return use;
     }
 
     /** Grows the buffer in one step for a large array. Kryo would double it repeatedly. */
@@ -94,6 +102,7 @@ final class ValueWriter extends Output {
         Arrays.fill(path, 0, depth, null);
         Arrays.fill(names, null);
         depth = 0;
+        use = ObjectUsage.HELD;
         nameBase = 0;
         nameCount = 0;
     }
@@ -109,6 +118,46 @@ final class ValueWriter extends Output {
         putValue(value);
         nameCount = nameBase;
         nameBase = outer;
+    }
+
+    /** Writes a value that decoding will hash, compare or call, and not just store. */
+    void putForUsage(@Nullable Object value, ObjectUsage here, boolean scoped) {
+        ObjectUsage outer = use;
+        use = outer.with(here);
+        if (scoped) {
+            putScoped(value);
+        } else {
+            putValue(value);
+        }
+        use = outer;
+    }
+
+    /** Writes a {@linkplain PlainCollections plain copy} in place of a collection. Returns false if there is none. */
+    boolean putPlainCopy(Object value) {
+        Object copy = plainCopyOf(value, List.of());
+        if (copy != null) {
+            enter(value);
+            putValue(copy);
+            leave();
+        }
+        return copy != null;
+    }
+
+    /**
+     * Returns a {@linkplain PlainCollections plain copy} that can take a collection's place, or null.
+     *
+     * @param holders the classes of objects that may contain the value, other than those that have been entered
+     */
+    @Nullable
+    Object plainCopyOf(Object value, List<Class<?>> holders) {
+        if (check == null || !PlainCollections.isListSetOrMap(value)) {
+            return null;
+        }
+        var all = new ArrayList<>(holders);
+        for (int i = 0; i < depth; i++) {
+            all.add(path[i].getClass());
+        }
+        return PlainCollections.copyOf(value, check.declared(), all);
     }
 
     /** Writes a value, which may be {@code null}. */
@@ -152,6 +201,9 @@ final class ValueWriter extends Output {
     }
 
     private int nameOf(Class<?> type) {
+        if (check != null) {
+            check.add(type, use);
+        }
         for (int i = nameBase; i < nameCount; i++) {
             if (names[i] == type) {
                 writeVarInt(i - nameBase + 1, true);

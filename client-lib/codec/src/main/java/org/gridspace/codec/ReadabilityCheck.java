@@ -1,0 +1,68 @@
+package org.gridspace.codec;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out, while the fields of an entry are written, whether this process could read them. Confined to one thread;
+ * use one instance per entry.
+ */
+final class ReadabilityCheck {
+    private final ClassResolver classes;
+    private final Set<Class<?>> declared;
+    private final List<Class<?>> refused = new ArrayList<>();
+    private @Nullable String problem;
+
+    /** @param declared the types that the entry class declares */
+    ReadabilityCheck(ClassResolver classes, Set<Class<?>> declared) {
+        this.classes = classes;
+        this.declared = declared;
+    }
+
+    ClassResolver classes() {
+        return classes;
+    }
+
+    Set<Class<?>> declared() {
+        return declared;
+    }
+
+    /** Records that the field contains an instance of the class, which decoding uses as given. */
+    void add(Class<?> type, ObjectUsage use) {
+        if (!refused.contains(type) && !classes.permits(type, use)) {
+            refused.add(type);
+        }
+    }
+
+    /** Records classes that must be trusted before the field can be read. */
+    void addRefused(Collection<Class<?>> types) {
+        types.stream().filter(type -> !refused.contains(type)).forEach(refused::add);
+    }
+
+    /** Records another reason why the field does not come back as it is written. */
+    void addProblem(String reason) {
+        problem = reason;
+    }
+
+    /** Warns if the field that has just been written would not come back, and starts anew for the next field. */
+    void report(EntryClassMetadata plan, int index) {
+        if (refused.isEmpty() && problem == null) {
+            return;
+        }
+        String field =
+                "field " + plan.fieldName(index) + " of " + plan.entryClass().getName();
+        classes.warnings()
+                .warn(
+                        refused.isEmpty()
+                                ? "This program writes a value into " + field + " that does not come back: " + problem
+                                : "This program writes a value into " + field + " that it cannot read, because class "
+                                        + refused.get(0).getName() + " is not trusted. A take would remove the entry"
+                                        + " and fail. Store the value's data instead, or start the programs that read"
+                                        + " it with " + classes.settingFor(refused));
+        refused.clear();
+        problem = null;
+    }
+}
