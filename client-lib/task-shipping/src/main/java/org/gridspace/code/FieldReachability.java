@@ -38,7 +38,8 @@ import org.objectweb.asm.tree.MethodNode;
  * Determines which fields of the program's classes a task may use, by following method calls in its bytecode. Unrelated
  * code in the same class therefore does not affect the task.
  *
- * <p>In a class that may be instantiated, every method that the JDK or a library could call counts as reachable.
+ * <p>In a class that may be instantiated, every method that the JDK or a library could call counts as reachable,
+ * unless no library gets the {@linkplain EnclosingObjects object}.
  * Constructors, static methods, private methods and methods that cannot override a library method are reachable only if
  * reachable code references them, regardless of their annotations. Members that only reflection or
  * {@linkplain DynamicMembers dynamic code} could use are followed last; the fields that they use are optional rather than required. Single-use and confined to one thread.
@@ -76,6 +77,7 @@ public final class FieldReachability {
     private final Map<String, ParsedClass> instantiated = new LinkedHashMap<>();
     private final DynamicMembers dynamicMembers = new DynamicMembers();
     private final Deque<Runnable> pending = new ArrayDeque<>();
+    private final EnclosingObjects enclosing = new EnclosingObjects(pending::add);
     private final Set<String> called = new HashSet<>();
     /** Methods that no reachable code has referenced yet. */
     private final Map<String, List<Runnable>> uncalled = new HashMap<>();
@@ -151,6 +153,8 @@ public final class FieldReachability {
 
     /** Runs the analysis, starting from a task's objects and lambdas. */
     public FieldReachability from(TaskClasses classes) {
+        classes.enclosing().forEach(type -> enclosing.add(type, name -> tree(name, loaderOf(type))));
+        classes.lambdas().forEach(enclosing::checkLambda);
         Set<ClassLoader> loaders = new LinkedHashSet<>();
         for (Class<?> needed : classes.needed()) {
             ClassLoader loader = loaderOf(needed);
@@ -418,6 +422,7 @@ public final class FieldReachability {
         if (tree == null || instantiated.putIfAbsent(name, tree) != null) {
             return;
         }
+        enclosing.checkSubclass(tree);
         if ((tree.node().access & Opcodes.ACC_ENUM) != 0) {
             enums.add(tree);
             initialize(tree);
@@ -435,7 +440,7 @@ public final class FieldReachability {
             } else if (!isCalledOnlyByName) {
                 boolean mayBeCalled = called.contains(signature)
                         || OBJECT_METHODS.contains(signature)
-                        || !hasNoLibrarySupertype(tree);
+                        || !hasNoLibrarySupertype(tree) && !enclosing.defers(tree, () -> scan(tree, method));
                 Collection<Runnable> to =
                         mayBeCalled ? pending : uncalled.computeIfAbsent(signature, key -> new ArrayList<>());
                 to.add(() -> scan(tree, method));
@@ -489,6 +494,7 @@ public final class FieldReachability {
         }
         if (isNeeded) {
             neededMethods.add(new ReachableCode.Method(in, method));
+            enclosing.check(in, method);
         }
         for (AbstractInsnNode each : method.instructions) {
             scan(each, in);

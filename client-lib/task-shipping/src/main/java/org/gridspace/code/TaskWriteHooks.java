@@ -52,6 +52,7 @@ final class TaskWriteHooks implements WriteHooks {
     private final Set<String> capturing = new HashSet<>();
     private final Set<Class<?>> instantiated = new HashSet<>();
     private final Set<Class<?>> enclosingClasses = new HashSet<>();
+    private final Set<Class<?>> reachedAsThis = new HashSet<>();
     private final Set<Member> lambdas = new HashSet<>();
     private final List<Object> stateHolders = new ArrayList<>(0);
     private final List<Object> generators = new ArrayList<>(0);
@@ -164,7 +165,7 @@ final class TaskWriteHooks implements WriteHooks {
         objects.removeIf(this::isCapturingOnly);
         Set<Class<?>> others = new HashSet<>(needed);
         others.removeAll(objects);
-        return new TaskClasses(objects, others, lambdas).and(included);
+        return new TaskClasses(objects, others, lambdas, reachedAsThis).and(included);
     }
 
     /** Returns the names of the library classes that had instances in the graph. */
@@ -342,6 +343,9 @@ final class TaskWriteHooks implements WriteHooks {
                 && first.getClass().getName().replace('.', '/').equals(lambda.getCapturingClass())
                 && rules.isProgram(first.getClass())) {
             enclosingClasses.add(first.getClass());
+            if (!instantiated.contains(first.getClass())) {
+                reachedAsThis.add(first.getClass());
+            }
         }
     }
 
