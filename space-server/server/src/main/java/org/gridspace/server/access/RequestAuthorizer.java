@@ -12,6 +12,7 @@ import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Operation;
@@ -77,6 +78,18 @@ public final class RequestAuthorizer {
         this.filter = new LenderRequestFilter(caller);
     }
 
+    /** Returns whether a request is of the same kind as the blocked one with its sequence number. */
+    private boolean couldBeTheBlockedOne(Request request) {
+        Request asked = request.asked();
+        boolean takes = asked instanceof Request.Match match
+                ? match.kind().takes()
+                : asked instanceof Operation.Taking || asked instanceof ClaimRequest.Claim;
+        boolean searches = takes || asked instanceof Request.Match;
+        return asked instanceof Operation.Waiting
+                && searches != caller.view().waitsForLock(request.sequence())
+                && takes == caller.view().waitsToTake(request.sequence());
+    }
+
     /**
      * Returns the request to execute: the given one, or a copy that selects only the entries that the member may
      * access. A repeated request that was already executed is always allowed, because it only gets its original reply.
@@ -85,7 +98,8 @@ public final class RequestAuthorizer {
      * @throws AccessRefusedException if the request must not be executed
      */
     public Request authorize(Request request) throws AccessRefusedException {
-        if (caller.view().isBlocked(request.sequence()) && !(request.asked() instanceof Operation.Waiting)) {
+        if (caller.view().isBlocked(request.sequence()) && !couldBeTheBlockedOne(request)) {
+            check(request.asked());
             // The engine would resume the blocked request, for which the member may have lost the right.
             throw new AccessRefusedException(Refusal.BAD_REQUEST, "a blocked request has this sequence number");
         }

@@ -45,7 +45,11 @@ class ReturnRightsTest extends JobScenario {
 
     /** Removes all rights of {@code bob}, which closes his connection, and attaches to his session again. */
     private void loseAllRights() throws Exception {
-        assertAccepted(admin.ask(n -> new AccessRequest(n, "role admin everything *")));
+        keepOnly("");
+    }
+
+    private void keepOnly(String rules) throws Exception {
+        assertAccepted(admin.ask(n -> new AccessRequest(n, "role admin everything *" + rules)));
         RawSession earlier = bob;
         bob = connect("bob", Role.USER, 0);
         bob.continueAfter(earlier);
@@ -113,6 +117,18 @@ class ReturnRightsTest extends JobScenario {
         assertRefused(bob.ask(n -> new Request.ReleaseLock(take, "door", 1)), Refusal.BAD_REQUEST);
         assertRefused(bob.ask(n -> returnsOf(1, 1, 1).get(0).apply(take)), Refusal.BAD_REQUEST);
         assertRefused(bob.ask(n -> returning(1).apply(take)), Refusal.DENIED);
+        assertAccepted(admin.take(new Note()));
+    }
+
+    @Test
+    void read_withTheNumberOfABlockedTake_doesNotResumeIt() throws Exception {
+        Template notes = bob.template(new Note());
+        long take = bob.send(n -> new Request.Match(n, MatchKind.TAKE, 0, notes, LONG, 0));
+        bob.ask(Request.RenewSession::new);
+        keepOnly("\nrole user read *");
+        admin.put(new Note("a", 1));
+
+        assertRefused(bob.ask(n -> new Request.Match(take, MatchKind.READ, 0, notes, LONG, 0)), Refusal.BAD_REQUEST);
         assertAccepted(admin.take(new Note()));
     }
 
