@@ -138,8 +138,8 @@ public interface TypedSpace {
 
     /**
      * Returns a copy of a matching entry if one exists. Waits only while all matching entries are locked by other
-     * transactions, which includes their uncommitted writes. See {@code readIfExists} in the JavaSpaces Specification,
-     * JS.2.3.
+     * transactions, which includes their uncommitted writes, or wait for a retry after a failed claim. See
+     * {@code readIfExists} in the JavaSpaces Specification, JS.2.3.
      *
      * @param query selects the entry
      * @param timeout the maximum time to wait, or zero not to wait
@@ -250,7 +250,8 @@ public interface TypedSpace {
      * Writes an entry that is absent until a delay has passed. The space keeps the delay, so it survives this program.
      *
      * @param lease the maximum time for which the entry stays in the space after the delay; must be positive
-     * @return the entry's lease; cancelling it removes the entry, also during the delay
+     * @return the entry's lease; during the delay, cancelling it removes the entry, and a renewal counts from the
+     *     delay's end
      * @throws IllegalStateException if this view belongs to a transaction
      */
     default SpaceLease writeAfter(Object entry, Duration delay, Duration lease) {

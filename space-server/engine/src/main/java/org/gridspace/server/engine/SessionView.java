@@ -13,6 +13,7 @@ import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.EntryTable;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.TypeNode;
+import org.gridspace.server.engine.session.BlockedRequest;
 import org.gridspace.server.engine.session.LeasedQuery;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionScope;
@@ -142,6 +143,12 @@ public final class SessionView {
     /** Returns whether the request with the given sequence number is waiting for an entry, a lock or a monitor. */
     public boolean isBlocked(long sequence) {
         return session.waits().containsKey(sequence) || waitsForLock(sequence);
+    }
+
+    /** Returns whether the request with the given sequence number is waiting to take or claim an entry. */
+    public boolean waitsToTake(long sequence) {
+        BlockedRequest wait = session.waits().get(sequence);
+        return wait != null && wait.parameters().takes();
     }
 
     /** Returns whether a transaction is one of this unscoped session's own, which no other session can use. */

@@ -134,6 +134,68 @@ class EngineClaimTest extends EngineScenario {
     }
 
     @Test
+    void ifExists_whileAnEntryWaitsForItsRetry_waitsFromLevel7AndAlsoAfterASnapshot() throws Exception {
+        write(base, "early", "b");
+        release(claimOne(), Kind.FAILED_WITH_DELAY, 5_000);
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.WAITING_ENTRIES));
+        assertThat(ifExists("early")).isEqualTo(new Outcome.NothingFound());
+
+        write(base, "a", "b");
+        AttemptedEntry claim = claimOne();
+        assertThat(ifExists("a")).isEqualTo(new Outcome.Blocked());
+        release(claim, Kind.FAILED, 0);
+        assertThat(ifExists("a")).isEqualTo(new Outcome.Blocked());
+        assertThat(ifExists("other")).isEqualTo(new Outcome.NothingFound());
+        assertThat(completed).isEmpty();
+        SpaceEngine restored = Images.restore(Images.of(engine), new FieldHash(1), EngineLimits.DEFAULT);
+        assertThat(restored.state().store().attempts().retrying().toLongArray())
+                .containsExactly(claim.entry().entryId());
+
+        now += 100;
+        claimOne();
+        assertThat(completed).hasSize(2).noneMatch(each -> each.contains("nothing"));
+    }
+
+    @Test
+    void ifExists_whenAnEntryIsPostponedDelayedDeadOrGone_doesNotWait() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.WAITING_ENTRIES));
+        writeAfter(5_000, FOREVER, "a");
+        write(base, "a", "postponed");
+        release(claimOne(), Kind.FAILED_WITH_DELAY, 0);
+        release(claimOne(), Kind.POSTPONED, 5_000);
+        write(base, "a", "dead");
+        release(claimOne(), Kind.REJECTED, 0);
+        assertThat(ifExists("a")).isEqualTo(new Outcome.NothingFound());
+
+        write(50, base, "a", "expiring");
+        release(claimOne(), Kind.FAILED, 0);
+        assertThat(ifExists("a")).isEqualTo(new Outcome.Blocked());
+        now += 50;
+        dead();
+        assertThat(completed).singleElement().asString().contains("nothing");
+    }
+
+    private Outcome ifExists(String value) {
+        return apply(match(MatchKind.READ_IF_EXISTS, 0, FOREVER, 0, base, value, null));
+    }
+
+    @Test
+    void renewal_ofAnEntryWrittenWithADelay_countsFromItsDueTimeFromLevel7() {
+        long delayed = writeAfter(4_000, 1_000, "a");
+        assertThat(renew(delayed, 6_000)).isEqualTo(new Outcome.Granted(now + 6_000));
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.WAITING_ENTRIES));
+        assertThat(renew(delayed, 2_000)).isEqualTo(new Outcome.Granted(now + 6_000));
+
+        long postponed = writeAfter(0, FOREVER, "b");
+        release(claimOne(), Kind.POSTPONED, 4_000);
+        assertThat(renew(postponed, 5_000)).isEqualTo(new Outcome.Granted(now + 5_000));
+    }
+
+    private Outcome renew(long entry, long leaseMillis) {
+        return ask(n -> new Request.RenewLease(n, LeaseKind.ENTRY, entry, leaseMillis));
+    }
+
+    @Test
     void entry_thatKeepsFailing_isDelayedThenDeadUntilRevived() {
         write(base, "a", "b");
         release(claimOne(), Kind.FAILED, 0);

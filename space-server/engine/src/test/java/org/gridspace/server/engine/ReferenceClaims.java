@@ -152,6 +152,7 @@ final class ReferenceClaims {
         }
         if (due > space.now()) {
             setAside(item, due);
+            item.isRetrying = !dies && kind != Kind.POSTPONED && space.takes.level() >= 7;
         }
     }
 

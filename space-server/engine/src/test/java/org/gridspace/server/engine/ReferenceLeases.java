@@ -31,7 +31,11 @@ record ReferenceLeases(ReferenceSpace space) {
             deal.end = end;
             deal.lease = renew.leaseMillis();
         } else if (renew.kind() == LeaseKind.ENTRY && entriesWith(renew.id()).containsKey(renew.id())) {
-            entriesWith(renew.id()).get(renew.id()).end = end;
+            Item item = entriesWith(renew.id()).get(renew.id());
+            if (space.claims.absent.containsKey(item.id) && item.reason.isEmpty() && space.takes.level() >= 7) {
+                end = Math.min(item.due, Long.MAX_VALUE - renew.leaseMillis()) + renew.leaseMillis();
+            }
+            item.end = end;
         } else if (renew.kind() == LeaseKind.REGISTRATION && space.events.all().containsKey(renew.id())) {
             end = space.events.renew(space.events.all().get(renew.id()), end);
         } else if (renew.kind() == LeaseKind.CONTENTS && space.contents.all().containsKey(renew.id())) {

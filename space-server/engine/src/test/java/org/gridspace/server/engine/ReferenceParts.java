@@ -31,6 +31,7 @@ final class ReferenceParts {
         final List<Deal> readers = new ArrayList<>();
         long end;
         int failures;
+        boolean isRetrying;
         String reason = "";
         String failure = "";
         long due; // while the entry is absent; Long.MAX_VALUE if it is dead

@@ -228,7 +228,10 @@ final class ReferenceSpace {
         if (client.kept.containsKey(sequence)) {
             return client.kept.get(sequence).outcome();
         }
-        if (isFull(client) && !(request instanceof Request.Withdraw || request instanceof ClaimRequest.Release)) {
+        boolean givesBack = request instanceof Request.Withdraw
+                || request instanceof ClaimRequest.Release
+                || request instanceof Request.Abort && takes.level() >= 7;
+        if (isFull(client) && !givesBack) {
             return refused(Refusal.LIMIT);
         }
         return perform(request, client);
@@ -505,7 +508,8 @@ final class ReferenceSpace {
                 return true;
             }
         }
-        return false;
+        return claims.absent.values().stream()
+                .anyMatch(item -> item.isRetrying && templates.matchesAny(wait.templates, item));
     }
 
     static boolean isFree(Item item, boolean takes, @Nullable Deal deal) {

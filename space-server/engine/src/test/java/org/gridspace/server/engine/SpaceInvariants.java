@@ -340,6 +340,7 @@ final class SpaceInvariants implements AfterEachCallback {
                     require(!isFree(lock, takes, transaction), "wait %d could have %d", wait.order(), id);
                     blocked |= lock == null || lock.taker() == null || lock.taker() != transaction;
                 }
+                blocked |= matches && store().attempts().retrying().contains(id);
             }
             boolean reason = blocked || !wait.parameters().kind().ifExists();
             require(reason, "wait %d waits for nothing that exists", wait.order());

@@ -18,7 +18,9 @@ package org.gridspace.server.engine.command;
  *   <li>Entries can be claimed, delayed and dead. An enum field matches by the name of its constant. Templates can
  *       order their matches by a field. A blocked request with a range or an order gets the lowest of the entries
  *       that become available together. Named heaps can be kept and removed.
- *   <li>A claim tells why its entry has last failed. Consumers can ask who else consumes their class.
+ *   <li>A claim tells why its entry has last failed. Consumers can ask who else consumes their class. An entry that
+ *       waits for a retry blocks {@code readIfExists} and {@code takeIfExists}. The renewal of an entry that was
+ *       written with a delay counts from its due time. An abort is accepted however many outcomes are unacknowledged.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.
@@ -40,6 +42,12 @@ public final class FeatureLevel {
 
     /** The first level at which a claim tells why its entry has last failed. */
     public static final int REASONS_IN_CLAIMS = 7;
+
+    /** The first level at which an entry that waits for a retry exists, and renewals count from a due time. */
+    public static final int WAITING_ENTRIES = 7;
+
+    /** The first level at which a session with too many unacknowledged outcomes can still abort a transaction. */
+    public static final int ABORT_WHEN_FULL = 7;
 
     /** The newest level that this release supports. */
     public static final int NEWEST = 7;

@@ -1,6 +1,9 @@
 package org.gridspace.server.engine.entries;
 
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import it.unimi.dsi.fastutil.longs.LongSet;
+import it.unimi.dsi.fastutil.longs.LongSets;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.vocabulary.RequestLimits;
@@ -16,6 +19,7 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
     private final Long2ObjectOpenHashMap<Row> rows = new Long2ObjectOpenHashMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue(this);
     private final ReasonPool reasons = new ReasonPool();
+    private final LongOpenHashSet retrying = new LongOpenHashSet();
     private int delayed;
 
     /**
@@ -76,7 +80,11 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
     }
 
     void put(long id, Row row) {
+        boolean staysRetrying = row.isDelayed() && retrying.contains(id);
         remove(id);
+        if (staysRetrying) {
+            retrying.add(id);
+        }
         if (row.failedAttempts() > 0 || !row.isReady()) {
             rows.put(id, new Row(row.failedAttempts(), reasons.add(row.reason()), row.dueMillis()));
             delayed += row.isDelayed() ? 1 : 0;
@@ -87,9 +95,20 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
     void remove(long id) {
         Row removed = rows.isEmpty() ? null : rows.remove(id);
         if (removed != null) {
+            retrying.remove(id);
             reasons.remove(removed.reason());
             delayed -= removed.isDelayed() ? 1 : 0;
         }
+    }
+
+    /** Records that a delayed entry waits for a retry, until it is due. It has not been postponed. */
+    public void markRetrying(long id) {
+        retrying.add(id);
+    }
+
+    /** Returns the entries that wait for a retry, in no particular order. */
+    public LongSet retrying() {
+        return LongSets.unmodifiable(retrying);
     }
 
     /** Returns an upper estimate of the memory that the rows and their reasons use, in bytes. */

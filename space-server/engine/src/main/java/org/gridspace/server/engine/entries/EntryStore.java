@@ -6,6 +6,7 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongIterable;
 import it.unimi.dsi.fastutil.longs.LongList;
+import it.unimi.dsi.fastutil.longs.LongSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -330,6 +331,7 @@ public final class EntryStore {
         for (ClassVersions.OtherVersion version : pattern.type().otherVersions()) {
             boolean anyThere = visible.countWithin(version.type())
                             + held.countWithin(version.type())
+                            + delayed.countWithin(version.type())
                             + dead.countWithin(version.type())
                     > 0;
             CompiledTemplate translated = anyThere ? pattern.translated(version, hash) : null;
@@ -378,7 +380,7 @@ public final class EntryStore {
         return lock == null || lock.isReadByNoneBut(transaction);
     }
 
-    /** Returns whether a matching entry is unavailable only because of other transactions. */
+    /** Returns whether a matching entry is unavailable only because of other transactions, or until its retry. */
     public boolean isBlocked(CompiledTemplate pattern, boolean takes, @Nullable EntryLockOwner transaction) {
         if (pattern.hasVersions()) {
             return inVersions(pattern).stream().anyMatch(each -> isBlocked(each, takes, transaction));
@@ -387,7 +389,15 @@ public final class EntryStore {
             EntryLock lock = locks.get(id);
             return lock != null && lock.isHeldFrom(transaction);
         };
-        return held.first(pattern, byOthers) >= 0 || takes && visible.first(pattern, ANY) >= 0;
+        return held.first(pattern, byOthers) >= 0 || takes && visible.first(pattern, ANY) >= 0 || isRetrying(pattern);
+    }
+
+    /** Searches the entries that wait for a retry or the delayed ones of the class, whichever are fewer. */
+    private boolean isRetrying(CompiledTemplate pattern) {
+        LongSet retrying = attempts.retrying();
+        return retrying.size() < delayed.countWithin(pattern.type())
+                ? retrying.longStream().anyMatch(id -> matches(pattern, id))
+                : delayed.first(pattern, retrying::contains) >= 0;
     }
 
     /**

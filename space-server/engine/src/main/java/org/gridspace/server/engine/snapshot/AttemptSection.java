@@ -14,12 +14,14 @@ import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
 
-/** Snapshot section for the failed attempts and due times of entries, in ascending order of entry ID. Present since snapshot version 6. */
+/** Snapshot section for the failed attempts and due times of entries, in ascending order of entry ID. Present since snapshot version 6. From version 7, the IDs of the entries that wait for a retry follow. */
 final class AttemptSection implements SnapshotSection {
     private final Long2ObjectOpenHashMap<AttemptTable.Row> rows;
+    private final long[] retrying;
 
     AttemptSection(SpaceState state) {
         rows = state.store().attempts().freeze();
+        retrying = state.store().attempts().retrying().toLongArray();
     }
 
     @Override
@@ -36,6 +38,19 @@ final class AttemptSection implements SnapshotSection {
             StoredValueCodec.time(row.dueMillis(), sink);
             out.endItem();
         }
+        out.begin(Kinds.RETRIES);
+        Arrays.sort(retrying);
+        for (long id : retrying) {
+            out.sink().number(id);
+            out.endItem();
+        }
+    }
+
+    static void readRetry(ByteSource source, RestoreContext to) throws MalformedBytesException {
+        AttemptTable attempts = to.state().store().attempts();
+        long id = source.number();
+        RestoreContext.require(attempts.get(id).isDelayed(), "an entry that waits for a retry has no due time", source);
+        attempts.markRetrying(id);
     }
 
     static void read(ByteSource source, RestoreContext to) throws MalformedBytesException {

@@ -53,7 +53,8 @@ final class RestoreContext {
             Map.entry(SnapshotSection.Kinds.TALLIES, OperationCountSection::read),
             Map.entry(SnapshotSection.Kinds.ACCESS, AccessRulesSection::read),
             Map.entry(SnapshotSection.Kinds.PARTIES, EntrySection::readParty),
-            Map.entry(SnapshotSection.Kinds.ATTEMPTS, AttemptSection::read));
+            Map.entry(SnapshotSection.Kinds.ATTEMPTS, AttemptSection::read),
+            Map.entry(SnapshotSection.Kinds.RETRIES, AttemptSection::readRetry));
 
     RestoreContext(SpaceState state) {
         this.state = state;

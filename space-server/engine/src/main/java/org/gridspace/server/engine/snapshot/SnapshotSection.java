@@ -36,6 +36,7 @@ interface SnapshotSection {
         static final int ACCESS = 17;
         static final int PARTIES = 18;
         static final int ATTEMPTS = 19;
+        static final int RETRIES = 20;
 
         private Kinds() {}
     }

@@ -4,8 +4,10 @@ import static org.gridspace.server.engine.entries.RequestValidator.badLease;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownLease;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownTransaction;
 
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
+import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.session.ApplyContext;
@@ -83,7 +85,10 @@ final class LeaseRequestHandler implements OperationHandlers.Leases<Session, Out
         if (!store.table().contains(id) || isToken(id)) {
             return unknownLease();
         }
-        long expiresAt = SpaceTime.after(context.nowMillis(), leaseMillis);
+        AttemptTable.Row row = store.attempts().get(id);
+        boolean startsLater =
+                row.isDelayed() && row.reason().isEmpty() && context.level() >= FeatureLevel.WAITING_ENTRIES;
+        long expiresAt = SpaceTime.after(startsLater ? row.dueMillis() : context.nowMillis(), leaseMillis);
         store.renew(id, expiresAt);
         return new Outcome.Granted(expiresAt);
     }

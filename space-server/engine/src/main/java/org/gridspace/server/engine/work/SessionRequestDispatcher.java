@@ -2,6 +2,7 @@ package org.gridspace.server.engine.work;
 
 import static org.gridspace.server.engine.entries.RequestValidator.refused;
 
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedLockRequest;
@@ -79,8 +80,9 @@ public final class SessionRequestDispatcher {
         return null;
     }
 
-    private static boolean releasesResources(Operation request) {
+    private boolean releasesResources(Operation request) {
         return request instanceof Request.Withdraw
+                || request instanceof Request.Abort && context.level() >= FeatureLevel.ABORT_WHEN_FULL
                 || request instanceof Request.ReleaseLock
                 || request instanceof ClaimRequest.Release
                 || request instanceof HeapRequest.Sync sync

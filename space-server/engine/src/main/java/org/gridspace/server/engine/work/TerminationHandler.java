@@ -6,6 +6,7 @@ import it.unimi.dsi.fastutil.longs.LongList;
 import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import java.util.List;
 import org.gridspace.insight.Story;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
@@ -189,6 +190,11 @@ public final class TerminationHandler {
         }
         history.released(id, transaction, kind, reason, row);
         store.setAttempts(id, row);
+        if (row.isDelayed()
+                && kind != ClaimRequest.Release.Kind.POSTPONED
+                && context.level() >= FeatureLevel.WAITING_ENTRIES) {
+            store.attempts().markRetrying(id);
+        }
     }
 
     private void onDeadline(Transaction transaction) {
