@@ -208,9 +208,11 @@ sealed interface Allocator {
                     .map(word -> word.replaceFirst("^" + option + "=", ""));
         }
 
+        /** A user's kuberc file can make kubectl ask first. Versions before 1.29 never ask, and refuse the option. */
         @Override
         public String cancel(String name) {
-            return kubectl() + " delete pod " + name + " --ignore-not-found --wait=false";
+            String delete = kubectl() + " delete pod " + name + " --ignore-not-found --wait=false";
+            return delete + " --interactive=false || " + delete;
         }
 
         @Override

@@ -97,4 +97,16 @@ class AllocatorIT {
                 .noneMatch(line -> line.matches("kubectl run .* (-i|--stdin) .*"));
         assertThat(pods.remedy()).contains("pods/exec").doesNotContain("mock");
     }
+
+    /** The first stand-in asks unless it gets the option, and the second is too old to know it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"*--interactive=false*) ;; *) exit 0", "*--interactive*) exit 1"})
+    void kubernetes_withAKubectlThatAsksOrIsOld_deletesThePod(String reaction) throws IOException {
+        Path deleted = folder.resolve("deleted");
+        standIn("kubectl", "[ $1 = delete ] || exit 0; case $* in " + reaction + " ;; esac; touch " + deleted);
+
+        allocate(new Allocator.Kubernetes("temurin", List.of(), 1, 0), Map.of());
+
+        await().untilAsserted(() -> assertThat(deleted).exists());
+    }
 }
