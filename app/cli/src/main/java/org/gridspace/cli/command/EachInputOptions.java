@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.gridspace.console.each.ArgumentSources;
@@ -14,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code gridspace each} that determine the arguments and the standard input of each command. */
 final class EachInputOptions {
-    private static final Pattern POSIX_CLASS = Pattern.compile("\\[:([a-z])([a-z]{4}):]");
+    private static final Pattern POSIX_CLASS = Pattern.compile("\\[:(\\^?)([a-z]+):]");
 
     @Option(
             names = {"-q", "--quote"},
@@ -123,15 +125,25 @@ final class EachInputOptions {
         if (columns == null) {
             return header == null ? null : Pattern.compile("\t");
         }
-        String regex = POSIX_CLASS
-                .matcher(columns)
-                .replaceAll(name -> "\\\\p{" + name.group(1).toUpperCase(Locale.ROOT) + name.group(2) + "}");
+        String regex = POSIX_CLASS.matcher(columns).replaceAll(found -> Matcher.quoteReplacement(javaClass(found)));
         try {
             return Pattern.compile(regex);
         } catch (PatternSyntaxException e) {
             throw UsageErrors.of(
                     "--colsep requires a regular expression, not '" + columns + "': " + e.getDescription());
         }
+    }
+
+    /** Translates one of Perl's POSIX classes, such as {@code [:alpha:]} or its negation {@code [:^alpha:]}. */
+    private static String javaClass(MatchResult posix) {
+        String name = posix.group(2);
+        String members = switch (name) {
+            case "word" -> "\\w";
+            case "ascii" -> "\\p{ASCII}";
+            case "xdigit" -> "\\p{XDigit}";
+            default -> "\\p{" + name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1) + "}";
+        };
+        return "[" + posix.group(1) + members + "]";
     }
 
     private boolean isGrouped() {

@@ -101,6 +101,7 @@ class EachIT {
                 printf 'x,y\\r\\n1.a,2\\r\\n\\r\\n3,4\\r\\n' | each -k -C, --header : --tagstring {y} echo {x.} {z}
                 printf 'n\\tm\\na b\\tc\\n' > t; each --header : 'echo {m} > {n}' :::: t
                 printf 'a  b\\nc d\\ne f\\n' | each -k -N2 -C '[[:space:]]+' echo {4} {1}
+                for c in xdigit word ascii ^alpha; do each -C "x[[:$c:]]" echo {3} {2} {1} ::: 1xg2xf3x-4; done
                 each -k --header : echo {b/} {a} ::: a 1 2 ::: b c/d e
                 each -I @ --tag echo @ {} {1} {.} @. ::: a.b
                 each -kC' ' echo {2} ::: 'a b'; each -C= echo {2} ::: c=d
