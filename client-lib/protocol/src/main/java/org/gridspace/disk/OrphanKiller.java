@@ -16,14 +16,16 @@ public final class OrphanKiller {
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM
             while read -r change mark; do
-                if [ "$change" = + ]; then marks[mark]=$mark; else unset 'marks[mark]'; fi
+                if [ "$change" = + ]; then eval "mark_$mark="; else unset "mark_$mark"; fi
             done
-            found=${marks[*]}
+            marks= killed=
+            for name in $(set | grep -o '^mark_[0-9]*'); do marks=$marks${marks:+|}${name#mark_}; done
+            found=$marks
             while [ -n "$found" ]; do
                 found=
-                for file in $(IFS='|'; grep -lsE "^Max file locks +(${marks[*]}) " /proc/[0-9]*/limits); do
-                    pid=${file//[^0-9]/}
-                    [ -z "${killed[pid]}" ] && kill -KILL "$pid" && killed[pid]=yes found=yes
+                for file in $(grep -lsE "^Max file locks +($marks) " /proc/[0-9]*/limits); do
+                    pid=${file#/proc/}; pid=${pid%/limits}
+                    case "$killed " in *" $pid "*) ;; *) kill -KILL "$pid" && killed="$killed $pid" found=yes ;; esac
                 done
             done
             """;
@@ -37,7 +39,7 @@ public final class OrphanKiller {
     /** Starts to watch the commands that start from now on. */
     public static synchronized void start() throws IOException {
         if (shell == null && Os.isLinux()) {
-            var builder = new ProcessBuilder("bash", "--norc", "-pc", SCRIPT, "gridspace-orphan-killer");
+            var builder = new ProcessBuilder("sh", "-c", SCRIPT, "gridspace-orphan-killer");
             builder.environment().keySet().retainAll(Set.of("PATH"));
             Process process = builder.redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)

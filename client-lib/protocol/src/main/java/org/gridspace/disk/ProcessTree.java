@@ -3,6 +3,7 @@ package org.gridspace.disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,11 @@ public final class ProcessTree implements AutoCloseable {
     private static final long GRACE_MILLIS = 300;
     private static final long LOWEST_MARK = 1L << 60;
 
+    /** Without {@code --norc}, bash reads {@code .bashrc} if this process is the command of an ssh login. */
+    private static final List<String> BASH = List.of("bash", "--norc", "-c");
+
+    private static final List<String> SH = List.of("sh", "-c");
+
     /** The exit codes after SIGINT, SIGQUIT and SIGTERM. A shell's background processes ignore a terminal's SIGINT and SIGQUIT. */
     private static final Set<Integer> INTERRUPTED = Set.of(130, 131, 143);
 
@@ -49,8 +55,23 @@ public final class ProcessTree implements AutoCloseable {
 
     /** Starts bash with a command. Blocks if this process is exiting. */
     public static ProcessTree start(ProcessBuilder builder, String line) throws IOException {
+        return start(builder, BASH, line);
+    }
+
+    /** Like {@link #start}, for a command that any POSIX shell can run. Prefers bash, which passes on all variables. */
+    public static ProcessTree startInAnyShell(ProcessBuilder builder, String line) throws IOException {
+        try {
+            return start(builder, BASH, line);
+        } catch (IOException noBash) {
+            return start(builder, SH, line);
+        }
+    }
+
+    private static ProcessTree start(ProcessBuilder builder, List<String> shell, String line) throws IOException {
         String mark = Long.toString(LOWEST_MARK + (UUID.randomUUID().getLeastSignificantBits() & (LOWEST_MARK - 1)));
-        builder.command("bash", "-c", "ulimit -Sx " + mark + " 2>&- || :; " + line);
+        builder.command(new ArrayList<>(shell))
+                .command()
+                .add("ulimit -Sx " + mark + " 2>&- || ulimit -Sw " + mark + " 2>&- || :; " + line); // -w in dash
         STARTING.readLock().lock();
         try {
             var tree = new ProcessTree(builder.start(), mark);
@@ -62,7 +83,7 @@ public final class ProcessTree implements AutoCloseable {
         }
     }
 
-    /** Returns the process of bash. */
+    /** Returns the process of the shell. */
     public Process shell() {
         return shell;
     }

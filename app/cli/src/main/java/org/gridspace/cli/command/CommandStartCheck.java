@@ -3,7 +3,6 @@ package org.gridspace.cli.command;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import org.gridspace.cli.outcome.CommandFailedException;
@@ -18,6 +17,10 @@ final class CommandStartCheck {
     private static final Pattern INTERPRETER =
             Pattern.compile("(.*/)?(python|node|ruby|perl|php|lua|julia|Rscript|sh|dash)[\\d.]*");
 
+    /** Only bash can leave its built-in commands out of the search. */
+    private static final String FIND_PROGRAM =
+            "if [ -n \"${BASH_VERSION-}\" ]; then test -x \"$(type -P -- \"$1\")\"; else command -v -- \"$1\"; fi";
+
     private CommandStartCheck() {}
 
     private interface Runner {
@@ -25,13 +28,7 @@ final class CommandStartCheck {
     }
 
     private static boolean succeeds(Runner runner, String script, String argument) throws Exception {
-        return runner.run(PipedCommand.of(
-                                List.of("bash", "-c", script, "bash", argument),
-                                0,
-                                Map.of(),
-                                PipedCommand.ExitCodes.NONE))
-                        .get(0)
-                instanceof byte[];
+        return runner.run(PipedCommand.ofScript(script, argument)).get(0) instanceof byte[];
     }
 
     /** Checks a command that runs without a sandbox. */
@@ -41,7 +38,7 @@ final class CommandStartCheck {
 
     private static void requireProgram(List<String> command, Runner runner, String place) throws Exception {
         String program = command.get(0);
-        if (!succeeds(runner, "test -x \"$(type -P -- \"$1\")\"", program)) {
+        if (!succeeds(runner, FIND_PROGRAM, program)) {
             throw UsageErrors.of("there is no executable program '" + program + "'" + place
                     + "; for a line of shell syntax, write -- bash -euo pipefail -c 'LINE'");
         } else if (INTERPRETER.matcher(program).matches()

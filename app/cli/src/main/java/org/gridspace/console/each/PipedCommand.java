@@ -78,11 +78,17 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
     /** Returns a command that takes its words as they are, without any shell syntax. */
     public static PipedCommand of(
             List<String> words, long timeoutMillis, Map<String, String> variables, ExitCodes codes) {
+        String exec = words.get(0).startsWith("-") ? "exec -- " : "exec "; // dash takes -- for the program
         return new PipedCommand(
-                words.stream().map(ShellText::quote).collect(Collectors.joining(" ", "exec -- ", "")),
+                words.stream().map(ShellText::quote).collect(Collectors.joining(" ", exec, "")),
                 timeoutMillis,
                 variables,
                 codes);
+    }
+
+    /** Returns a command that runs a script for bash or any other POSIX shell, with one argument. */
+    public static PipedCommand ofScript(String script, String argument) {
+        return new PipedCommand("set -- " + ShellText.quote(argument) + "; " + script, 0, Map.of(), ExitCodes.NONE);
     }
 
     /** Returns whether a failure has one of the exit codes for a program that cannot be found or executed. */
@@ -100,7 +106,7 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
             builder.environment().put("GRIDSPACE_ATTEMPT", Integer.toString(attempt.number()));
         }
         var errorEnd = new AtomicReference<>(new byte[0]);
-        try (ProcessTree tree = ProcessTree.start(builder, "read -r _; " + line)) {
+        try (ProcessTree tree = ProcessTree.startInAnyShell(builder, "read -r _; " + line)) {
             Process process = tree.shell();
             FutureTask<byte[]> output = start(() -> exchange(input, process));
             FutureTask<Boolean> errors = start(() -> forward(process.getErrorStream(), errorEnd));

@@ -2,6 +2,7 @@ package org.gridspace.cli.system.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedOutputStream;
 import java.io.PrintStream;
@@ -249,7 +250,42 @@ class ConsumeIT {
 
     @Test
     void consume_killed_leavesNoCommand() {
-        Launched consumer = consumeSlowly();
+        assertKillLeavesNoCommand(consumeSlowly());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/bin/dash", "/bin/busybox"})
+    void consume_withoutBash_runsAProgramAndLeavesNoneWhenKilled(Path shell) throws Exception {
+        assumeTrue(Files.isExecutable(shell), "needs " + shell);
+        Files.createSymbolicLink(folder.resolve("sh"), shell);
+        for (String tool : List.of("env", "grep", "sleep")) {
+            Files.createSymbolicLink(folder.resolve(tool), Path.of("/usr/bin", tool));
+        }
+        space.write(new Work(1, "it's me"), TypedSpace.FOREVER);
+
+        Launched consumer = Launched.on(
+                List.of("env", "PATH=" + folder),
+                folder,
+                List.of(),
+                null,
+                "consume",
+                "--tracker=" + tracker.address(),
+                "shop",
+                Work.class.getName(),
+                "--",
+                "sh",
+                "-c",
+                "grep \"it's me\" > entry; sleep 1000 & : > started; wait");
+        all.add(consumer);
+
+        await().atMost(LONG)
+                .until(() -> Files.exists(folder.resolve("started"))
+                        || !consumer.process().isAlive());
+        assertThat(folder.resolve("entry")).as("%s", consumer.err()).isNotEmptyFile();
+        assertKillLeavesNoCommand(consumer);
+    }
+
+    private static void assertKillLeavesNoCommand(Launched consumer) {
         List<ProcessHandle> commands = consumer.descendants();
 
         consumer.kill();
