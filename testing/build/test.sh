@@ -86,6 +86,7 @@ install_packages() {
     need parallel parallel # to compare gridspace each with
     need /usr/bin/python3 python3
     need jq jq
+    need /usr/lib/cargo/bin/coreutils/env rust-coreutils # the env of Ubuntu 26.04
     need make make
     need ffmpeg ffmpeg
     [ -z "$wants_signing" ] || need gpg-agent gnupg

@@ -11,7 +11,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each running command of a job the lowest number that no other has on this machine. Thread-safe.
+ * Gives each running command of a job the lowest number that no other has on this machine, or in its Slurm allocation, which has
+ * GPUs of its own. Thread-safe.
  *
  * <p>On a grid, the commands run in several processes, which may share no folder. A number is therefore a lock on one byte of
  * a device that every sandbox has. Nothing is written to it, and the kernel frees the numbers of a process that dies. The
@@ -26,6 +27,7 @@ final class JobSlots {
 
     private final Map<Integer, @Nullable FileLock> taken = new HashMap<>();
     private @Nullable FileChannel device;
+    private String allocation = "";
 
     /** @param job the job, or null if all its commands run in this process */
     synchronized int take(@Nullable UUID job) {
@@ -45,10 +47,12 @@ final class JobSlots {
 
     private @Nullable FileLock tryLock(UUID job, int slot) throws IOException {
         if (device == null) {
+            allocation = new ProcessBuilder().environment().getOrDefault("SLURM_JOB_ID", "");
             device = FileChannel.open(Path.of("/dev/random"), StandardOpenOption.WRITE);
         }
-        long first = (job.getLeastSignificantBits() >>> (SLOT_BITS + 2)) << SLOT_BITS;
-        return device.tryLock(first + slot, 1, false);
+        long range =
+                (job.getLeastSignificantBits() >>> (SLOT_BITS + 2)) ^ Integer.toUnsignedLong(allocation.hashCode());
+        return device.tryLock((range << SLOT_BITS) + slot, 1, false);
     }
 
     synchronized void release(int slot) throws IOException {

@@ -1,6 +1,7 @@
 package org.gridspace.cli.system.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,6 +98,50 @@ class EnvironmentIT {
 
         assertThat(received).containsAllEntriesOf(variables()).containsKey("BASH_FUNC_build%%");
         assertThat(received.keySet()).noneMatch(name -> name.startsWith("GRIDSPACE_CARRIED"));
+    }
+
+    /** Debian 12 has a version without {@code -S}, with which the launcher must start but cannot pass on functions. */
+    @Test
+    void each_withTheEnvOfUutilsAndAFunction_starts() throws Exception {
+        Path env = Path.of("/usr/lib/cargo/bin/coreutils/env");
+        assumeTrue(Files.isExecutable(env), "needs the package rust-coreutils");
+        Files.createSymbolicLink(folder.resolve("env"), env);
+
+        assertThat(run("""
+        greet() { echo hello; }; export -f greet; PATH=$PWD:$PATH
+        env --help | grep -q split-string || { echo hello; "$0" each : ::: a; echo $?; exit; }
+        "$0" each greet ::: a; echo $?
+        """)).isEqualTo("hello\n0\n");
+    }
+
+    /** Imitates the versions of uutils that have {@code -S}, up to 0.9. */
+    @Test
+    void each_withAnEnvThatSplitsOnlyAnAttachedString_passesOnFunctions() throws Exception {
+        assertThat(run("""
+        printf '#!/bin/bash\\n[ "$1" != -S ] || { shift; set -- -- "$@"; }\\nexec %s "$@"\\n' "$(command -v env)" > env
+        chmod +x env; greet() { echo "hello $1"; }; export -f greet
+        PATH=$PWD:$PATH "$0" each greet ::: you
+        """)).isEqualTo("hello you\n");
+    }
+
+    @Test
+    void each_asTheCommandOfSsh_readsNoBashrc() throws Exception {
+        Files.writeString(folder.resolve(".bashrc"), "export WHO=bashrc\n");
+
+        assertThat(run("""
+        WHO=caller HOME=$PWD SSH_CLIENT='127.0.0.1 1 22' exec env SHLVL=0 "$0" each printenv ::: WHO
+        """)).isEqualTo("caller\n");
+    }
+
+    @Test
+    void each_inTwoSlurmAllocationsOfOneMachine_countsTheSlotsOfEach() throws Exception {
+        Files.writeString(folder.resolve("allocate"), "SLURM_JOB_ID=$$ CUDA_VISIBLE_DEVICES=2,3 exec sh\n");
+
+        assertThat(run("""
+        mkdir on; ln -s /bin/true squeue
+        PATH=$PWD:$PATH "$0" each --launch-with "env HOME=$PWD sh $PWD/allocate" --java "$(command -v java)" --workers 2 --slots 1 \\
+          "cd $PWD/on;"' touch {}; until [ -e a -a -e b ]; do sleep 0.05; done; cut -d, -f{%} <<< $CUDA_VISIBLE_DEVICES' ::: a b
+        """)).isEqualTo("2\n2\n");
     }
 
     @Test
