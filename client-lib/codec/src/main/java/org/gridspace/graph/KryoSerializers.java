@@ -3,11 +3,19 @@ package org.gridspace.graph;
 import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,19 +107,28 @@ public final class KryoSerializers implements ObjectGraph.Replacer {
 
     /** Serialized in place of an object that has a Kryo serializer. */
     static final class KryoForm extends StandIn {
+        private static final List<Class<?>> OPTIONAL = List.of(
+                UUID.class,
+                URI.class,
+                Pattern.class,
+                AtomicBoolean.class,
+                AtomicInteger.class,
+                AtomicLong.class,
+                AtomicReference.class);
+
         private final Class<?> type;
         private final Class<?>[] pairs;
         private final byte[] bytes;
 
         KryoForm(Object object, Class<?>[] pairs) throws IOException {
             this.type = object.getClass();
-            this.pairs = pairs;
             try {
-                Class<?> output = ofKryo("io.Output");
+                Class<?> output = ofKryo(pairs, "io.Output");
                 Object out = output.getConstructor(int.class, int.class).newInstance(INITIAL_BYTES, -1);
-                Object kryo = newKryo();
+                Object kryo = newKryo(withOptional(pairs, null));
                 kryo.getClass().getMethod("writeObject", output, Object.class).invoke(kryo, out, object);
                 this.bytes = (byte[]) output.getMethod("toBytes").invoke(out);
+                this.pairs = withOptional(pairs, kryo);
             } catch (ReflectiveOperationException e) {
                 throw failure("write", e);
             }
@@ -120,9 +137,9 @@ public final class KryoSerializers implements ObjectGraph.Replacer {
         @Override
         Object original() throws IOException {
             try {
-                Class<?> input = ofKryo("io.Input");
+                Class<?> input = ofKryo(pairs, "io.Input");
                 Object in = input.getConstructor(byte[].class).newInstance((Object) bytes);
-                Object kryo = newKryo();
+                Object kryo = newKryo(pairs);
                 return kryo.getClass()
                         .getMethod("readObject", input, Class.class)
                         .invoke(kryo, in, type);
@@ -137,12 +154,37 @@ public final class KryoSerializers implements ObjectGraph.Replacer {
             throw RefusedClassException.ofKryo(type);
         }
 
-        private Class<?> ofKryo(String name) throws ClassNotFoundException {
+        /**
+         * Adds Kryo's own serializers for the JDK classes whose fields it would otherwise try to open.
+         *
+         * @param writer a Kryo that has written an object, to add only those that it has used; null to add all
+         */
+        private static Class<?>[] withOptional(Class<?>[] pairs, @Nullable Object writer)
+                throws ReflectiveOperationException {
+            Object resolver = writer == null
+                    ? null
+                    : writer.getClass().getMethod("getClassResolver").invoke(writer);
+            Method registration = ofKryo(pairs, "ClassResolver").getMethod("getRegistration", Class.class);
+            List<Class<?>> all = new ArrayList<>(List.of(pairs));
+            for (Class<?> each : OPTIONAL) {
+                if (resolver == null || registration.invoke(resolver, each) != null) {
+                    String name = "serializers.DefaultSerializers$" + each.getSimpleName() + "Serializer";
+                    try {
+                        all.addAll(List.of(each, ofKryo(pairs, name)));
+                    } catch (ClassNotFoundException olderKryo) {
+                        continue;
+                    }
+                }
+            }
+            return all.size() == pairs.length ? pairs : all.toArray(new Class<?>[0]);
+        }
+
+        private static Class<?> ofKryo(Class<?>[] pairs, String name) throws ClassNotFoundException {
             return Class.forName(String.valueOf(packageOf(pairs[1])).concat(name), true, pairs[1].getClassLoader());
         }
 
-        private Object newKryo() throws ReflectiveOperationException {
-            Class<?> kind = ofKryo("Kryo");
+        private static Object newKryo(Class<?>[] pairs) throws ReflectiveOperationException {
+            Class<?> kind = ofKryo(pairs, "Kryo");
             Object kryo = kind.getConstructor().newInstance();
             kind.getMethod("setRegistrationRequired", boolean.class).invoke(kryo, false);
             kind.getMethod("setReferences", boolean.class).invoke(kryo, true);
@@ -150,7 +192,7 @@ public final class KryoSerializers implements ObjectGraph.Replacer {
             for (int i = 0; i < pairs.length; i += 2) {
                 var constructor = pairs[i + 1].getDeclaredConstructor();
                 constructor.setAccessible(true);
-                kind.getMethod("addDefaultSerializer", Class.class, ofKryo("Serializer"))
+                kind.getMethod("addDefaultSerializer", Class.class, ofKryo(pairs, "Serializer"))
                         .invoke(kryo, pairs[i], constructor.newInstance());
             }
             return kryo;

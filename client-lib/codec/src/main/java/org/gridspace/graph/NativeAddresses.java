@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * a native method. Stateless.
  */
 final class NativeAddresses {
-    static final String OR_KRYO = ", or register a serializer with the job option kryoSerializer";
+    static final String OR_KRYO =
+            ", or register a serializer with the job option kryoSerializer (not for results on Grid.inProcess)";
     static final String ADVICE =
             "create it where it is used, and send its contents as an array or a ByteBuffer" + OR_KRYO;
 

@@ -7,7 +7,15 @@ import com.esotericsoftware.kryo.Kryo;
 import com.esotericsoftware.kryo.Serializer;
 import com.esotericsoftware.kryo.io.Input;
 import com.esotericsoftware.kryo.io.Output;
+import java.net.URI;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.Deflater;
 import org.gridspace.grid.Grid;
@@ -66,6 +74,52 @@ class KryoSerializersIT {
                     .extracting(each -> each.level)
                     .containsExactly(9, 8, 7, 6, 5, 4, 3, 2, 1, 0);
             assertThatThrownBy(() -> plain.submit(() -> packer.packedSize())).hasMessageContaining("kryoSerializer");
+        }
+    }
+
+    private record Box(List<Object> values) {}
+
+    private static final class BoxSerializer extends Serializer<Box> {
+        @Override
+        public void write(Kryo kryo, Output output, Box box) {
+            kryo.writeClassAndObject(output, box.values().toArray());
+        }
+
+        @Override
+        public Box read(Kryo kryo, Input input, Class<? extends Box> type) {
+            return new Box(List.of((Object[]) kryo.readClassAndObject(input)));
+        }
+    }
+
+    @Test
+    void kryoSerializer_thatLeavesValuesOfTheJdkToKryo_copiesThem() throws Exception {
+        var box = new Box(List.of(
+                new UUID(1, 2),
+                URI.create("urn:a"),
+                Pattern.compile("a+"),
+                new AtomicBoolean(true),
+                new AtomicInteger(3),
+                new AtomicLong(4),
+                new AtomicReference<>("five")));
+        JobOptions options = JobOptions.builder()
+                .kryoSerializer(Box.class, BoxSerializer.class)
+                .failOnWarnings()
+                .build();
+        try (Grid grid = Grid.local(1);
+                GridExecutor pool = grid.executor("kryo", options)) {
+            assertThat(pool.submit(() -> new Box(box.values())).get()).hasToString(box.toString());
+        }
+    }
+
+    @Test
+    void kryoSerializer_forAResultInProcess_namesTheLimit() {
+        JobOptions options = JobOptions.builder()
+                .kryoSerializer(Packer.class, PackerSerializer.class)
+                .build();
+        try (Grid grid = Grid.inProcess();
+                GridExecutor pool = grid.executor("kryo", options)) {
+            assertThatThrownBy(() -> pool.submit(() -> new Packer(1)).get())
+                    .hasMessageContaining("not for results on Grid.inProcess");
         }
     }
 
