@@ -92,6 +92,25 @@
             </configuration>
           </execution>
           <execution>
+            <!-- For tests: the Netty that Spring Boot 3 sets for a whole application. -->
+            <id>older-netty</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId><version>${older-netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec</artifactId><version>${older-netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId><version>${older-netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-common</artifactId><version>${older-netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${older-netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId><version>${older-netty.version}</version></artifactItem>
+                <artifactItem><groupId>io.netty</groupId><artifactId>netty-transport</artifactId><version>${older-netty.version}</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/netty-4.1</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+          <execution>
             <id>tools</id>
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>

@@ -2,8 +2,7 @@ package org.gridspace.tracker;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -24,8 +23,8 @@ import org.gridspace.common.DaemonThreads;
 final class TrackerThreads implements AutoCloseable {
     private static final String NAME = "gridspace-tracker-port";
 
-    private final EventLoopGroup group =
-            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(NAME, true), NioIoHandler.newFactory());
+    @SuppressWarnings("deprecation") // Netty 4.1, which Spring Boot 3 applications use, has no replacement
+    private final EventLoopGroup group = new NioEventLoopGroup(1, new DefaultThreadFactory(NAME, true));
 
     /** Reads and writes all connections, and runs the topics. */
     final EventLoop loop = group.next();

@@ -6,11 +6,10 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpMessage;
@@ -56,14 +55,14 @@ final class HttpListener implements AutoCloseable {
      * @param identity provides the credentials for TLS; if it is private, other Unix users cannot connect
      * @throws BindException if the port is in use; the message names it
      */
+    @SuppressWarnings("deprecation") // Netty 4.1, which Spring Boot 3 applications use, has no replacement
     HttpListener(String threadName, String host, int port, Identity identity) throws IOException {
         MemberCredentials keys = identity.credentials();
         isPrivate = identity.isPrivate();
         InetAddress address = InetAddress.getByName(host);
         requiresTls = keys != null && !address.isLoopbackAddress();
         limiter = new HttpConnectionLimiter(keys, requiresTls);
-        group = new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory(threadName, true), NioIoHandler.newFactory());
+        group = new NioEventLoopGroup(1, new DefaultThreadFactory(threadName, true));
         connections = new DefaultChannelGroup(group.next());
         ChannelFuture bound = new ServerBootstrap()
                 .group(group)

@@ -254,6 +254,38 @@ class LocalConsoleIT {
         }
     }
 
+    /** Returns the shipped class path with the Netty that Spring Boot 3 sets for a whole application. */
+    private static String withOlderNetty() throws IOException {
+        try (Stream<Path> shipped = Files.list(Launched.DIST.resolve("lib"));
+                Stream<Path> older = Files.list(Launched.DIST.resolveSibling("netty-4.1"))) {
+            return Stream.concat(
+                            shipped.filter(jar -> jar.getFileName().toString().matches("(?!netty-).*jar")), older)
+                    .map(Path::toString)
+                    .collect(Collectors.joining(File.pathSeparator));
+        }
+    }
+
+    @Test
+    void inProcess_withNetty41_servesItsConsole() throws Exception {
+        String program = folder.resolve("Watched.java").toString();
+        try (Launched run = Launched.gridspaceOn(
+                withOlderNetty(), List.of("-Dgridspace.console=0", STAY), "run", program, "threads", "endless")) {
+            ConsoleClient console = ConsoleClient.printedBy(run);
+            pressEnter(run);
+
+            assertShowsAndCancels(console.logIn(), run);
+        }
+    }
+
+    @Test
+    void tracker_withNetty41_starts() throws Exception {
+        try (Launched tracker = Launched.gridspaceOn(withOlderNetty(), List.of(), "tracker", "--port=0", "--http=0")) {
+            tracker.awaitReady();
+
+            assertThat(tracker.process().isAlive()).isTrue();
+        }
+    }
+
     @Test
     void inProcess_onATerminal_staysWithoutBeingAsked() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "script is not installed");
