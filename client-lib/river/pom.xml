@@ -22,6 +22,8 @@
     <dependency><groupId>org.apache.river</groupId><artifactId>mahalo</artifactId><version>${mahalo.version}</version></dependency>
     <dependency><groupId>org.apache.river</groupId><artifactId>mahalo-dl</artifactId><version>${mahalo.version}</version></dependency>
     <dependency><groupId>org.apache.river</groupId><artifactId>outrigger-dl</artifactId><version>${river.version}</version></dependency>
+    <!-- Only for the package org.gridspace.river.junit. Applications provide JUnit themselves. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
   </dependencies>
 

@@ -1,7 +1,7 @@
 package org.gridspace.junit;
 
+import org.gridspace.river.junit.BeforeAllBridge;
 import org.gridspace.weaving.AgentAttacher;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
@@ -12,7 +12,11 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  *
  * <p>The extension requires a JDK. Without one, use the JVM option {@code -javaagent:gridspace-client.jar} instead.
  */
-public final class GridLambdas implements BeforeAllCallback {
+public final class GridLambdas implements BeforeAllBridge {
+    static {
+        JUnitModules.read();
+    }
+
     /** Creates the extension. Called by JUnit. */
     public GridLambdas() {}
 

@@ -4,14 +4,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.gridspace.river.junit.TestTemplateBridge;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
-import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Plans the runs of a {@link GridTest}. Their seeds are 1, 2, 3 and so on, so a test never fails by chance. Stateless. */
-final class GridTestExtension implements TestTemplateInvocationContextProvider {
+final class GridTestExtension implements TestTemplateBridge {
+    static {
+        JUnitModules.read();
+    }
+
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
         return AnnotationSupport.isAnnotated(context.getTestMethod(), GridTest.class);

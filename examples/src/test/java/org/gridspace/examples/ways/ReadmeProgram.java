@@ -96,13 +96,23 @@ final class ReadmeProgram {
 
     /** Compiles the program as the module {@code app}, in a named package as modules require. */
     Path module() throws IOException {
+        return module("module app { requires gridspace.client; }");
+    }
+
+    /** Compiles the program as a module with the given declaration. */
+    Path module(String declaration) throws IOException {
         Path sources = Files.createTempDirectory(folder, "sources");
         return compile(
                 List.of(
-                        Files.writeString(
-                                sources.resolve("module-info.java"), "module app { requires gridspace.client; }"),
+                        Files.writeString(sources.resolve("module-info.java"), declaration),
                         Files.writeString(sources.resolve("Squares.java"), "package app;\n" + source)),
                 "--module-path");
+    }
+
+    /** Returns a variant of the program that is compiled with further libraries. */
+    ReadmeProgram withJars(List<Path> further) {
+        return new ReadmeProgram(
+                folder, source, Stream.concat(jars.stream(), further.stream()).toList());
     }
 
     private Path compile(List<Path> files, String pathOption) throws IOException {

@@ -2,12 +2,14 @@ package org.gridspace.examples.ways;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.gridspace.grid.Grid;
 import org.gridspace.local.EmbeddedGrid;
@@ -16,6 +18,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.loader.LaunchedURLClassLoader;
 import org.springframework.boot.loader.net.protocol.Handlers;
 
@@ -26,6 +30,16 @@ import org.springframework.boot.loader.net.protocol.Handlers;
  */
 class WaysToStartIT {
     private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
+
+    /** A class of each jar of JUnit. */
+    private static final List<String> JUNIT_CLASSES = List.of(
+            "org.junit.jupiter.api.Test",
+            "org.junit.jupiter.engine.JupiterTestEngine",
+            "org.junit.platform.commons.JUnitException",
+            "org.junit.platform.engine.TestEngine",
+            "org.junit.platform.launcher.Launcher",
+            "org.opentest4j.TestAbortedException",
+            "org.apiguardian.api.API");
 
     @TempDir
     static Path folder;
@@ -134,6 +148,69 @@ class WaysToStartIT {
         assertThat(java("--add-modules", "ALL-MODULE-PATH", "-p", classPath(module), "-m", "app/app.Squares", address)
                         .lines())
                 .containsExactly("Square[side=Side[length=3], area=9]", "Square[side=Side[length=3], area=9]");
+    }
+
+    /** Surefire leaves JUnit on the class path, unless the tests have a module declaration of their own. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the program prints its results
+    void modulePath_junitExtensions_workWhereverJUnitIs(boolean isJUnitAModule) throws Exception {
+        List<Path> junit = new ArrayList<>();
+        for (String name : JUNIT_CLASSES) {
+            junit.add(Path.of(Class.forName(name)
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI()));
+        }
+        Path module = program.withJars(junit)
+                .withSource("""
+                        import org.gridspace.junit.*;
+                        import org.junit.platform.engine.discovery.DiscoverySelectors;
+                        import org.junit.platform.launcher.core.*;
+                        import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
+                        public class Squares {
+                            static class WithGrid {
+                                @GridTest
+                                void task(org.gridspace.grid.Grid grid) throws Exception {
+                                    System.out.println(grid.executor("module").submit(() -> 7 * 7).get());
+                                }
+                            }
+
+                            @org.junit.jupiter.api.extension.ExtendWith(GridLambdas.class)
+                            static class Woven {
+                                @org.junit.jupiter.api.Test
+                                void lambda() {
+                                    Runnable plain = () -> {};
+                                    System.out.println(plain instanceof java.io.Serializable);
+                                }
+                            }
+
+                            public static void main(String[] args) {
+                                var results = new SummaryGeneratingListener();
+                                var tests = DiscoverySelectors.selectClass("app.Squares$" + args[0]);
+                                LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request().selectors(tests).build(), results);
+                                results.getSummary().getFailures().forEach(failure -> failure.getException().printStackTrace());
+                            }
+                        }
+                        """)
+                .module("open module app { requires gridspace.client; requires static org.junit.jupiter.api;"
+                        + " requires static org.junit.platform.launcher; }");
+        String jars = ReadmeProgram.classPath(junit);
+        List<String> options = new ArrayList<>(List.of("--add-modules=ALL-MODULE-PATH,ALL-DEFAULT"));
+        options.addAll(
+                isJUnitAModule
+                        ? List.of("-p", classPath(module) + File.pathSeparator + jars)
+                        : List.of("-p", classPath(module), "-cp", jars, "--add-reads=app=ALL-UNNAMED"));
+        options.addAll(
+                List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+EnableDynamicAgentLoading", "-m", "app/app.Squares"));
+
+        for (var test : Map.of("WithGrid", "49", "Woven", "true").entrySet()) {
+            assertThat(java(Stream.concat(options.stream(), Stream.of(test.getKey()))
+                            .toArray(String[]::new)))
+                    .isEqualTo(test.getValue());
+        }
     }
 
     @Test
