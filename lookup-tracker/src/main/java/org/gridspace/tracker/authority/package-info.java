@@ -1,7 +1,7 @@
 /**
  * Implements the certificate authority (CA) of a grid, which issues certificates and join tokens and keeps a record of
  * each member. It runs in command-line processes on the CA's machine and on the threads of that machine's tracker.
- * Imports {@code keys} and Elytron, which programs that embed a tracker do not have.
+ * Imports {@code keys} and Elytron.
  */
 @NullMarked
 package org.gridspace.tracker.authority;

@@ -10,7 +10,7 @@ import org.gridspace.benchmarks.peer.PeerName;
 final class BatchRow implements BenchmarkRow {
     private static final String WORK = "batches of 100, 1 thread";
     private static final long SIZE = 100;
-    private static final String KRYO = "com.esotericsoftware:kryo:5.6.2"; // as in the root pom.xml
+    private static final String KRYO = "com.esotericsoftware:kryo:5.7.1"; // as in the root pom.xml
 
     @Override
     public String name() {
