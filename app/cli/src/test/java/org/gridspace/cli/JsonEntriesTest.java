@@ -16,6 +16,11 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.Year;
+import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +29,7 @@ import java.util.Date;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Locale;
@@ -45,8 +51,11 @@ import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
@@ -295,7 +304,7 @@ class JsonEntriesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
     void write_linesAsPeopleSaveThem_giveTheSameEntries(String encoding) throws Exception {
         String first = "{\"id\":9007199254740993,\"note\":\"é😀\"}";
         String second = "{ \"class\": \"" + ORDER + "\",\r\n \"fields\": {\"id\": 2.0} }";
@@ -345,10 +354,117 @@ class JsonEntriesTest {
             {"class":"org.gridspace.job.X","fields":{}}         | not an application's
             {"class":"New","fields":{},"state":"DONE"}          | no member 'state'
             {"class":"New\\t","fields":{}}                      | control character
+            {"class":"N","fields":{"a":1234567.89},"types":{"a":"float"}}     | use the type double
+            {"class":"N","fields":{"a":{"class":17}},"types":{"a":"Hit"}}     | member "class"
+            {"class":"N","fields":{"a":[1,1]},"types":{"a":"set","a[]":"int"}} | element twice
             {"class":"Empty","fields":{}},                      | including 1 from this line
             """)
     void write_badDescriptionOfAClass_isRefused(String bad, String message) {
         assertThat(load(bad, "shop").err()).contains("line 1: ", message);
+    }
+
+    @Test
+    void copy_ofRareValues_keepsEveryByte() throws Exception {
+        space.writeAll(
+                Stream.of(
+                                Set.of(1, 1L),
+                                Set.of("a", 'a'),
+                                new LinkedHashSet<>(List.of(List.of(1), List.of(1L), Set.of(1))),
+                                List.of(YearMonth.of(12345, 1), YearMonth.of(-5, 1), Year.of(12345), Year.of(5)),
+                                List.of(
+                                        LocalTime.NOON,
+                                        LocalDateTime.MAX,
+                                        ZonedDateTime.parse("2026-05-01T10:15Z[UTC]")),
+                                Map.of("caf\udce9.txt", "\udce9\u202e😀"))
+                        .map(value -> new Box(0, value))
+                        .toList(),
+                TypedSpace.FOREVER);
+
+        copy();
+
+        assertThat(takeAll("copy").stream().map(PackedEntry::fields))
+                .hasSize(6)
+                .containsExactlyElementsOf(
+                        takeAll("shop").stream().map(PackedEntry::fields).toList());
+    }
+
+    private Ran loadBoxes(String type, String... values) {
+        String line = "{\"class\":\"%s\",\"fields\":{\"number\":0,\"value\":%s},\"types\":{\"value\":\"%s\"}}\n";
+        return load(
+                Stream.of(values).map(value -> line.formatted(BOX, value, type)).collect(Collectors.joining()), "shop");
+    }
+
+    @Test
+    void write_numberOfThousandsOfDigits_isExact() {
+        BigInteger number = BigInteger.TWO.pow(10_000);
+
+        loadBoxes("bigint", number.toString());
+
+        assertThat(space.contents(Query.of(Box.class))).containsExactly(new Box(0, number));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            float     | 0.10000000149011612              | 1234567.89                       | double
+            double    | 0.10000000000000001              | 1234567890123456789              | long
+            timestamp | "2026-05-01T10:15:00.123000Z"    | "2026-05-01T10:15:00.123456Z"    | instant
+            """)
+    void write_moreDigitsThanTheTypeKeeps_warnsOnce(String type, String exact, String rounded, String advice) {
+        assertThat(loadBoxes(type, exact).err()).isEmpty();
+
+        Ran ran = loadBoxes(type, rounded, rounded);
+
+        assertThat(ran.out()).contains("2 entries were written");
+        assertThat(ran.err()).hasLineCount(1).contains("field 'value'", advice);
+    }
+
+    @Test
+    void readAll_timeOnAFullMinute_printsItsSeconds() {
+        space.write(new Box(0, OffsetDateTime.parse("2026-05-01T10:15+02:00")), TypedSpace.FOREVER);
+
+        assertThat(run("read", "shop", BOX, "--all").out()).contains("2026-05-01T10:15:00+02:00");
+    }
+
+    @Test
+    void read_controlCharactersInNamesAndValues_printsNoneOfThem() throws Exception {
+        var type = new EntryType(List.of(
+                new EntryType.Level("Red\033[31m", List.of(new EntryType.Field("name\033[1m", "java.lang.String")))));
+        byte[] fields = PackedFields.pack(new byte[][] {FieldValueTextConverter.parse("string", "\u009b\u202e")});
+        spaces.get("shop")
+                .client()
+                .writePacked(new PackedEntry(type, fields), Long.MAX_VALUE)
+                .get();
+
+        for (String option : List.of("--timeout=0", "--json", "--all")) {
+            assertThat(run("read", "shop", "java.lang.Object", option).out())
+                    .contains("Red", "\\u009B\\u202E")
+                    .doesNotContain("\033");
+        }
+        assertThat(run("write", "shop", "Blue", "a\033=int:1").err()).contains("control character");
+    }
+
+    @Test
+    void write_lineThatExhaustsTheHeap_isNamedAndTheEntriesBeforeItAreWritten() {
+        var in = new ByteArrayInputStream("{\"id\":1}\n{\"id\":2,".getBytes(StandardCharsets.UTF_8)) {
+            @Override
+            public synchronized int available() {
+                return 1;
+            }
+
+            @Override
+            public synchronized int read(byte[] bytes, int offset, int length) {
+                if (pos == count) {
+                    throw new OutOfMemoryError("Java heap space");
+                }
+                return super.read(bytes, offset, length);
+            }
+        };
+
+        Ran ran = load(in, "shop", ORDER);
+
+        assertThat(ran.exitCode()).isEqualTo(7);
+        assertThat(ran.err()).contains("line 2: ", "-Xmx", "1 entry was written");
+        assertThat(space.contents(ORDERS)).hasSize(1);
     }
 
     @Test

@@ -3,13 +3,19 @@ package org.gridspace.codec;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.gridspace.entry.EnumValues;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +24,14 @@ import org.jspecify.annotations.Nullable;
 final class JsonValueReader {
     private static final int MAX_TABLE_CHARS = 16 << 20;
     private static final String MIXED_KEYS = "in JSON, all keys of a map must have the same type";
+
+    /** A time without seconds, which RFC 3339 does not allow. */
+    private static final Pattern FULL_MINUTE = Pattern.compile("(^|T)\\d\\d:\\d\\d(?!:)");
+
+    /** Unlike {@code toString}, these formats give every year the sign and the digits that ISO 8601 requires. */
+    private static final DateTimeFormatter YEAR = DateTimeFormatter.ofPattern("uuuu", Locale.ROOT);
+
+    private static final DateTimeFormatter YEAR_MONTH = DateTimeFormatter.ofPattern("uuuu-MM", Locale.ROOT);
 
     private final JsonValues tables;
     private final ValueReader in;
@@ -115,6 +129,10 @@ final class JsonValueReader {
             return IntStream.range(0, Array.getLength(value))
                     .mapToObj(i -> simple(Array.get(value, i)))
                     .toList();
+        } else if (value instanceof Year || value instanceof YearMonth) {
+            return (value instanceof Year ? YEAR : YEAR_MONTH).format((Temporal) value);
+        } else if (value instanceof Temporal) {
+            return FULL_MINUTE.matcher(value.toString()).replaceFirst("$0:00");
         }
         return (value instanceof Date date ? date.toInstant() : value).toString();
     }

@@ -3,13 +3,18 @@ package org.gridspace.codec;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.time.Year;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Date;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.gridspace.codec.JsonValues.Numeral;
 import org.gridspace.entry.EntryType;
@@ -27,6 +32,11 @@ final class JsonValueWriter {
 
     private final JsonValues tables;
     private final ValueWriter out;
+    private final Consumer<JsonValues.Rounding> roundings;
+
+    /** The types of the values that have been written. They tell the elements of a set apart, such as 1 and 1L. */
+    private final List<String> writtenTypes = new ArrayList<>();
+
     private Map<String, Named> names = new HashMap<>();
 
     /** A class name in the current scope and, once an instance has been written, the names of its fields. */
@@ -41,9 +51,10 @@ final class JsonValueWriter {
         }
     }
 
-    JsonValueWriter(JsonValues tables, ValueWriter out) {
+    JsonValueWriter(JsonValues tables, ValueWriter out, Consumer<JsonValues.Rounding> roundings) {
         this.tables = tables;
         this.out = out;
+        this.roundings = roundings;
     }
 
     /** @param declared the binary name of a type that the value must fit */
@@ -103,8 +114,9 @@ final class JsonValueWriter {
                 || (inner == null ? outer == null : outer != null && outer.isAssignableFrom(inner));
     }
 
-    private static Object simple(@Nullable Object plain, TextParsers.TextType type, ValuePath path) {
+    private Object simple(@Nullable Object plain, TextParsers.TextType type, ValuePath path) {
         boolean isNumeric = Number.class.isAssignableFrom(type.type());
+        writtenTypes.add(type.type().getName());
         String text;
         if (plain instanceof String string
                 && (!isNumeric || NUMBER.matcher(string).matches())) {
@@ -112,20 +124,34 @@ final class JsonValueWriter {
         } else if (plain instanceof Boolean && type.name().endsWith("boolean")) {
             text = plain.toString();
         } else if (plain instanceof Numeral number && (isNumeric || type.type() == Year.class)) {
-            boolean hasFraction =
-                    type.type() == Double.class || type.type() == Float.class || type.type() == BigDecimal.class;
-            text = hasFraction ? number.text() : withoutFraction(number.text());
+            text = number.text();
         } else {
             throw mismatch(plain, type.name(), path);
         }
-        if (isNumeric && text.length() > JsonValues.MAX_DIGITS) {
+        if ((isNumeric || plain instanceof Numeral) && text.length() > JsonValues.MAX_DIGITS) {
             throw path.refusal("a number can have at most " + JsonValues.MAX_DIGITS + " digits");
         }
+        boolean hasFraction =
+                type.type() == Double.class || type.type() == Float.class || type.type() == BigDecimal.class;
         try {
-            return type.parse(text);
+            return parse(plain instanceof Numeral && !hasFraction ? withoutFraction(text) : text, type, path);
         } catch (IllegalArgumentException e) {
             throw path.refusal(String.valueOf(e.getMessage()).replace(text, shortened(text)));
         }
+    }
+
+    /** Other languages compute with more digits than a field may keep, so such a value is rounded and reported. */
+    private Object parse(String text, TextParsers.TextType type, ValuePath path) {
+        String kept = type.type() == Date.class ? TimeParser.withoutMicroseconds(text) : text;
+        Object value = type.parse(kept);
+        if (!kept.equals(text)) {
+            roundings.accept(new JsonValues.Rounding(path.general(), type.name(), "instant"));
+        } else if ((value instanceof Float || value instanceof Double)
+                && NumberParser.isRounded(text, (Number) value)) {
+            String exactTypes = value instanceof Float ? "double" : "long or decimal";
+            roundings.accept(new JsonValues.Rounding(path.general(), type.name(), exactTypes));
+        }
+        return value;
     }
 
     /** Some languages write 3 as 3.0. A large number in such a form has probably been rounded. */
@@ -182,6 +208,7 @@ final class JsonValueWriter {
     private void applicationValue(Object plain, String type, @Nullable String form, ValuePath path) {
         Class<?> known = ofJdk(type);
         if (plain instanceof String name && isApplicationClass(type)) {
+            writtenTypes.add(type);
             out.writeByte(TypeTag.ENUM);
             putClass(type);
             out.putRawShort(ordinal(type, name, path));
@@ -212,12 +239,17 @@ final class JsonValueWriter {
             throw path.refusal("this may be an enum constant or a record; write a constant as a string,"
                     + " and for a record state \"types\":{\"" + path.general() + "\":\"record\"}");
         }
+        if (members.get("class") != null && !(members.get("class") instanceof String)) {
+            throw path.refusal("in a record, the member \"class\" must be the name of its class; for other data, state"
+                    + " \"types\":{\"" + path.general() + "\":\"map\"}");
+        }
         var fields = new TreeMap<String, @Nullable Object>();
         members.forEach((name, value) -> fields.put(name.toString(), value));
         String className = fields.remove("class") instanceof String own ? own : type;
         if (!isApplicationClass(className)) {
             throw path.refusal("a record needs the member \"class\" with the binary name of its class");
         }
+        writtenTypes.add(className);
         out.writeByte(JsonValues.OBJECT.equals(form) ? TypeTag.OBJECT : TypeTag.RECORD);
         Named named = putClass(className);
         if (named.fields == null) {
@@ -234,6 +266,7 @@ final class JsonValueWriter {
     private void jdkValue(Object plain, String type, @Nullable String stated, ValuePath path) {
         Class<?> known = ofJdk(type);
         if (known != null && known.isInstance(plain) && (plain instanceof String || plain instanceof Boolean)) {
+            writtenTypes.add(plain.getClass().getName());
             out.putValue(plain);
         } else if (known != null && plain instanceof Numeral && known.isAssignableFrom(Long.class)) {
             throw needsType(path, "int");
@@ -276,21 +309,22 @@ final class JsonValueWriter {
     }
 
     private void elements(List<?> elements, CollectionForm form, ValuePath path, ByteRangeSorter sorter) {
-        if (Set.class.isAssignableFrom(form.type())
-                && elements.stream()
-                                .map(each -> (each instanceof String ? "\"" : "") + each)
-                                .distinct()
-                                .count()
-                        < elements.size()) {
-            throw path.refusal("a set cannot have an element twice");
-        }
+        boolean isSet = Set.class.isAssignableFrom(form.type());
+        writtenTypes.add(isSet ? "set" : "list");
+        Set<List<?>> seen = new HashSet<>();
         for (int i = 0; i < elements.size(); i++) {
+            int firstType = writtenTypes.size();
             if (!form.isOfEnum()) {
                 member(elements.get(i), form, path.element(i));
             } else if (elements.get(i) instanceof String name) {
                 out.putText(name);
             } else {
                 throw mismatch(elements.get(i), "enum", path.element(i));
+            }
+            if (isSet
+                    && !seen.add(Arrays.asList(
+                            elements.get(i), List.copyOf(writtenTypes.subList(firstType, writtenTypes.size()))))) {
+                throw path.refusal("a set cannot have an element twice");
             }
             sorter.endPart();
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
@@ -44,6 +45,15 @@ public record JsonValues(Map<String, String> types, Map<String, Integer> ordinal
     public record Numeral(String text) {}
 
     /**
+     * A value that was stored with fewer digits than it was written with.
+     *
+     * @param path the place of the value, in all elements
+     * @param type the short name of the value's type
+     * @param exactTypes the types that would keep the digits
+     */
+    public record Rounding(String path, String type, String exactTypes) {}
+
+    /**
      * Returns the plain form of a field's value, and adds to the tables.
      *
      * @throws IllegalArgumentException if the value could not be written back; the message names the field
@@ -63,9 +73,10 @@ public record JsonValues(Map<String, String> types, Map<String, Integer> ordinal
     /**
      * Encodes the plain form of a field's value. A stated type counts only if it fits the field's declared type.
      *
+     * @param roundings is told of each value that has more digits than its type keeps
      * @throws IllegalArgumentException if the value does not fit, or its type is needed; the message names the field
      */
-    public byte[] encode(EntryType.Field field, Object plain) {
+    public byte[] encode(EntryType.Field field, Object plain, Consumer<Rounding> roundings) {
         var path = new ValuePath(field.name());
         String stated = types.getOrDefault(field.name(), RECORD);
         if (JsonValueWriter.isApplicationClass(field.typeName())
@@ -75,7 +86,7 @@ public record JsonValues(Map<String, String> types, Map<String, Integer> ordinal
             types.remove(field.name()); // it describes a field of another class
         }
         try (var out = new ValueWriter(EncoderSelector::of)) {
-            new JsonValueWriter(this, out).value(plain, path, field.typeName());
+            new JsonValueWriter(this, out, roundings).value(plain, path, field.typeName());
             return out.toBytes();
         } catch (KryoBufferOverflowException e) {
             throw path.refusal("the value is larger than the limit of " + PackedFields.MAX_BYTES + " bytes");

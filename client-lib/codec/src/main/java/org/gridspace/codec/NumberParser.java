@@ -2,6 +2,7 @@ package org.gridspace.codec;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,9 @@ final class NumberParser {
     private static final Pattern GROUPS =
             Pattern.compile("([+-]?\\d{1,3})((?:([.,])\\d{3})(?:\\3\\d{3})*)(?:([.,])(\\d+))?");
     private static final Pattern COMMA = Pattern.compile("([+-]?\\d+),(\\d+)");
+
+    /** The number of decimal digits that a float always keeps. */
+    private static final int FLOAT_DIGITS = 6;
 
     private NumberParser() {}
 
@@ -52,6 +56,21 @@ final class NumberParser {
         float value = Float.parseFloat(plain);
         requireRepresentable(plain, Float.isInfinite(value), value == 0);
         return value;
+    }
+
+    /**
+     * Returns whether a float or double differs from its text by at least one unit of the last significant digit.
+     *
+     * @param text a number in the syntax of JSON
+     */
+    static boolean isRounded(String text, Number value) {
+        double exact = value.doubleValue();
+        if (exact == 0 || !Double.isFinite(exact) || text.length() <= FLOAT_DIGITS) {
+            return false;
+        }
+        BigDecimal written = new BigDecimal(text, MathContext.DECIMAL128).stripTrailingZeros();
+        return written.subtract(new BigDecimal(exact)).abs().compareTo(written.ulp()) >= 0
+                && written.compareTo(new BigDecimal(value.toString())) != 0;
     }
 
     private static long integer(String text, long min, long max) {

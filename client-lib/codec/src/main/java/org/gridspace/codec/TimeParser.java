@@ -66,9 +66,15 @@ final class TimeParser {
         Instant instant = toInstant(text);
         Date date = Date.from(instant);
         if (!date.toInstant().equals(instant)) {
-            throw new AmbiguousValueException("the precision is limited to milliseconds; use the type instant");
+            throw new AmbiguousValueException(
+                    "the precision is limited to milliseconds; omit the further digits, or use the type instant");
         }
         return date;
+    }
+
+    /** Drops the digits after the milliseconds, unless they are all zero. */
+    static String withoutMicroseconds(String text) {
+        return text.replaceFirst("(\\.\\d{3})(?=0*+[1-9])\\d{1,6}(?!\\d)", "$1");
     }
 
     static ZonedDateTime toZoned(String text) {

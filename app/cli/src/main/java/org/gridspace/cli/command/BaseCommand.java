@@ -2,6 +2,7 @@ package org.gridspace.cli.command;
 
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import org.gridspace.failure.DeathCertificate;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
@@ -57,7 +58,7 @@ public abstract class BaseCommand implements Callable<Integer> {
 
     /** Prints a warning after the command's name. */
     final void warn(String text) {
-        err().println(spec.qualifiedName() + ": " + text);
+        err().println(spec.qualifiedName() + ": " + DeathCertificate.cleanedLines(text, text.length()));
         err().flush();
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.codec.JsonValues;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedEntry;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryAssembler {
     private static final int MAX_CONSTANTS = 10_000;
+    private static final int MAX_ROUNDINGS = 100;
     private static final long CENSUS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Callable<SpaceClient> connector;
@@ -38,12 +40,13 @@ final class EntryAssembler {
 
     private final Map<String, List<EntryType>> versions = new HashMap<>();
     private final Map<List<Object>, byte[]> constants = new HashMap<>();
+    private final Set<JsonValues.Rounding> reported = new HashSet<>();
     private KnownEntryTypes known = new KnownEntryTypes(List.of());
     private long censusAtNanos = System.nanoTime();
 
     /**
      * @param connector opens a session, which this class closes again; it does so rarely
-     * @param notes receives what the user should know about a new class or constant
+     * @param notes receives what the user should know about a new class, a constant or a rounded value
      * @param maxDefined the number of new types that entries may describe; a space never forgets one
      */
     EntryAssembler(Callable<SpaceClient> connector, Consumer<String> notes, int maxDefined) {
@@ -61,16 +64,29 @@ final class EntryAssembler {
         List<EntryType.Field> declared = type.fields();
         byte[] @Nullable [] values = new byte[declared.size()][];
         Set<String> hidden = new HashSet<>();
+        boolean isNew = !versionsOf(type.className()).contains(type);
+        Consumer<JsonValues.Rounding> report = rounding -> report(rounding, isNew);
         for (int i = values.length - 1; i >= 0; i--) {
             EntryType.Field field = declared.get(i);
             Object plain = hidden.add(field.name()) ? entry.fields().get(field.name()) : null;
             values[i] =
-                    plain == null ? null : withOrdinal(type, i, entry.tables().encode(field, plain), plain);
+                    plain == null ? null : withOrdinal(type, i, entry.tables().encode(field, plain, report), plain);
         }
-        if (!versionsOf(type.className()).contains(type)) {
+        if (isNew) {
             define(type);
         }
         return new PackedEntry(type, PackedFields.pack(values));
+    }
+
+    /** Refuses a rounded float while its type can still be chosen, because Python's float is Java's double. */
+    private void report(JsonValues.Rounding rounding, boolean isNewClass) {
+        String problem = "a value has more digits than a " + rounding.type() + " keeps";
+        if (isNewClass && rounding.type().equals("float")) {
+            throw new IllegalArgumentException(problem + "; use the type " + rounding.exactTypes());
+        } else if (reported.size() < MAX_ROUNDINGS && reported.add(rounding)) {
+            notes.accept("field '" + rounding.path() + "': " + problem + ", so it loses some; the type "
+                    + rounding.exactTypes() + " would keep them");
+        }
     }
 
     private EntryType typeOf(JsonEntry entry) throws Exception {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.output.Json;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.DeathCertificate;
@@ -24,11 +25,21 @@ final class EntryExport {
         this.command = command;
     }
 
+    /** Returns whether the output has accepted the whole entry. */
+    boolean printAndFlush(PackedEntry entry) {
+        long omittedBefore = omitted;
+        if (!command.out().checkError()) {
+            print(entry);
+        }
+        return !command.out().checkError() && omitted == omittedBefore; // checkError flushes
+    }
+
     void print(PackedEntry entry) {
         Set<EntryType> seen = versions.computeIfAbsent(entry.type().className(), name -> new HashSet<>());
         seen.add(entry.type());
         try {
-            command.out().print(new String(EntryJson.line(entry, seen.size() > 1), StandardCharsets.UTF_8));
+            command.out()
+                    .print(Json.escaped(new String(EntryJson.line(entry, seen.size() > 1), StandardCharsets.UTF_8)));
         } catch (EntryUnusable e) {
             if (++omitted <= MAX_WARNINGS) {
                 command.warn(DeathCertificate.cleaned(String.valueOf(e.getMessage()), DeathCertificate.MAX_LINE));

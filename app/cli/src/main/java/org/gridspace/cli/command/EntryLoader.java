@@ -58,7 +58,7 @@ final class EntryLoader {
             for (Map<?, ?> object = lines.next(); object != null; object = lines.next()) {
                 add(assembler.assemble(JsonEntry.of(object, usualClass)), lines.line());
             }
-        } catch (IllegalArgumentException | IOException | ExecutionException | GridException e) {
+        } catch (IllegalArgumentException | IOException | ExecutionException | GridException | OutOfMemoryError e) {
             flush();
             throw failure(
                     e instanceof IllegalArgumentException

@@ -10,6 +10,7 @@ import org.gridspace.codec.ValueDescription;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,14 @@ record EntryPrinter(PackedEntry entry) {
             return;
         }
         var lines = new StringJoiner(System.lineSeparator(), "", System.lineSeparator());
-        lines.add(entry.type().className());
+        lines.add(cleaned(entry.type().className()));
         fields().forEach(field -> lines.add("  " + field));
         out.print(lines); // in one write, so that a reader of the first line cannot make the rest fail
         out.flush();
+    }
+
+    private static String cleaned(String name) {
+        return DeathCertificate.cleaned(name, name.length());
     }
 
     /** Returns each field as {@code name=value}. A value is JSON, except that an enum constant is its name. */
@@ -39,7 +44,7 @@ record EntryPrinter(PackedEntry entry) {
         byte[] @Nullable [] values = PackedFields.unpack(entry.fields(), declared.size());
         List<String> names = declared.stream().map(EntryType.Field::name).toList();
         return FieldValueTextConverter.describe(entry).entrySet().stream()
-                .map(field -> field.getKey() + "="
+                .map(field -> cleaned(field.getKey()) + "="
                         + Optional.ofNullable(values[names.lastIndexOf(field.getKey())])
                                 .flatMap(FieldValueFormat::constant)
                                 .map(ValueDescription.Constant::name)

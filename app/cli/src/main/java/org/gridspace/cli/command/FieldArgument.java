@@ -5,10 +5,12 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.webui.model.EntryBrowser;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +63,11 @@ record FieldArgument(String name, String typeName, String text) {
 
     /** Returns a new entry type consisting of one class that declares all {@code fields}. */
     static EntryType define(String className, List<FieldArgument> fields) {
+        String names = className + fields.stream().map(FieldArgument::name).collect(Collectors.joining());
+        if (!DeathCertificate.cleaned(names, names.length()).equals(names)) {
+            throw UsageErrors.of(
+                    "the name of the class " + className + " or of one of its fields has a control character");
+        }
         for (FieldArgument field : fields) {
             if (!field.isTyped()) {
                 throw UsageErrors.of("field '" + field.name() + "' needs a type, as in " + field.name() + "=string:"

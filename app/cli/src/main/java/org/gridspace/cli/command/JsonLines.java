@@ -27,6 +27,7 @@ final class JsonLines {
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // as Python writes them
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNameLength(PackedFields.MAX_BYTES)
+                    .maxNumberLength(EntryJson.MAX_BYTES) // JsonValues has a lower limit, and names the field
                     .build())
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .build();
@@ -37,7 +38,7 @@ final class JsonLines {
     private long chars;
 
     JsonLines(InputStream in) throws IOException {
-        parser = FACTORY.createParser(in);
+        parser = FACTORY.createParser(new JsonTextReader(in));
     }
 
     /** Returns the number of the line in which the last object starts, or in which reading has failed before it. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.PrintWriter;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Prints command results as JSON, one line per result. */
 public final class Json {
     private static final ObjectWriter WRITER = new ObjectMapper().writer();
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private Json() {}
 
@@ -23,10 +25,40 @@ public final class Json {
     /** Converts maps, lists, strings, numbers, booleans and null to JSON without line breaks. */
     public static String text(@Nullable Object value) {
         try {
-            return WRITER.writeValueAsString(value);
+            return escaped(WRITER.writeValueAsString(value));
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("cannot convert the value to JSON", e);
         }
+    }
+
+    /**
+     * Escapes the characters that JSON allows in a string, but that could control a terminal or have no form in UTF-8. The
+     * values stay the same.
+     */
+    public static String escaped(String json) {
+        if (json.codePoints().noneMatch(Json::needsEscape)) {
+            return json;
+        }
+        var text = new StringBuilder();
+        json.codePoints().forEach(point -> {
+            boolean escapes = needsEscape(point);
+            for (char unit : Character.toChars(point)) {
+                text.append(escapes ? "\\u" + HEX.toHexDigits(unit) : String.valueOf(unit));
+            }
+        });
+        return text.toString();
+    }
+
+    private static boolean needsEscape(int point) {
+        return point > '~'
+                && switch (Character.getType(point)) {
+                    case Character.CONTROL,
+                            Character.FORMAT,
+                            Character.LINE_SEPARATOR,
+                            Character.PARAGRAPH_SEPARATOR,
+                            Character.SURROGATE -> true;
+                    default -> false;
+                };
     }
 
     /** Returns a JSON object built from alternating names and values. The properties keep the given order. */

@@ -1,0 +1,37 @@
+package org.gridspace.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JsonLinesTest {
+    private static JsonLines byteByByte(String text, String encoding) throws IOException {
+        return new JsonLines(new ByteArrayInputStream(text.getBytes(Charset.forName(encoding))) {
+            @Override
+            public synchronized int read(byte[] bytes, int offset, int length) {
+                return super.read(bytes, offset, 1);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-32BE"})
+    void next_escapesThatArriveInPieces_keepTheirMeaning(String encoding) throws IOException {
+        JsonLines lines = byteByByte("{\"\\udce9\\\\udce9\\ud83d\\ude00\":\"\\u0022😀\\n\"}", encoding);
+
+        assertThat(lines.next()).isEqualTo(Map.of("\udce9\\udce9😀", "\"😀\n"));
+        assertThat(lines.next()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\\", "{\"a\\ud8", "{\"a\":\"\\"})
+    void next_inputThatEndsInAnEscape_isMalformed(String text) {
+        assertThatThrownBy(() -> byteByByte(text, "UTF-8").next()).hasMessageContaining("malformed JSON");
+    }
+}
