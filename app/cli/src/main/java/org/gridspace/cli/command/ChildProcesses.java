@@ -1,8 +1,13 @@
 package org.gridspace.cli.command;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gridspace.common.DurationParser;
 import org.gridspace.disk.Os;
 
 /** The settings that {@code each} and {@code consume} share for the commands that they start. Stateless. */
@@ -12,19 +17,23 @@ final class ChildProcesses {
 
     private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
     private static final int LAST_JAVA_WITH_VFORK = 24;
-    private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?|\\.\\d+)(ms|[smhd]?)");
-    private static final Map<String, Integer> MILLIS =
-            Map.of("ms", 1, "", 1_000, "s", 1_000, "m", 60_000, "h", 3_600_000, "d", 86_400_000);
+    private static final Pattern FRACTION = Pattern.compile("(\\d*\\.\\d+)([a-z]*)");
+    private static final int FRACTION_DIGITS = 6; // a nanosecond, in milliseconds
 
     private ChildProcesses() {}
 
-    /** Parses the value of an option that is a number of seconds, or a time in the notation of GNU parallel. */
+    /** Parses an option that is a duration or a number of seconds. Also accepts GNU parallel's {@code .5}. */
     static long millis(String option, String time) {
-        Matcher given = TIME.matcher(time);
-        if (!given.matches()) {
-            throw UsageErrors.of(option + " requires seconds, or a time such as 5m, not '" + time + "'");
-        }
-        return (long) Math.ceil(Double.parseDouble(given.group(1)) * MILLIS.getOrDefault(given.group(2), 1));
+        Matcher fraction = FRACTION.matcher(time);
+        String usual = fraction.matches()
+                ? new BigDecimal(fraction.group(1))
+                                .setScale(FRACTION_DIGITS, RoundingMode.UP)
+                                .toPlainString()
+                        + (fraction.group(2).isEmpty() ? "s" : fraction.group(2))
+                : time;
+        Duration duration = UsageErrors.checking(option, text -> DurationParser.parse(text, ChronoUnit.SECONDS))
+                .apply(usual);
+        return Math.max(duration.toMillis(), duration.isZero() ? 0 : 1);
     }
 
     /** Returns the changes to the environment that restore the user's locale. An empty value removes a variable. */

@@ -31,6 +31,23 @@ class OptionUnitsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "0, 0",
+        "8, 8000",
+        "1.5, 1500",
+        ".5, 500",
+        ".5m, 30000",
+        "0.30000000000000004, 300",
+        "0.0000000001ms, 1",
+        "999999999d, 86399999913600000",
+        "1h30m, 5400000",
+        "2 min, 120000"
+    })
+    void timeoutOfCommands_acceptsDurationsAndFractionsOfSeconds(String text, long millis) {
+        assertThat(ChildProcesses.millis("--timeout", text)).isEqualTo(millis);
+    }
+
+    @ParameterizedTest
     @CsvSource({"90s, PT90S", "1h30m, PT90M", "45, PT45S", "-1, PT-1S"})
     void secondsOptions_acceptUnitsAndBareSeconds(String text, Duration expected) {
         assertThat(parsed(new StorageOptions(), "--replace-after", "--replace-after=" + text))
