@@ -174,6 +174,7 @@ export interface Listing {
   lines: Line[];
   reached: number;
   end: boolean;
+  spaceId: string;
 }
 
 /** Selects the entries to list. */

@@ -31,6 +31,8 @@
   let line: Line | undefined = $derived(listing?.lines[0]);
   let broken: number[] = $state.raw([]);
   let asking: string = $state('');
+  /** The ID that the space had when the open dialog appeared. */
+  let spaceId: string = '';
   let minutes: number = $state(60);
   /** The entry as it was when its editor opened. The editor stays open if the entry is taken. */
   let editing = $state.raw<{ line: Line; copies: boolean } | null>(null);
@@ -60,10 +62,15 @@
     };
   });
 
-  function change(what: string, body: unknown = {}): Promise<void> {
-    return post(of(space, what), body).then((): void => {
+  function change(what: string, body: object = {}): Promise<void> {
+    return post(of(space, what), { ...body, spaceId }).then((): void => {
       looked++;
     });
+  }
+
+  function confirm(action: string): void {
+    spaceId = listing?.spaceId ?? '';
+    asking = action;
   }
 
   function edit(copies: boolean): void {
@@ -140,9 +147,9 @@
     {#if unlocked}
       <div class="changes">
         <button class="btn" onclick={() => edit(false)}>Edit…</button>
-        <button class="btn" onclick={() => (asking = 'renew')}>Renew…</button>
+        <button class="btn" onclick={() => confirm('renew')}>Renew…</button>
         <button class="btn" onclick={() => edit(true)}>Copy and write…</button>
-        <button class="btn danger" onclick={() => (asking = 'take')}>Take…</button>
+        <button class="btn danger" onclick={() => confirm('take')}>Take…</button>
       </div>
     {/if}
   {/if}

@@ -25,6 +25,7 @@
   interface Form {
     inputs: Input[];
     job: boolean;
+    spaceId: string;
   }
 
   const EFFECTS: Record<string, string> = {
@@ -56,6 +57,7 @@
       form.inputs.flatMap((input, i) => (texts[i] === input.text ? [] : [[input.name, texts[i] ?? null]])),
     );
     const answer = await post<{ entry: number }>(of(space, `/entries/${line.entry}/${copies ? 'copy' : 'replace'}`), {
+      spaceId: form.spaceId,
       values,
       leaseMillis: minutes === null ? null : minutes * 60_000,
     });

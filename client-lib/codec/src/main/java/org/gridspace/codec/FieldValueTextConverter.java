@@ -115,6 +115,27 @@ public final class FieldValueTextConverter {
         return ofJdk == null || ofJdk.isEnum();
     }
 
+    /** Returns those of {@link #typeNames} whose values a field with the given declared type can hold. */
+    public static List<String> typesHeldBy(String declaredType) {
+        TextParsers.TextType own = TextParsers.findExact(declaredType);
+        Class<?> declared = own == null
+                ? PrivilegedReflection.load(declaredType, ClassLoader.getPlatformClassLoader())
+                : own.type();
+        return typeNames().stream()
+                .filter(name -> declared != null
+                        && declared.isAssignableFrom(Objects.requireNonNull(TextParsers.findExact(name))
+                                .type()))
+                .toList();
+    }
+
+    /** Returns whether a range can start or end at a value that {@link #parse} has returned. */
+    public static boolean isOrdered(byte[] value) {
+        return typeName(value)
+                .map(TextParsers::findExact)
+                .filter(type -> ValueBounds.isOrdered(type.type()) && value[0] != TypeTag.LONG_DECIMAL)
+                .isPresent();
+    }
+
     /**
      * Encodes an enum constant by its name. Unless the enum belongs to the JDK, the result has
      * {@link EnumValues#UNKNOWN_ORDINAL}, which is right for a test of equality but not for a range.

@@ -145,10 +145,11 @@ final class ConsoleApi {
         ConsolePermissions permission = who.in(publisher.rights(path.get(1)));
         permission.require(Right.READ);
         reachableView(path.get(1)).space().onlooker().introduceAs(StoryTeller.CONSOLE);
-        var editor = new SpaceEditor(reachableView(path.get(1)), permission);
+        var anywhere = new SpaceEditor(reachableView(path.get(1)), permission);
         if (DeadEntryApi.handles(path)) {
-            return DeadEntryApi.change(editor, path.get(3), body);
+            return DeadEntryApi.change(anywhere, path.get(3), body);
         }
+        SpaceEditor editor = anywhere.onlyIn(DeadEntryApi.text(body, "spaceId"));
         long lease = body.path("leaseMillis").asLong(-1);
         long leaseMillis = lease < 0 ? Long.MAX_VALUE : lease;
         if (path.size() == 3) {

@@ -56,11 +56,12 @@ final class DeadEntryApi {
             throw new HttpStatusException(
                     HttpResponseStatus.BAD_REQUEST, "\"entries\" must list at most " + MAX_ENTRIES + " entry numbers");
         }
-        var seen = new SpaceEditor.Seen(text(body, "spaceId"), text(body, "class"), text(body, "reason"));
-        return SpaceEditor.call(() -> Map.of("changed", editor.revive(entries, seen, action.equals("remove"))));
+        var seen = new SpaceEditor.Seen(text(body, "class"), text(body, "reason"));
+        SpaceEditor inSeenSpace = editor.onlyIn(text(body, "spaceId"));
+        return SpaceEditor.call(() -> Map.of("changed", inSeenSpace.revive(entries, seen, action.equals("remove"))));
     }
 
-    private static String text(JsonNode body, String name) {
+    static String text(JsonNode body, String name) {
         if (body.has(name) && !body.get(name).isTextual()) {
             throw new HttpStatusException(HttpResponseStatus.BAD_REQUEST, "\"" + name + "\" must be a string");
         }

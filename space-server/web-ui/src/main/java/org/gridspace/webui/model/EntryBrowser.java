@@ -47,8 +47,9 @@ public final class EntryBrowser {
      * @param lines the entries
      * @param reached the last entry ID that was scanned, from which the next page continues
      * @param end whether there are no further entries
+     * @param spaceId the ID of the space in which the entry IDs are valid
      */
-    public record Listing(List<FieldName> fields, List<Line> lines, long reached, boolean end) {}
+    public record Listing(List<FieldName> fields, List<Line> lines, long reached, boolean end, String spaceId) {}
 
     /**
      * A field in a listing.
@@ -113,8 +114,8 @@ public final class EntryBrowser {
                         .thenCompose(types ->
                                 ofVersion(space, question, types.getOrDefault(version, EntryType.ANY), MAX_PAGES));
         return page.thenCompose(found -> typesOf(space, found)
-                .thenApply(types ->
-                        new EntryListingBuilder(types, FieldValueFormat::of, sight::clientName).listing(found, null)));
+                .thenApply(types -> new EntryListingBuilder(types, FieldValueFormat::of, sight::clientName)
+                        .listing(space, found, null)));
     }
 
     /**
@@ -156,7 +157,7 @@ public final class EntryBrowser {
                                 holder(space, page),
                                 (types, holder) -> new EntryListingBuilder(
                                                 types, FieldValueFormat::withParts, sight::clientName)
-                                        .listing(page, holder)));
+                                        .listing(space, page, holder)));
     }
 
     private CompletableFuture<@Nullable HoldingClient> holder(SpaceClient space, Answer.Page page) {
@@ -217,8 +218,7 @@ public final class EntryBrowser {
         String type = typed.type().isEmpty() ? declared(typed.field(), types) : typed.type();
         if (typed.type().isEmpty() && FieldValueTextConverter.mayBeEnum(type)) {
             if (comparison != Filter.Comparison.IS && comparison != Filter.Comparison.IS_NOT) {
-                throw new IllegalArgumentException(typed.field() + " is of type " + type
-                        + "; here it can only be tested for equality or inequality");
+                throw onlyEquality(typed, type);
             }
             return new Filter.Test(
                     typed.field(),
@@ -233,8 +233,17 @@ public final class EntryBrowser {
                         + " is of type " + type + "; choose another comparison");
             }
             value = Arrays.copyOf(value, value.length - 1); // remove the string terminator
+        } else if (comparison != Filter.Comparison.IS
+                && comparison != Filter.Comparison.IS_NOT
+                && !FieldValueTextConverter.isOrdered(value)) {
+            throw onlyEquality(typed, type);
         }
         return new Filter.Test(typed.field(), comparison, bound(comparison, value));
+    }
+
+    private static IllegalArgumentException onlyEquality(FieldCondition typed, String type) {
+        return new IllegalArgumentException(typed.field() + " is of type " + EntryType.sourceName(type)
+                + "; here it can only be tested for equality or inequality");
     }
 
     private static byte[] bound(Filter.Comparison comparison, byte[] value) {
@@ -247,7 +256,8 @@ public final class EntryBrowser {
 
     private static String declared(String field, List<EntryType> types) {
         for (EntryType type : types) {
-            for (EntryType.Field each : type.fields()) {
+            for (int i = type.fieldCount() - 1; i >= 0; i--) { // a subclass's field hides a superclass's
+                EntryType.Field each = type.fields().get(i);
                 if (each.name().equals(field)) {
                     return FieldValueTextConverter.className(each.typeName()).isPresent()
                                     || FieldValueTextConverter.mayBeEnum(each.typeName())

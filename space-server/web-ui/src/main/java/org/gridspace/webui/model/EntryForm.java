@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The inputs with which a user edits or copies an entry. Immutable.
  *
  * @param job whether the entry belongs to a job, and therefore cannot be replaced
+ * @param spaceId the ID of the space in which the entry's number is valid
  */
-public record EntryForm(List<Input> inputs, boolean job) {
+public record EntryForm(List<Input> inputs, boolean job, String spaceId) {
     /**
      * The input for one field.
      *
@@ -45,7 +46,10 @@ public record EntryForm(List<Input> inputs, boolean job) {
                 inputs.add(input(encoder, fields.get(i), source.row().cells().get(i)));
             }
         }
-        return new EntryForm(List.copyOf(inputs), source.type().isJobEntry());
+        return new EntryForm(
+                List.copyOf(inputs),
+                source.type().isJobEntry(),
+                space.address().spaceId().toString());
     }
 
     private static Input input(FieldEncoder encoder, EntryType.Field field, Cell cell) throws Exception {

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
@@ -24,14 +25,19 @@ record EntryListingBuilder(
         Map<Integer, EntryType> types,
         Function<Cell, FieldValueFormat.DisplayValue> shown,
         LongFunction<String> clients) {
-    EntryBrowser.Listing listing(Answer.Page page, @Nullable HoldingClient holder) {
+    EntryBrowser.Listing listing(SpaceClient space, Answer.Page page, @Nullable HoldingClient holder) {
         var fields = new ArrayList<EntryBrowser.FieldName>();
         for (Row row : page.rows()) {
             addFields(type(row).fields(), fields);
         }
         List<EntryBrowser.Line> lines =
                 page.rows().stream().map(row -> line(row, fields, holder)).toList();
-        return new EntryBrowser.Listing(fields, lines, page.reached(), page.end());
+        return new EntryBrowser.Listing(
+                fields,
+                lines,
+                page.reached(),
+                page.end(),
+                space.address().spaceId().toString());
     }
 
     private EntryType type(Row row) {

@@ -163,9 +163,12 @@ public final class FieldEncoder {
         return named;
     }
 
-    /** Returns the values of a field in the newest entries that pass the tests. Long values are cut off. */
     private List<byte[]> stored(String field, List<Filter.Test> tests) throws Exception {
-        var filter = new Filter(type.className(), tests);
+        return stored(space, new Filter(type.className(), tests), field);
+    }
+
+    /** Returns the values of a field in the newest entries that match a filter. Long values are cut off. */
+    public static List<byte[]> stored(SpaceClient space, Filter filter, String field) throws Exception {
         var page = new Answer.Page(List.of(), 0, false);
         for (int i = 0; i < MAX_PAGES && page.rows().isEmpty() && !page.end(); i++) {
             var next = new Question.Browse(filter, page.reached(), true, Question.MOST_LINES);

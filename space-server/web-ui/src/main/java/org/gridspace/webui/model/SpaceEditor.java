@@ -50,6 +50,8 @@ public final class SpaceEditor {
 
     private final ConsolePermissions permission;
 
+    private final String spaceId;
+
     /** Creates an editor with the rights of this process. */
     public SpaceEditor(SpacePoller sight) {
         this(sight, ConsolePermissions.AS_THIS_PROCESS);
@@ -57,8 +59,31 @@ public final class SpaceEditor {
 
     /** Creates an editor for a user who may have fewer rights than this process. */
     public SpaceEditor(SpacePoller sight, ConsolePermissions permission) {
+        this(sight, permission, "");
+    }
+
+    private SpaceEditor(SpacePoller sight, ConsolePermissions permission, String spaceId) {
         this.permission = permission;
         this.sight = sight;
+        this.spaceId = spaceId;
+    }
+
+    /**
+     * Returns an editor that refuses to change any other space, because a space that restarts without its data reuses
+     * numbers.
+     *
+     * @param id the ID of the space that the user has seen, or an empty string for any
+     */
+    public SpaceEditor onlyIn(String id) {
+        return new SpaceEditor(sight, permission, id);
+    }
+
+    private SpaceClient space() throws IOException {
+        SpaceClient space = sight.space();
+        if (!spaceId.isEmpty() && !spaceId.equals(space.address().spaceId().toString())) {
+            throw new IllegalArgumentException("The space has been replaced, so nothing was changed. Reload the page.");
+        }
+        return space;
     }
 
     /**
@@ -80,7 +105,7 @@ public final class SpaceEditor {
     public Written write(String className, int version, Map<String, @Nullable String> values, long leaseMillis)
             throws Exception {
         permission.require(Right.WRITE);
-        SpaceClient space = sight.space();
+        SpaceClient space = space();
         Collection<EntryType> known = version == 0
                 ? SpacePoller.get(space.census()).stream().map(TypeCount::type).toList()
                 : SpacePoller.get(space.onlooker().typesOf(List.of(version))).values();
@@ -111,7 +136,7 @@ public final class SpaceEditor {
     public Written copy(long entry, Map<String, @Nullable String> changes, @Nullable Long leaseMillis)
             throws Exception {
         permission.require(Right.WRITE);
-        SpaceClient space = sight.space();
+        SpaceClient space = space();
         RowFields source = changeableEntry(entry);
         var encoder = new FieldEncoder(space, source.type());
         PackedEntry copy = encoder.change(packedFields(source.row()), changes);
@@ -127,7 +152,7 @@ public final class SpaceEditor {
     public Written replace(long entry, Map<String, @Nullable String> changes) throws Exception {
         permission.require(Right.TAKE);
         permission.require(Right.WRITE);
-        SpaceClient space = sight.space();
+        SpaceClient space = space();
         RowFields source = inspect(space, entry);
         if (source.type().isJobEntry()) {
             throw new IllegalArgumentException("Entry #" + entry + " belongs to a job, so it cannot be edited.");
@@ -156,7 +181,7 @@ public final class SpaceEditor {
             Cell cell = row.cells().get(i);
             values[i] = cell.shown() == null || cell.isWhole()
                     ? cell.shown()
-                    : FullFieldValue.read(sight.space(), row.entry(), i)
+                    : FullFieldValue.read(space(), row.entry(), i)
                             .get(FIELD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                             .value();
         }
@@ -167,7 +192,7 @@ public final class SpaceEditor {
         if (row.expiresMillis() == Long.MAX_VALUE) {
             return Lease.FOREVER;
         }
-        var figures = SpacePoller.get(sight.space().onlooker().look(new Question.Figures(), Answer.Figures.class));
+        var figures = SpacePoller.get(space().onlooker().look(new Question.Figures(), Answer.Figures.class));
         return Math.max(1, row.expiresMillis() - figures.nowMillis());
     }
 
@@ -179,18 +204,14 @@ public final class SpaceEditor {
             throw entryHeld(entry, hold, "taken");
         }
         try {
-            sight.space().onlooker().leaseOf(entry).cancel();
+            space().onlooker().leaseOf(entry).cancel();
         } catch (UnknownLeaseException e) {
             throw entryNotFound(entry);
         }
     }
 
-    /**
-     * Describes dead entries as the user has seen them. An empty component matches anything.
-     *
-     * @param spaceId the ID of the space, because a space that restarts without its data reuses entry numbers
-     */
-    public record Seen(String spaceId, String className, String reason) {
+    /** Describes dead entries as the user has seen them. An empty component matches anything. */
+    public record Seen(String className, String reason) {
         private boolean matches(RowFields entry) {
             return (className.isEmpty() || className.equals(entry.type().className()))
                     && (reason.isEmpty() || reason.equals(entry.row().hold().reason()));
@@ -206,11 +227,7 @@ public final class SpaceEditor {
         if (!removes) {
             permission.require(Right.WRITE);
         }
-        SpaceClient space = sight.space();
-        if (!seen.spaceId().isEmpty()
-                && !seen.spaceId().equals(space.address().spaceId().toString())) {
-            throw new IllegalArgumentException("The space has been replaced since the count. Reload the page.");
-        }
+        SpaceClient space = space();
         var changes = new ArrayList<CompletableFuture<Boolean>>();
         for (long entry : entries) {
             if (find(space, entry).filter(seen::matches).isPresent()) {
@@ -228,7 +245,7 @@ public final class SpaceEditor {
     public void renew(long entry, long leaseMillis) throws Exception {
         permission.require(Right.WRITE);
         changeableEntry(entry);
-        SpaceLease lease = sight.space().onlooker().leaseOf(entry);
+        SpaceLease lease = space().onlooker().leaseOf(entry);
         try {
             lease.renew(leaseMillis);
         } catch (UnknownLeaseException | LeaseDeniedException e) {
@@ -238,7 +255,7 @@ public final class SpaceEditor {
 
     /** Returns an entry that exists and that the user may change. */
     private RowFields changeableEntry(long entry) throws Exception {
-        RowFields found = inspect(sight.space(), entry);
+        RowFields found = inspect(space(), entry);
         permission.requireToChange(found.type());
         return found;
     }
@@ -290,7 +307,7 @@ public final class SpaceEditor {
     public void abort(long transaction) throws Exception {
         cutShort(false, transaction);
         Answer.Transactions after = SpacePoller.get(
-                sight.space().onlooker().look(new Question.Transactions(transaction - 1), Answer.Transactions.class));
+                space().onlooker().look(new Question.Transactions(transaction - 1), Answer.Transactions.class));
         boolean goesOn = after.transactions().stream()
                 .anyMatch(each ->
                         each.transaction() == transaction && !each.entries().isEmpty());
@@ -303,7 +320,7 @@ public final class SpaceEditor {
     private void cutShort(boolean waits, long number) throws Exception {
         permission.require(Right.ADMINISTER);
         try {
-            SpacePoller.get(sight.space().onlooker().cutShort(waits, number));
+            SpacePoller.get(space().onlooker().cutShort(waits, number));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RequestRefused && RequestRefused.denialOf(e) == null) {
                 throw new IllegalArgumentException(

@@ -200,6 +200,22 @@ class EntryEditingTest {
         assertThat(post("/entries", Map.of()).findValuesAsText("expires")).isEqualTo(Collections.nCopies(count, "-1"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"replace", "copy", "take", "renew"})
+    void change_meantForAnotherSpace_isRefused(String how) throws Exception {
+        JsonNode line = write(new Order(1, State.OPEN));
+        String path = "/entries/" + line.get("entry") + "/" + how;
+        JsonNode spaceId = post("/forms/" + line.get("entry"), null).get("spaceId");
+
+        JsonNode refusal = post(path, Map.of("spaceId", UUID.randomUUID().toString(), "leaseMillis", 60_000));
+
+        assertThat(refusal.path("problem").asText()).contains("replaced");
+        assertThat(newest()).isEqualTo(line);
+        assertThat(post("/entries/" + line.get("entry"), null).get("spaceId")).isEqualTo(spaceId);
+        assertThat(post(path, Map.of("spaceId", spaceId)).path("done").asBoolean())
+                .isTrue();
+    }
+
     @Test
     void copy_ofALeasedEntry_expiresWithItUnlessALeaseIsGiven() throws Exception {
         space.write(new Order(1, State.OPEN), Duration.ofHours(3));
