@@ -1,21 +1,11 @@
 package org.gridspace.cli.command;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gridspace.client.PackedTemplate;
 import org.gridspace.codec.FieldValueTextConverter;
-import org.gridspace.entry.EntryType;
-import org.gridspace.entry.PackedEntry;
-import org.gridspace.entry.PackedFields;
-import org.gridspace.insight.Filter;
-import org.gridspace.vocabulary.Comparison;
-import org.gridspace.vocabulary.Condition;
 import org.gridspace.webui.model.EntryBrowser;
-import org.gridspace.webui.model.SpacePoller;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Command-line arguments that select entries by their fields, such as {@code state=open} or {@code amount>=int:100}.
@@ -28,7 +18,7 @@ record ConditionArguments(List<EntryBrowser.FieldCondition> conditions) {
     static final String SYNTAX = "Condition of the form field=[type:]value. Instead of =, a quoted condition can use"
             + " !=, <, <=, > or >=. If the type is omitted, the field's type is used.";
 
-    private static final Pattern CONDITION = Pattern.compile("([^=!<>]+)(==|<>|!=|<=|>=|=|<|>)(.*)", Pattern.DOTALL);
+    private static final Pattern CONDITION = Pattern.compile("([^=!<>]+)(!?==|<>|!=|<=|>=|=|<|>)(.*)", Pattern.DOTALL);
     private static final Map<String, String> COMPARISONS =
             Map.of("=", "is", "!=", "is not", "<", "less", "<=", "at most", ">", "greater", ">=", "at least");
 
@@ -47,36 +37,9 @@ record ConditionArguments(List<EntryBrowser.FieldCondition> conditions) {
         return this;
     }
 
-    /** Encodes the conditions for a class of a space. An invalid value fails the command with exit code 2. */
-    Filter filter(SpacePoller space, String className) throws Exception {
-        try {
-            return FutureAwaiter.await(new EntryBrowser(space).filter(className, conditions));
-        } catch (IllegalArgumentException e) {
-            throw UsageErrors.of(String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Returns a template for a version of the class that has the fields. A mistake fails the command with exit code 2. */
-    PackedTemplate template(KnownEntryTypes known, String className, int spaceVersion) {
-        EntryType type = known.withFields(
-                className, conditions.stream().map(FieldArgument::of).toList());
-        byte[] @Nullable [] values = new byte[type.fieldCount()][];
-        List<Condition> others = new ArrayList<>();
-        for (EntryBrowser.FieldCondition each : conditions) {
-            Filter.Test test = UsageErrors.checking(
-                            "field '" + each.field() + "'",
-                            value -> EntryBrowser.test(each, List.of(type), spaceVersion))
-                    .apply(each.value());
-            int index = FieldArgument.of(each).positionIn(type);
-            switch (test.comparison()) {
-                case IS -> values[index] = test.value();
-                case IS_NOT -> others.add(new Condition(index, Comparison.NOT_EQUAL, test.value()));
-                default ->
-                    others.add(new Condition(
-                            index, Comparison.valueOf(test.comparison().name()), test.value()));
-            }
-        }
-        return UsageErrors.validate(() -> new PackedTemplate(new PackedEntry(type, PackedFields.pack(values)), others));
+    /** Returns the field and the value of each condition. An invalid value fails the command with exit code 2. */
+    List<FieldArgument> fields() {
+        return conditions.stream().map(FieldArgument::of).toList();
     }
 
     private static EntryBrowser.FieldCondition condition(String argument) {

@@ -85,6 +85,9 @@ public final class ConsumeCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;
 
+    @Mixin
+    private ForceOption force;
+
     @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
     private String space;
 
@@ -164,7 +167,7 @@ public final class ConsumeCommand extends BaseCommand {
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
             description =
-                    "Duration after which the new entries expire, such as 90s or 5m; a bare number means milliseconds."
+                    "Duration after which the new entries expire, such as 90s or 5m; a bare number means milliseconds, and causes a warning."
                             + " Default: they stay until they are taken.")
     private @Nullable Long leaseMillis;
 
@@ -191,6 +194,7 @@ public final class ConsumeCommand extends BaseCommand {
         }
         ConditionArguments wanted = ConditionArguments.parse(words.subList(0, words.size() - command.size()))
                 .forTemplate();
+        warnOfBareLease();
         ClientNameProperty.setFromProgram(
                 NAME,
                 command.stream()
@@ -222,6 +226,16 @@ public final class ConsumeCommand extends BaseCommand {
             }
         }
         return exitCode();
+    }
+
+    /** The other options of this command read a bare number as seconds, and an expired result cannot be made again. */
+    private void warnOfBareLease() {
+        for (String text : spec().findOption("--lease").originalStringValues()) {
+            if (text.strip().matches("\\+?\\d+")) {
+                warn("--lease " + text + " means " + text + " milliseconds, after which the results expire; write "
+                        + text + "s for seconds, or " + text + "ms to avoid this warning");
+            }
+        }
     }
 
     private Retry retry() {
@@ -283,7 +297,8 @@ public final class ConsumeCommand extends BaseCommand {
             PackedTemplate template;
             try (SpaceClient client = lookup.connect(space)) {
                 KnownEntryTypes known = KnownEntryTypes.awaitNamed(client, className, Long.MAX_VALUE, err());
-                template = wanted.template(known, className, client.version());
+                template =
+                        new ConditionChecker(client, known, className, wanted, force.doubts(), this::warn).template();
             }
             var assembler = new EntryAssembler(() -> lookup.connect(space), this::warn, MAX_NEW_CLASSES);
             ResultOptions results = SpaceClients.encoding(

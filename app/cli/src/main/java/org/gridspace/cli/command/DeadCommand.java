@@ -1,8 +1,11 @@
 package org.gridspace.cli.command;
 
+import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
@@ -11,12 +14,13 @@ import org.gridspace.cli.output.Table;
 import org.gridspace.client.Onlooker;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
 import org.gridspace.insight.Filter;
 import org.gridspace.webui.diagnosis.QuantityFormat;
-import org.gridspace.webui.model.EntryBrowser;
 import org.gridspace.webui.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,7 +54,8 @@ public final class DeadCommand extends EntriesCommand {
 
     @Option(
             names = "--export",
-            description = "Print the entries as JSON Lines that `write --stdin` accepts. Default: off.")
+            description =
+                    "Print the entries as JSON Lines that `write --stdin` accepts. With --remove, delete each entry once it has been printed. Default: off.")
     private boolean export;
 
     @Option(
@@ -63,14 +68,17 @@ public final class DeadCommand extends EntriesCommand {
                     + " Default: ${DEFAULT-VALUE} (do not wait).")
     private long timeoutMillis;
 
+    @Mixin
+    private ForceOption force;
+
     private long startNanos;
 
     @Override
     public Integer call() throws Exception {
         if (retry && remove) {
             throw UsageErrors.of("--retry and --remove exclude each other; specify one of them");
-        } else if (export && (retry || remove)) {
-            throw UsageErrors.of("--export changes nothing; run the command again with --retry or --remove");
+        } else if (export && retry) {
+            throw UsageErrors.of("--export and --retry exclude each other; specify one of them");
         } else if (timeoutMillis < 0) {
             throw UsageErrors.of("--timeout " + timeoutMillis + ": must not be negative");
         }
@@ -104,12 +112,9 @@ public final class DeadCommand extends EntriesCommand {
         if (versions.isEmpty()) {
             throw new CommandFailedException(ExitCode.FAILED, "the space has no class " + name + types.hint(name));
         }
-        types.requireFields(
-                name,
-                wanted.conditions().stream()
-                        .map(EntryBrowser.FieldCondition::field)
-                        .toList());
-        Filter filter = wanted.filter(sight, name);
+        ConditionChecker.Doubts doubts = retry || remove ? force.doubts() : ConditionChecker.Doubts.WARN;
+        Predicate<PackedEntry> filter =
+                new ConditionChecker(sight.space(), types, name, wanted, doubts, this::warn).predicate();
         // While the command waits, a program may define another version.
         EntryType root = versions.size() == 1 && timeoutMillis == 0 ? versions.get(0) : EntryType.ANY;
         Onlooker onlooker = sight.space().onlooker();
@@ -130,21 +135,31 @@ public final class DeadCommand extends EntriesCommand {
 
     /** Sends one request per entry, because a range of numbers could include an entry that has only just died. */
     private void change(DeadEntryScan scan, Onlooker onlooker) throws Exception {
+        var saved = new EntryExport(this);
         long count = 0;
-        for (var page = scan.next(); !page.isEmpty(); page = scan.next()) {
-            List<CompletableFuture<Boolean>> changes = page.stream()
-                    .map(each -> onlooker.revive(each.number(), remove))
-                    .toList();
+        for (var page = scan.next(); !page.isEmpty() && !out().checkError(); page = scan.next()) {
+            List<CompletableFuture<Boolean>> changes = new ArrayList<>();
+            for (DeadEntryScan.Found each : page) {
+                if (!export || saved.printAndFlush(each.entry())) {
+                    changes.add(onlooker.revive(each.number(), remove));
+                }
+            }
             for (CompletableFuture<Boolean> changed : changes) {
                 count += FutureAwaiter.await(changed) ? 1 : 0;
             }
         }
         String done = remove ? "removed" : "revived";
-        out().println(
-                        output.json()
-                                ? Json.text(Json.object(done, count))
-                                : QuantityFormat.count(count, "dead entry was ", "dead entries were ") + done);
-        out().flush();
+        PrintWriter summary = export ? err() : out();
+        summary.println(
+                output.json()
+                        ? Json.text(Json.object(done, count))
+                        : QuantityFormat.count(count, "dead entry was ", "dead entries were ") + done);
+        summary.flush();
+        if (export && out().checkError()) {
+            throw new CommandFailedException(
+                    ExitCode.FAILED, "cannot print the other entries, so they stay in the space");
+        }
+        saved.finish();
     }
 
     private void export(DeadEntryScan scan) throws Exception {

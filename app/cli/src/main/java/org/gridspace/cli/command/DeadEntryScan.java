@@ -3,10 +3,10 @@ package org.gridspace.cli.command;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.gridspace.client.Onlooker;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
-import org.gridspace.insight.Filter;
 import org.gridspace.vocabulary.AttemptedEntry;
 
 /**
@@ -16,14 +16,14 @@ import org.gridspace.vocabulary.AttemptedEntry;
 final class DeadEntryScan {
     private final Onlooker space;
     private final EntryType root;
-    private final Filter filter;
+    private final Predicate<PackedEntry> filter;
     private long reached;
 
     /** A dead entry with its number, its failed attempts and the reason for the last of them. */
     record Found(long number, PackedEntry entry, int attempts, String reason) {}
 
     /** @param root a supertype of all entries that can match */
-    DeadEntryScan(Onlooker space, EntryType root, Filter filter) {
+    DeadEntryScan(Onlooker space, EntryType root, Predicate<PackedEntry> filter) {
         this.space = space;
         this.root = root;
         this.filter = filter;
@@ -41,7 +41,7 @@ final class DeadEntryScan {
                     page.stream().map(each -> each.entry().typeId()).distinct().toList()));
             List<Found> matching = page.stream()
                     .map(each -> found(each, types))
-                    .filter(each -> filter.matches(each.entry()))
+                    .filter(each -> filter.test(each.entry()))
                     .toList();
             if (!matching.isEmpty()) {
                 return matching;

@@ -10,7 +10,6 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Story;
-import org.gridspace.webui.model.EntryBrowser;
 import org.gridspace.webui.model.EntryHistory;
 import org.gridspace.webui.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
@@ -91,12 +90,8 @@ public final class HistoryCommand extends EntriesCommand {
         } else if (types.named(className).stream().noneMatch(Story::isKeptFor)) {
             throw failure("the space keeps no history of the grid's own class " + className);
         }
-        types.requireFields(
-                className,
-                wanted.conditions().stream()
-                        .map(EntryBrowser.FieldCondition::field)
-                        .toList());
-        return wanted.filter(sight, className);
+        return new ConditionChecker(sight.space(), types, className, wanted, ConditionChecker.Doubts.WARN, this::warn)
+                .filter();
     }
 
     private EntryHistory awaitMatch(SpaceClient client, Filter filter, long startNanos) throws Exception {

@@ -13,6 +13,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Filter;
 import org.gridspace.webui.model.FieldEncoder;
 
@@ -75,6 +76,14 @@ final class KnownEntryTypes {
         return types.stream().filter(type -> type.className().equals(className)).toList();
     }
 
+    /** Returns the subclasses of all versions of a class. */
+    List<EntryType> subclassesOf(String className) {
+        return types.stream()
+                .filter(new Filter(className, List.of())::covers)
+                .filter(type -> !type.className().equals(className))
+                .toList();
+    }
+
     /**
      * Returns a suffix for an unknown-class message, such as {@code ; did you mean com.acme.Order?}, or an empty string
      * if no name is similar.
@@ -94,21 +103,27 @@ final class KnownEntryTypes {
                                 .map(EntryType::className)
                                 .distinct()
                                 .toList())
+                .map(name -> DeathCertificate.cleaned(name, name.length()))
                 .map(name -> name.indexOf('$') < 0 ? name : "'" + name + "'");
     }
 
+    /** Returns the versions of a class with the preferred one first: the oldest, or the newest if it must supply types. */
+    List<EntryType> versionsFor(String className, List<FieldArgument> fields) {
+        List<EntryType> versions = new ArrayList<>(named(className));
+        if (!fields.stream().allMatch(FieldArgument::isTyped)) {
+            Collections.reverse(versions);
+        }
+        return versions;
+    }
+
     /**
-     * Returns the type named {@code className} that has all {@code fields}: the oldest version, or the newest if it must supply types.
+     * Returns the preferred one of the versions of a class that have all {@code fields}.
      *
      * @throws org.gridspace.cli.outcome.CommandFailedException with exit code 2 if no version of the class has them
      */
     EntryType withFields(String className, List<FieldArgument> fields) {
-        List<EntryType> candidates = new ArrayList<>(named(className));
-        if (!fields.stream().allMatch(FieldArgument::isTyped)) {
-            Collections.reverse(candidates);
-        }
         var mismatches = new ArrayList<String>();
-        for (EntryType type : candidates) {
+        for (EntryType type : versionsFor(className, fields)) {
             String mismatch = mismatch(type, fields);
             if (mismatch.isEmpty()) {
                 return type;
@@ -164,23 +179,8 @@ final class KnownEntryTypes {
                 + " requires a value because it has the primitive type " + field.typeName();
     }
 
-    /**
-     * Checks that no typed value is given for an enum or an application's class, because no program could read it.
-     *
-     * @throws org.gridspace.cli.outcome.CommandFailedException with exit code 2 if one is
-     */
-    static void requireReadable(EntryType type, List<FieldArgument> fields) {
-        for (FieldArgument field : fields) {
-            String declared = type.fields().get(field.positionIn(type)).typeName();
-            if (field.isTyped() && FieldValueTextConverter.mayBeEnum(declared)) {
-                throw UsageErrors.of("field '" + field.name() + "' of " + type.className() + " is of type " + declared
-                        + " and cannot hold a value of type " + field.typeName() + "; for an enum constant, use "
-                        + field.name() + "=NAME");
-            }
-        }
-    }
-
-    private static String mismatch(EntryType type, List<FieldArgument> fields) {
+    /** Returns why the type cannot have these values in these fields, or an empty string if it can. */
+    static String mismatch(EntryType type, List<FieldArgument> fields) {
         List<EntryType.Field> declared = type.fields();
         for (FieldArgument field : fields) {
             int position = field.positionIn(type);
@@ -190,22 +190,29 @@ final class KnownEntryTypes {
                         field.name(),
                         declared.stream().map(EntryType.Field::name).toList());
             }
-            String typeName = declared.get(position).typeName();
-            Optional<String> held =
-                    FieldValueTextConverter.className(typeName); // for example, Integer for a record's int
-            if (field.isTyped()
-                    ? held.isPresent() && !held.get().equals(field.className())
-                    : held.isEmpty() && !FieldValueTextConverter.mayBeEnum(typeName)) {
+            String problem = mismatch(declared.get(position).typeName(), field);
+            if (!problem.isEmpty()) {
                 return "field '" + field.name() + "' of " + type.className() + " is of type "
-                        + EntryType.sourceName(typeName)
-                        + (field.isTyped()
-                                ? " and cannot hold a value of type " + field.typeName()
-                                : ", so the value needs a type")
-                        + FieldValueTextConverter.resolveTypeName(typeName)
-                                .map(own -> "; use " + field.name() + "=" + own + ":" + field.text())
-                                .orElse("");
+                        + EntryType.sourceName(declared.get(position).typeName()) + problem;
             }
         }
         return "";
+    }
+
+    private static String mismatch(String declared, FieldArgument field) {
+        List<String> held = FieldValueTextConverter.typesHeldBy(declared);
+        boolean mayBeEnum = FieldValueTextConverter.mayBeEnum(declared);
+        boolean isTextType = FieldValueTextConverter.className(declared).isPresent();
+        if (field.isTyped() ? held.contains(field.typeName()) : isTextType || mayBeEnum) {
+            return "";
+        } else if (field.isTyped()) {
+            return " and cannot hold a value of type " + field.typeName()
+                    + (isTextType ? "; use the value " + held.get(0) + ":" + field.text() : "")
+                    + (mayBeEnum ? "; for an enum constant, use its name alone" : "");
+        }
+        return held.isEmpty()
+                ? ", whose values cannot be entered as text"
+                : ", so the value needs a type, as in " + (held.contains("string") ? "string" : held.get(0)) + ":"
+                        + field.text();
     }
 }

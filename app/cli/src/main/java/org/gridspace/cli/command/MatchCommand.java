@@ -29,6 +29,10 @@ abstract class MatchCommand extends EntriesCommand {
     /** Requests one matching entry from the space and prints it. Returns whether there was one. */
     abstract boolean printMatch(SpaceClient client, PackedTemplate template, long timeoutMillis) throws Exception;
 
+    ConditionChecker.Doubts doubts() {
+        return ConditionChecker.Doubts.WARN;
+    }
+
     final void print(PackedEntry entry) {
         new EntryPrinter(entry).print(out(), output.json());
     }
@@ -46,7 +50,7 @@ abstract class MatchCommand extends EntriesCommand {
             if (types.named(className).isEmpty()
                     || !printMatch(
                             client,
-                            wanted.template(types, className, client.version()),
+                            new ConditionChecker(client, types, className, wanted, doubts(), this::warn).template(),
                             timeoutMillis == 0 ? 0 : Math.max(1, left(deadline)))) {
                 throw new CommandFailedException(ExitCode.FAILED, noMatchMessage(types));
             }

@@ -7,6 +7,7 @@ import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** Implements {@code gridspace take}, which removes a matching entry and prints it. */
 @Command(
@@ -16,6 +17,14 @@ import picocli.CommandLine.Command;
         description = {"Remove one matching entry from the space and print it. The exit code is 1 if no entry matches."
         })
 public final class TakeCommand extends MatchCommand {
+    @Mixin
+    private final ForceOption force = new ForceOption();
+
+    @Override
+    ConditionChecker.Doubts doubts() {
+        return force.doubts();
+    }
+
     @Override
     boolean printMatch(SpaceClient client, PackedTemplate template, long timeoutMillis) throws Exception {
         PendingMatch<PackedEntry> match = client.onlooker().takeInto(template, timeoutMillis, entry -> {

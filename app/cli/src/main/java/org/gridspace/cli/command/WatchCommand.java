@@ -33,7 +33,9 @@ public final class WatchCommand extends EntriesCommand {
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
             KnownEntryTypes known = KnownEntryTypes.awaitNamed(client, className, Long.MAX_VALUE, err());
-            PackedTemplate template = wanted.template(known, className, client.version());
+            PackedTemplate template = new ConditionChecker(
+                            client, known, className, wanted, ConditionChecker.Doubts.WARN, this::warn)
+                    .template();
             var outputFailure = new CompletableFuture<Boolean>();
             SpaceLease lease = FutureAwaiter.await(client.onlooker()
                     .watchPacked(template, LEASE_MILLIS, (id, number, visible, entry) -> {

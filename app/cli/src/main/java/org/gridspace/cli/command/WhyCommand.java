@@ -3,13 +3,16 @@ package org.gridspace.cli.command;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Filter;
 import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.gridspace.webui.model.BlockedRequestSummary;
+import org.gridspace.webui.model.EntryBrowser;
 import org.gridspace.webui.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,11 +58,40 @@ public final class WhyCommand extends EntriesCommand {
                 }
                 printWaits(waits);
             } else {
-                Filter filter = lenientConditions().filter(sight, className);
+                Filter filter = filter(sight, className);
                 printVerdict(FutureAwaiter.await(sight.diagnose(filter, !read)));
             }
         }
         return ExitCode.DONE.number();
+    }
+
+    /** Returns a filter even for conditions that other commands refuse, because a program's template may have them. */
+    private Filter filter(SpacePoller sight, String name) throws Exception {
+        ConditionArguments wanted = lenientConditions();
+        KnownEntryTypes known = KnownEntryTypes.awaitNamed(sight.space(), name, 0);
+        String refusal = "";
+        try {
+            if (!known.named(name).isEmpty()) {
+                return new ConditionChecker(
+                                sight.space(), known, name, wanted, ConditionChecker.Doubts.WARN, this::warn)
+                        .filter();
+            }
+        } catch (CommandFailedException e) {
+            refusal = "other commands refuse these conditions: " + e.getMessage();
+        }
+        try {
+            Filter filter = FutureAwaiter.await(new EntryBrowser(sight).filter(name, wanted.conditions()));
+            if (!refusal.isEmpty()) {
+                warn(refusal);
+            }
+            return filter;
+        } catch (IllegalArgumentException e) {
+            throw UsageErrors.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static void printCleaned(PrintWriter out, String text) {
+        out.println(DeathCertificate.cleanedLines(text, text.length()));
     }
 
     private void printVerdict(WaitDiagnosis verdict) {
@@ -68,9 +100,9 @@ public final class WhyCommand extends EntriesCommand {
             Json.print(out, verdict);
             return;
         }
-        out.println(verdict.says());
+        printCleaned(out, verdict.says());
         if (!verdict.more().isEmpty()) {
-            out.println(verdict.more());
+            printCleaned(out, verdict.more());
         }
         if (!verdict.nearest().isEmpty()) {
             out.println();
@@ -113,11 +145,12 @@ public final class WhyCommand extends EntriesCommand {
                 routine += wait.count();
                 continue;
             }
-            out.println(
+            printCleaned(
+                    out,
                     wait.who() + (wait.count() > 1 ? " (" + QuantityFormat.count(wait.count()) + " times)" : "") + ": "
                             + wait.wanted()
                             + (wait.sinceMillis() < 0 ? "" : ", for " + QuantityFormat.time(wait.sinceMillis())));
-            out.println("  " + explanation(wait));
+            printCleaned(out, "  " + explanation(wait));
         }
         if (routine > 0) {
             out.println("The grid itself has " + QuantityFormat.count(routine, "waiting request", "waiting requests")

@@ -104,7 +104,6 @@ public final class WriteCommand extends BaseCommand {
                 throw UsageErrors.of(className + " is not an entry class; name one such as com.acme.Order");
             }
             KnownEntryTypes.requireComplete(type, values);
-            KnownEntryTypes.requireReadable(type, values);
             var encoder = new FieldEncoder(client, type);
             PackedEntry entry = pack(encoder, type, values);
             report(className, FutureAwaiter.await(client.writePacked(entry, lease)));

@@ -12,7 +12,7 @@ import picocli.CommandLine;
 
 class ConditionArgumentsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"state==open", "state<>open"})
+    @ValueSource(strings = {"state==open", "state!==open", "state<>open"})
     void parse_operatorOfAnotherLanguage_isRefused(String argument) {
         assertThatThrownBy(() -> ConditionArguments.parse(List.of(argument)))
                 .hasMessageContainingAll(argument, "!=", "string:");

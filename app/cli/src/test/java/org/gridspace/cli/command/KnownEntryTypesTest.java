@@ -40,12 +40,11 @@ class KnownEntryTypesTest {
         record Shift(DayOfWeek day) {}
         var codec = new EntryCodec();
         ConditionArguments monday = ConditionArguments.parse(List.of("day=MONDAY"));
-        var shifts = new KnownEntryTypes(List.of(new TypeCount(codec.typeOf(Shift.class), 1)));
+        EntryType shift = codec.typeOf(Shift.class);
 
-        assertThat(monday.template(shifts, Shift.class.getName(), 6).entry())
+        assertThat(TypedConditions.of(shift, monday, 6).template().entry())
                 .isEqualTo(codec.packObject(new Shift(DayOfWeek.MONDAY)));
-        assertThatThrownBy(() -> monday.template(shifts, Shift.class.getName(), 5))
-                .hasMessageContaining("upgraded");
+        assertThatThrownBy(() -> TypedConditions.of(shift, monday, 5)).hasMessageContaining("upgraded");
     }
 
     @Test

@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.gridspace.cli.MistakenConditions;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
@@ -245,6 +247,37 @@ class ConsumeIT {
         assertThat(consumer.err()).anyMatch(line -> line.contains("gives up 1 entry"));
         await().atMost(LONG).until(() -> commands.stream().noneMatch(ProcessHandle::isAlive));
         assertThat(space.contents(WORK)).hasSize(2);
+    }
+
+    @Test
+    void consume_conditionWithAMistake_isRefused() throws Exception {
+        var random = new Random(1);
+        List<MistakenConditions.Order> orders = MistakenConditions.orders(random, 8);
+        space.writeAll(orders, TypedSpace.FOREVER);
+
+        for (MistakenConditions.Mistake mistake : MistakenConditions.sparing(orders.get(0), random)) {
+            Launched consumer = consume(MistakenConditions.Order.class, mistake.condition(), "--", "true");
+            assertThat(consumer.awaitExit(LONG)).as(mistake.condition()).isEqualTo(2);
+        }
+
+        assertThat(space.contents(Query.of(MistakenConditions.Order.class))).hasSize(8);
+    }
+
+    @Test
+    void consume_withForceAndABareLease_startsAndWarnsOfTheUnit() {
+        space.writeAll(MistakenConditions.orders(new Random(1), 1), TypedSpace.FOREVER);
+
+        Launched consumer = consume(
+                MistakenConditions.Order.class,
+                "state!=LOST",
+                "--force",
+                "--lease=3600",
+                "--timeout=1h30m",
+                "--",
+                "true");
+
+        consumer.awaitErr("Consuming");
+        assertThat(consumer.err()).anyMatch(line -> line.contains("3600 milliseconds") && line.contains("3600s"));
     }
 
     @Test
