@@ -132,6 +132,14 @@ public record EntryType(List<Level> levels) implements Serializable {
     }
 
     /**
+     * Returns whether clients use this class for their own records in a space, such as the keys that have been written once.
+     * Only a template that names such a class matches its entries. Replicas must agree on the result.
+     */
+    public boolean isBookkeeping() {
+        return !levels.isEmpty() && levels.get(0).className().startsWith("org.gridspace.bookkeeping.");
+    }
+
+    /**
      * Returns whether this class or a superclass is one with which the grid runs jobs: a class in the package
      * {@code org.gridspace.job} or {@code org.gridspace.task}, other than {@code JobBound}. All other types are
      * application entries. Replicas must agree on the result, so the rule must never change.

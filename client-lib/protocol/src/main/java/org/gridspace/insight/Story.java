@@ -31,7 +31,7 @@ public record Story(long entry, int type, boolean isGone, List<Cell> cells, List
 
     /** Returns whether a space keeps the history of a type's entries. It keeps none for the grid's own classes. */
     public static boolean isKeptFor(EntryType type) {
-        return !type.isJobEntry() && !type.className().equals("org.gridspace.grid.LockToken");
+        return !type.isJobEntry() && !type.isBookkeeping() && !type.className().equals("org.gridspace.grid.LockToken");
     }
 
     /** The kinds of events of an entry. The order of the constants is part of the wire format. */

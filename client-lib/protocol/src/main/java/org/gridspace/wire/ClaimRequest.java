@@ -1,5 +1,7 @@
 package org.gridspace.wire;
 
+import java.util.List;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
@@ -8,6 +10,9 @@ import org.gridspace.vocabulary.Template;
 public sealed interface ClaimRequest extends Operation {
     /** The first protocol version with these requests. */
     int SINCE = 6;
+
+    /** The first protocol version with conditional writes, and with removing and counting by a template. */
+    int CONDITIONS_SINCE = 7;
 
     @Override
     default int since() {
@@ -67,6 +72,62 @@ public sealed interface ClaimRequest extends Operation {
         @Override
         public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
             return handlers.claims().writeAfter(this, context);
+        }
+    }
+
+    /**
+     * Writes entries in one step, each with its own delay and conditions. Reply: {@link Reply.Committed} with the ID of each
+     * entry, or 0 if it was skipped.
+     *
+     * @param claim the transaction of a claim that is committed first, or 0
+     */
+    record WriteIf(long sequence, long claim, List<ConditionalEntry> entries)
+            implements ClaimRequest, Deduplicated, Guardable {
+        /** Copies the list. */
+        public WriteIf {
+            entries = List.copyOf(entries);
+        }
+
+        @Override
+        public int since() {
+            return CONDITIONS_SINCE;
+        }
+
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().writeIf(this, context);
+        }
+    }
+
+    /**
+     * Removes the oldest {@link RequestLimits#CLAIMED_ENTRIES} matching entries that are ready or delayed, and that no
+     * transaction has read. Reply: {@link Reply.Committed} with their IDs in ascending order.
+     *
+     * @param afterEntryId the last entry that the previous request has removed; 0 for none
+     */
+    record Remove(long sequence, Template template, long afterEntryId)
+            implements ClaimRequest, Deduplicated, Guardable {
+        @Override
+        public int since() {
+            return CONDITIONS_SINCE;
+        }
+
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().remove(this, context);
+        }
+    }
+
+    /** Counts the matching entries in each state. Reply: {@link Reply.Counted}. */
+    record Count(long sequence, Template template) implements ClaimRequest, Rerunnable {
+        @Override
+        public int since() {
+            return CONDITIONS_SINCE;
+        }
+
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().count(this, context);
         }
     }
 

@@ -35,6 +35,9 @@ final class Opcode {
     static final int LIST_DEAD = 0x2c;
     static final int REVIVE = 0x2d;
     static final int REPLACE = 0x2e;
+    static final int WRITE_IF = 0x70;
+    static final int REMOVE = 0x71;
+    static final int COUNT = 0x72;
     static final int BEGIN = 0x30;
     static final int COMMIT = 0x32;
     static final int ABORT = 0x33;
@@ -86,6 +89,7 @@ final class Opcode {
     static final int FOUND_BATCH = 0xa6;
     static final int CONTENTS_PAGE = 0xa7;
     static final int ATTEMPTED = 0xa8;
+    static final int COUNTED = 0xa9;
     static final int BEGUN = 0xb0;
     static final int COMMITTED = 0xb1;
     static final int ENLISTED = 0xb2;

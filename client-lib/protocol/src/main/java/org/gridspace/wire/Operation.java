@@ -65,6 +65,8 @@ public sealed interface Operation extends Request
                     Request.Signal,
                     ClaimRequest.Release,
                     ClaimRequest.WriteAfter,
+                    ClaimRequest.WriteIf,
+                    ClaimRequest.Remove,
                     ClaimRequest.Revive,
                     ClaimRequest.Replace {
         @Override
@@ -85,7 +87,8 @@ public sealed interface Operation extends Request
                     HeapRequest.ReadHeap,
                     HeapRequest.FindHeap,
                     HeapRequest.RenewHeap,
-                    ClaimRequest.ListDead {
+                    ClaimRequest.ListDead,
+                    ClaimRequest.Count {
         @Override
         default boolean isDeduplicated() {
             return false;
@@ -204,5 +207,7 @@ public sealed interface Operation extends Request
                     Request.Commit,
                     Request.Settle,
                     ClaimRequest.WriteAfter,
+                    ClaimRequest.WriteIf,
+                    ClaimRequest.Remove,
                     ClaimRequest.Revive {}
 }

@@ -2,6 +2,7 @@ package org.gridspace.wire;
 
 import java.util.List;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 
@@ -70,6 +71,39 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
     public WireWriter writeAfter(ClaimRequest.WriteAfter request, WireWriter out) {
         entry(request.entry(), out.begin(Opcode.WRITE_AFTER, request.sequence()));
         out.number(request.delayMillis());
+        return out;
+    }
+
+    @Override
+    public WireWriter writeIf(ClaimRequest.WriteIf request, WireWriter out) {
+        out.begin(Opcode.WRITE_IF, request.sequence()).number(request.claim());
+        out.number(request.entries().size());
+        for (ConditionalEntry each : request.entries()) {
+            entry(each.entry(), out).number(each.delayMillis());
+            out.number(each.unless().size());
+            for (ConditionalEntry.Unless unless : each.unless()) {
+                template(unless.template(), out);
+                out.flag(unless.onlyWaiting());
+            }
+            NewEntry marker = each.marker();
+            out.flag(marker != null);
+            if (marker != null) {
+                entry(marker, out);
+            }
+        }
+        return out;
+    }
+
+    @Override
+    public WireWriter remove(ClaimRequest.Remove request, WireWriter out) {
+        template(request.template(), out.begin(Opcode.REMOVE, request.sequence()));
+        out.number(request.afterEntryId());
+        return out;
+    }
+
+    @Override
+    public WireWriter count(ClaimRequest.Count request, WireWriter out) {
+        template(request.template(), out.begin(Opcode.COUNT, request.sequence()));
         return out;
     }
 

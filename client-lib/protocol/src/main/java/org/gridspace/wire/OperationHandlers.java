@@ -62,6 +62,12 @@ public record OperationHandlers<C, R>(
 
         R writeAfter(ClaimRequest.WriteAfter request, C context);
 
+        R writeIf(ClaimRequest.WriteIf request, C context);
+
+        R remove(ClaimRequest.Remove request, C context);
+
+        R count(ClaimRequest.Count request, C context);
+
         R listDead(ClaimRequest.ListDead request, C context);
 
         R revive(ClaimRequest.Revive request, C context);

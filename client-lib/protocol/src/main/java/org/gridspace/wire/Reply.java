@@ -5,6 +5,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.ChunkHash;
+import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
@@ -133,6 +134,14 @@ public sealed interface Reply {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.withdrawn(this);
+        }
+    }
+
+    /** Returns the numbers of the matching entries. */
+    record Counted(long sequence, EntryCounts counts) implements Reply {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.counted(this);
         }
     }
 
@@ -434,6 +443,8 @@ public sealed interface Reply {
         R withdrawn(Withdrawn reply);
 
         R granted(Granted reply);
+
+        R counted(Counted reply);
 
         R writtenBatch(WrittenBatch reply);
 

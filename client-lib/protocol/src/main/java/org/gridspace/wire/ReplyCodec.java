@@ -3,6 +3,7 @@ package org.gridspace.wire;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RequestLimits;
@@ -99,6 +100,7 @@ public final class ReplyCodec {
             case Opcode.NOTHING_FOUND -> new Reply.NothingFound(sequence);
             case Opcode.WITHDRAWN -> new Reply.Withdrawn(sequence);
             case Opcode.GRANTED -> new Reply.Granted(sequence, in.number());
+            case Opcode.COUNTED -> new Reply.Counted(sequence, readCounts(in));
             case Opcode.WRITTEN_BATCH -> readWrittenBatch(sequence, in);
             case Opcode.FOUND_BATCH -> new Reply.FoundBatch(sequence, readFound(in));
             case Opcode.ATTEMPTED -> readAttempted(sequence, in);
@@ -158,6 +160,10 @@ public final class ReplyCodec {
             entries.add(readFoundEntry(in));
         }
         return entries;
+    }
+
+    private static EntryCounts readCounts(WireReader in) throws WireFormatException {
+        return new EntryCounts(in.number(), in.number(), in.number(), in.number());
     }
 
     private static Reply readAttempted(long sequence, WireReader in) throws WireFormatException {
@@ -291,6 +297,16 @@ public final class ReplyCodec {
         @Override
         public WireWriter withdrawn(Reply.Withdrawn reply) {
             return begin(Opcode.WITHDRAWN, reply);
+        }
+
+        @Override
+        public WireWriter counted(Reply.Counted reply) {
+            begin(Opcode.COUNTED, reply);
+            out.number(reply.counts().ready());
+            out.number(reply.counts().held());
+            out.number(reply.counts().delayed());
+            out.number(reply.counts().dead());
+            return out;
         }
 
         @Override

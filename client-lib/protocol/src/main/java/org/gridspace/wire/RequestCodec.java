@@ -5,6 +5,7 @@ import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
@@ -172,8 +173,26 @@ public final class RequestCodec {
             case Opcode.REVIVE ->
                 new ClaimRequest.Revive(sequence, readTemplate(in), in.number(), in.number(), in.flag());
             case Opcode.REPLACE -> new ClaimRequest.Replace(sequence, in.number(), readFields(in));
+            case Opcode.WRITE_IF -> new ClaimRequest.WriteIf(sequence, in.number(), readConditionalEntries(in));
+            case Opcode.REMOVE -> new ClaimRequest.Remove(sequence, readTemplate(in), in.number());
+            case Opcode.COUNT -> new ClaimRequest.Count(sequence, readTemplate(in));
             default -> HeapCodec.read(opcode, sequence, in);
         };
+    }
+
+    private static List<ConditionalEntry> readConditionalEntries(WireReader in) throws WireFormatException {
+        int count = in.count(RequestLimits.BATCH_ENTRIES, MIN_ENTRY_BYTES, "entries to be written");
+        var entries = new ArrayList<ConditionalEntry>(count);
+        for (int i = 0; i < count; i++) {
+            NewEntry entry = readEntry(in);
+            long delayMillis = in.number();
+            var unless = new ArrayList<ConditionalEntry.Unless>(0);
+            for (int left = in.count(ConditionalEntry.MAX_UNLESS, MIN_TEMPLATE_BYTES, "templates"); left > 0; left--) {
+                unless.add(new ConditionalEntry.Unless(readTemplate(in), in.flag()));
+            }
+            entries.add(new ConditionalEntry(entry, delayMillis, unless, in.flag() ? readEntry(in) : null));
+        }
+        return entries;
     }
 
     static int readAttempts(WireReader in) throws WireFormatException {

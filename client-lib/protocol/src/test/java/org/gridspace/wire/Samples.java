@@ -12,6 +12,8 @@ import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
@@ -168,6 +170,24 @@ final class Samples {
         add(all, new HeapRequest.RenewHeap(52, HEAP, HeapRequest.RenewHeap.KEEP));
         add(all, new ClaimRequest.Replace(53, 77, FIELDS));
         return all;
+    }
+
+    /** Returns the requests that protocol version 7 added. */
+    static Map<String, Request> requestsSince7() {
+        Map<String, Request> all = new LinkedHashMap<>();
+        var entry = new NewEntry(2, FIELDS, 60_000);
+        var unless = List.of(new ConditionalEntry.Unless(TEMPLATES.get(0), true));
+        var entries = List.of(
+                new ConditionalEntry(entry, 750, unless, entry), new ConditionalEntry(entry, 0, List.of(), null));
+        add(all, new ClaimRequest.WriteIf(54, 5, entries));
+        add(all, new ClaimRequest.Remove(55, TEMPLATES.get(0), 77));
+        add(all, new ClaimRequest.Count(56, TEMPLATES.get(0)));
+        return all;
+    }
+
+    /** Returns the replies that protocol version 7 added. */
+    static Map<String, Reply> repliesSince7() {
+        return Map.of("Counted", new Reply.Counted(56, new EntryCounts(1, 2, 3, 4)));
     }
 
     /** Returns the replies that protocol version 6 added. */

@@ -34,7 +34,8 @@ class WireFormatTest {
                                 Samples.requestsSince3(),
                                 Samples.requestsSince4(),
                                 Samples.requestsSince5(),
-                                Samples.requestsSince6())
+                                Samples.requestsSince6(),
+                                Samples.requestsSince7())
                         .flatMap(samples -> samples.values().stream())
                         .map(Object::getClass)
                         .distinct())
@@ -43,7 +44,8 @@ class WireFormatTest {
                                 Samples.replies(),
                                 Samples.repliesSince2(),
                                 Samples.repliesSince3(),
-                                Samples.repliesSince6())
+                                Samples.repliesSince6(),
+                                Samples.repliesSince7())
                         .flatMap(samples -> samples.values().stream())
                         .map(Object::getClass)
                         .distinct())
@@ -141,6 +143,14 @@ class WireFormatTest {
     }
 
     @Test
+    void everyMessageSinceVersion7_hasItsGoldenBytes() throws Exception {
+        Map<String, String> actual = new LinkedHashMap<>();
+        Samples.requestsSince7().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
+        Samples.repliesSince7().forEach((name, reply) -> actual.put(name, HEX.formatHex(frame(reply))));
+        assertThat(lines(actual)).isEqualTo(golden("golden-v7.txt"));
+    }
+
+    @Test
     void renewTransactions_withTooManyRenewals_isMalformed() {
         var renewals = Collections.nCopies(RenewTransactions.MAX_RENEWALS + 1, new RenewTransactions.Renewal(1, 1));
         byte[] bytes = frame(new RenewTransactions(1, renewals));
@@ -183,6 +193,7 @@ class WireFormatTest {
         requests.addAll(Samples.requestsSince4().values());
         requests.addAll(Samples.requestsSince5().values());
         requests.addAll(Samples.requestsSince6().values());
+        requests.addAll(Samples.requestsSince7().values());
         for (Request request : requests) {
             byte[] bytes = frame(request);
             List<Request> read = RequestCodec.read(body(bytes));
@@ -194,6 +205,7 @@ class WireFormatTest {
         replies.addAll(Samples.repliesSince2().values());
         replies.addAll(Samples.repliesSince3().values());
         replies.addAll(Samples.repliesSince6().values());
+        replies.addAll(Samples.repliesSince7().values());
         for (Reply reply : replies) {
             byte[] bytes = frame(reply);
             List<Reply> read = ReplyCodec.read(body(bytes));

@@ -49,6 +49,7 @@ class WireFuzzTest {
         Samples.requestsSince4().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.requestsSince5().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.requestsSince6().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
+        Samples.requestsSince7().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.steps().forEach(step -> frames.add(unframed(WireFormatTest.frame(new HeapRequest.Sync(45, step)))));
         frames.add(unframed(WireFormatTest.requestBatch()));
         assertThat(mutated(WireFuzzTest::requests, frames)).isBetween(1, ROUNDS - 1);
@@ -61,6 +62,7 @@ class WireFuzzTest {
         Samples.repliesSince3().values().forEach(reply -> frames.add(unframed(WireFormatTest.frame(reply))));
         Samples.repliesSince2().values().forEach(reply -> frames.add(unframed(WireFormatTest.frame(reply))));
         Samples.repliesSince6().values().forEach(reply -> frames.add(unframed(WireFormatTest.frame(reply))));
+        Samples.repliesSince7().values().forEach(reply -> frames.add(unframed(WireFormatTest.frame(reply))));
         frames.add(unframed(WireFormatTest.replyBatch()));
         assertThat(mutated(WireFuzzTest::replies, frames)).isBetween(1, ROUNDS - 1);
     }

@@ -30,8 +30,8 @@ public interface Claim<T> extends AutoCloseable {
     /**
      * Atomically removes the entry and writes others. If these are invalid or the space refuses them, the claim stays open.
      *
-     * @param results records or {@code Entry} objects, possibly none
-     * @param lease the maximum time for which each of them stays in the space; must be positive
+     * @param results records, {@code Entry} objects or {@linkplain Write writes}, possibly none
+     * @param lease the maximum time for which each of them, other than a {@code Write}, stays in the space; must be positive
      */
     void commit(Collection<?> results, Duration lease);
 

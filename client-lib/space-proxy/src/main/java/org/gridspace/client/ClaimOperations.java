@@ -2,21 +2,26 @@ package org.gridspace.client;
 
 import java.rmi.RemoteException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.RequestDenied;
+import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
+import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
-/** Implements the methods of {@link TypedSpace} for single claims, delayed entries and dead entries. Immutable. */
+/** Implements the methods of {@link TypedSpace} for single claims, conditional writes, and delayed and dead entries. Immutable. */
 final class ClaimOperations {
     /** Says why a space below feature level 6 refuses these operations. */
     static final String NEEDS_UPGRADE =
@@ -27,8 +32,10 @@ final class ClaimOperations {
     /** @throws IllegalStateException if the view belongs to a transaction */
     ClaimOperations(TypedSpace view) {
         if (view instanceof RemoteTypedSpace remote && remote.hasTransaction()) {
-            throw new IllegalStateException("claims, delayed entries and dead entries cannot be part of a transaction;"
-                    + " call this method on the space itself");
+            throw new IllegalStateException(
+                    "claims, delays, conditions, counts and dead entries cannot be part of a transaction;"
+                            + " call this method on the space itself. To write several entries in one step, use writeAll with"
+                            + " Write objects, or Claim.commit");
         }
         space = view.standard();
     }
@@ -110,6 +117,47 @@ final class ClaimOperations {
                         written.entryId(), JiniDurations.expiration(sent, written.leaseMillis()), space.guards()));
     }
 
+    static RequestDenied needsConditions() {
+        return new RequestDenied(
+                "a host of the space runs a release without Write, remove and count; upgrade all its hosts first",
+                null);
+    }
+
+    private Session sessionWithConditions() {
+        Session session = open(client());
+        if (session.version() < ClaimRequest.CONDITIONS_SINCE) {
+            throw needsConditions();
+        }
+        return session;
+    }
+
+    List<Boolean> writeAll(Collection<Write> writes) {
+        if (writes.isEmpty()) {
+            return List.of();
+        }
+        var request = new WriteCall(writes);
+        Session session = sessionWithConditions();
+        var call = new SimpleCall<>(Reply.Committed.class, (Reply.Committed written, long sent) -> written.entryIds());
+        long[] ids = RemoteTypedSpace.await(request.send(session, 0, space.guards(), call.awaitedIn(session)));
+        return LongStream.of(ids).mapToObj(id -> id != 0).toList();
+    }
+
+    Counts count(Query<?> query) {
+        Session session = sessionWithConditions();
+        PackedTemplate template = query.template().unordered();
+        EntryCounts counts = call(
+                session,
+                template.entry(),
+                Reply.Counted.class,
+                (sequence, typeId) -> new ClaimRequest.Count(sequence, template.numbered(typeId, session)),
+                (counted, sent) -> counted.counts());
+        return new Counts(counts.ready(), counts.held(), counts.delayed(), counts.dead());
+    }
+
+    long remove(Query<?> query) {
+        return inSteps(query, this::sessionWithConditions, ClaimRequest.Remove::new);
+    }
+
     <T> Stream<DeadEntry<T>> dead(Query<T> query) {
         return Stream.iterate(
                         deadAfter(query, 0),
@@ -134,24 +182,34 @@ final class ClaimOperations {
 
     /** Revives or removes the matching dead entries. An entry that dies again meanwhile is not revived twice. */
     long revive(Query<?> query, boolean removes) {
+        return inSteps(
+                query,
+                this::session,
+                (sequence, template, after) ->
+                        new ClaimRequest.Revive(sequence, template, after, Long.MAX_VALUE, removes));
+    }
+
+    /** Creates a request that changes the next matches after an entry. */
+    @FunctionalInterface
+    private interface Step {
+        Request create(long sequence, Template template, long afterEntryId);
+    }
+
+    /** Repeats a request until it has covered all matches, and returns their number. */
+    private long inSteps(Query<?> query, Supplier<Session> sessions, Step step) {
         long count = 0;
         long[] ids = {0};
         do {
             long after = ids[ids.length - 1];
-            Session session = session();
+            Session session = sessions.get();
             ids = call(
                     session,
                     query.template().entry(),
                     Reply.Committed.class,
                     (sequence, typeId) -> Guards.over(
                             space.guards(),
-                            new ClaimRequest.Revive(
-                                    sequence,
-                                    query.template().numbered(typeId, session),
-                                    after,
-                                    Long.MAX_VALUE,
-                                    removes)),
-                    (revived, sent) -> revived.entryIds());
+                            step.create(sequence, query.template().numbered(typeId, session), after)),
+                    (changed, sent) -> changed.entryIds());
             count += ids.length;
         } while (ids.length == RequestLimits.CLAIMED_ENTRIES);
         return count;

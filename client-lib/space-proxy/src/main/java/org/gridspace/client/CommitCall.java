@@ -1,6 +1,8 @@
 package org.gridspace.client;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.client.session.Session;
@@ -23,8 +25,16 @@ final class CommitCall {
     private final long leaseMillis;
     private final long bytes;
 
+    /** Replaces the entries if a result has a delay or a condition. */
+    private final @Nullable WriteCall conditional;
+
     /** @throws IllegalArgumentException if the entries do not fit into one request */
     CommitCall(List<PackedEntry> entries, long leaseMillis) {
+        this(entries, leaseMillis, null);
+    }
+
+    private CommitCall(List<PackedEntry> entries, long leaseMillis, @Nullable WriteCall conditional) {
+        this.conditional = conditional;
         this.entries = entries;
         this.leaseMillis = leaseMillis;
         types = new ArrayList<>(entries.size());
@@ -33,12 +43,37 @@ final class CommitCall {
             types.add(entry.type());
             sum += entry.fields().length + 32;
         }
-        bytes = sum;
-        if (bytes > MAX_BYTES || entries.size() > RequestLimits.BATCH_ENTRIES) {
-            throw new IllegalArgumentException("too much data for one commit: " + entries.size() + " entries totalling "
+        bytes = requireOneRequest(entries.size(), sum);
+    }
+
+    /**
+     * Prepares the commit of a claim's results, which may be {@linkplain Write writes}.
+     *
+     * @param leaseMillis the lease of the other results
+     * @throws IllegalArgumentException if the results are no valid entries, or do not fit into one request
+     */
+    static CommitCall of(Collection<?> results, long leaseMillis) {
+        List<PackedEntry> entries = new ArrayList<>(results.size());
+        if (results.stream().noneMatch(Write.class::isInstance)) {
+            results.forEach(result -> entries.add(RemoteTypedSpace.packResult(result)));
+            return new CommitCall(entries, leaseMillis);
+        }
+        Duration lease = Duration.ofMillis(leaseMillis);
+        List<Write> writes = results.stream()
+                .map(result ->
+                        result instanceof Write write ? write : Write.of(result).lease(lease))
+                .toList();
+        return new CommitCall(entries, leaseMillis, new WriteCall(writes));
+    }
+
+    /** Returns the given size of some entries, provided that they fit into one request. */
+    static long requireOneRequest(int entries, long bytes) {
+        if (bytes > MAX_BYTES || entries > RequestLimits.BATCH_ENTRIES) {
+            throw new IllegalArgumentException("too much data for one commit: " + entries + " entries totalling "
                     + bytes + " bytes; the limits are " + RequestLimits.BATCH_ENTRIES + " entries and "
                     + MAX_BYTES + " bytes");
         }
+        return bytes;
     }
 
     /** Sends the commit. If {@code awaited}, the caller waits for the result immediately. */
@@ -49,6 +84,9 @@ final class CommitCall {
         var call = SimpleCall.withoutResult(Reply.Committed.class);
         if (awaited) {
             call.awaitedIn(session);
+        }
+        if (conditional != null) {
+            return conditional.send(session, transaction, guards, call);
         }
         session.typeIds()
                 .withAll(

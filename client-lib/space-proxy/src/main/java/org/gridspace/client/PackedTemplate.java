@@ -90,7 +90,7 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
         return bytes;
     }
 
-    private long bytes() {
+    long bytes() {
         return 32L + entry.fields().length + conditionBytes(conditions);
     }
 

@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 @PublicApi
 public final class Query<T> {
-    private static final EntryCodec CODEC = SpaceClients.codec();
+    /** The codec of the whole process. It is here because a handler in a sandbox builds queries, but has no client. */
+    static final EntryCodec CODEC = new EntryCodec();
 
     private final Class<T> type;
     private final EntryType packedType;

@@ -26,7 +26,7 @@ record QueryValueEncoder(Class<?> entryClass, String name, Class<?> type) {
             throw new IllegalArgumentException(name + " is a " + boxed.getName() + " and cannot be compared with a "
                     + value.getClass().getName() + "; pass a value of the field's type");
         }
-        return SpaceClients.codec().encodeFor(entryClass, fitting);
+        return Query.CODEC.encodeFor(entryClass, fitting);
     }
 
     /** Encodes the value like {@link #encode}, and checks that the encoding of its type preserves order. */

@@ -83,8 +83,16 @@ final class RemoteTypedSpace implements TypedSpace {
     static PackedEntry pack(Object entry) {
         if (entry == null) {
             throw new IllegalArgumentException("the entry to write is null; pass a record or an Entry");
+        } else if (entry instanceof Write) {
+            throw new IllegalArgumentException("a Write has its own lease and delay; pass it to write(Write) or"
+                    + " writeAll(Collection<Write>) without further arguments");
         }
         return SpaceClients.codec().packObject(entry);
+    }
+
+    /** Packs an entry, unless a tool that has no entry classes has already done so. */
+    static PackedEntry packResult(Object entry) {
+        return entry instanceof PackedEntry packed ? packed : pack(entry);
     }
 
     // matching

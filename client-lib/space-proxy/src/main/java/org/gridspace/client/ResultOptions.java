@@ -3,11 +3,9 @@ package org.gridspace.client;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.gridspace.annotation.PublicApi;
-import org.gridspace.entry.PackedEntry;
 
 /**
  * Determines how a consumer writes the entries that its handler returns. Immutable.
@@ -19,22 +17,21 @@ import org.gridspace.entry.PackedEntry;
 @PublicApi
 public final class ResultOptions {
     /** The entries never expire, and only trusted workers run the handler. */
-    public static final ResultOptions DEFAULT = new ResultOptions(Long.MAX_VALUE, Set.of(), SessionClaim::pack);
+    public static final ResultOptions DEFAULT = new ResultOptions(Long.MAX_VALUE, Set.of(), results -> results);
 
     private final long leaseMillis;
     private final Set<Class<?>> accepted;
 
-    private final Function<Collection<?>, List<PackedEntry>> encoder;
+    private final UnaryOperator<Collection<?>> encoder;
 
-    private ResultOptions(
-            long leaseMillis, Set<Class<?>> accepted, Function<Collection<?>, List<PackedEntry>> encoder) {
+    private ResultOptions(long leaseMillis, Set<Class<?>> accepted, UnaryOperator<Collection<?>> encoder) {
         this.encoder = encoder;
         this.leaseMillis = leaseMillis;
         this.accepted = accepted;
     }
 
     /**
-     * Returns a copy with which the entries expire.
+     * Returns a copy with which the entries expire. A {@link Write} has its own lease.
      *
      * @param lease the maximum time for which each entry stays in the space; must be positive
      */
@@ -66,12 +63,12 @@ public final class ResultOptions {
         return accepted;
     }
 
-    ResultOptions encodedBy(Function<Collection<?>, List<PackedEntry>> other) {
+    ResultOptions encodedBy(UnaryOperator<Collection<?>> other) {
         return new ResultOptions(leaseMillis, accepted, other);
     }
 
     /** Prepares the commit of what a handler has returned. */
     CommitCall commitOf(Collection<?> results) {
-        return new CommitCall(encoder.apply(results), leaseMillis);
+        return CommitCall.of(encoder.apply(results), leaseMillis);
     }
 }

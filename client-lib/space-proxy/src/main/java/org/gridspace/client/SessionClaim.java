@@ -1,7 +1,6 @@
 package org.gridspace.client;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -114,7 +113,7 @@ final class SessionClaim<T> implements Claim<T> {
 
     @Override
     public void commit(Collection<?> results, Duration lease) {
-        CommitCall commit = new CommitCall(pack(results), JiniDurations.lease(lease));
+        CommitCall commit = CommitCall.of(results, JiniDurations.lease(lease));
         if (!isDecided.get() && hasFaultAt(TestHooks.Point.BEFORE_COMMIT)) {
             release();
             throw new TransactionEnded(
@@ -168,15 +167,6 @@ final class SessionClaim<T> implements Claim<T> {
         } finally {
             isDecided.set(hasEnded);
         }
-    }
-
-    /** @throws IllegalArgumentException if the results are no valid entries */
-    static List<PackedEntry> pack(Collection<?> results) {
-        List<PackedEntry> entries = new ArrayList<>(results.size());
-        for (Object result : results) {
-            entries.add(RemoteTypedSpace.pack(result));
-        }
-        return entries;
     }
 
     /** Sends a commit. If {@code awaited}, the caller waits for the result immediately. */

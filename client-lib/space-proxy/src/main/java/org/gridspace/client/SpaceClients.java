@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class SpaceClients {
     private static final long EXIT_MILLIS = 1000;
-    private static final EntryCodec CODEC = new EntryCodec();
     private static final Map<Key, SharedClientHolder> SHARED = new ConcurrentHashMap<>();
     private static final Map<LocksKey, SpaceLocks> LOCKS = new ConcurrentHashMap<>();
     private static final Set<SpaceClient> OPEN = ConcurrentHashMap.newKeySet();
@@ -153,11 +152,11 @@ public final class SpaceClients {
     /**
      * Returns the options for a consumer whose handler returns something other than entries.
      *
-     * @param encoder converts what the handler has returned; {@code EntryUnusable} fails the attempt with its message, and
+     * @param encoder converts what the handler has returned into packed entries, or {@linkplain Write writes} of such; {@code EntryUnusable} fails the attempt with its message, and
      *     {@code GridUnavailable} postpones the entry
      */
-    public static ResultOptions encoding(ResultOptions options, Function<Collection<?>, List<PackedEntry>> encoder) {
-        return options.encodedBy(encoder);
+    public static ResultOptions encoding(ResultOptions options, Function<Collection<?>, List<?>> encoder) {
+        return options.encodedBy(encoder::apply);
     }
 
     /** Returns an identity's view of the locks of a space. */
@@ -187,7 +186,7 @@ public final class SpaceClients {
      * across connections.
      */
     static EntryCodec codec() {
-        return CODEC;
+        return Query.CODEC;
     }
 
     static void opened(SpaceClient client) {

@@ -259,6 +259,46 @@ public interface TypedSpace {
     }
 
     /**
+     * Writes an entry with a delay, a lease or conditions.
+     *
+     * @return false if the write was skipped
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default boolean write(Write write) {
+        return writeAll(List.of(write)).get(0);
+    }
+
+    /**
+     * Performs up to 65,536 writes in one atomic step. The conditions of each write see the earlier ones.
+     *
+     * @return for each write, false if it was skipped
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default List<Boolean> writeAll(Collection<Write> writes) {
+        return new ClaimOperations(this).writeAll(writes);
+    }
+
+    /**
+     * Removes the matching entries that are ready or delayed, without reading them. Entries that a claim or a transaction
+     * has locked stay, as do dead ones. Each 4,096 entries are one atomic step.
+     *
+     * @return the number of removed entries
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default long remove(Query<?> query) {
+        return new ClaimOperations(this).remove(query);
+    }
+
+    /**
+     * Counts the matching entries in each state, without reading them.
+     *
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default Counts count(Query<?> query) {
+        return new ClaimOperations(this).count(query);
+    }
+
+    /**
      * Reserves a matching entry for one attempt, waiting for one if necessary. An entry that this process cannot deserialize
      * counts as a failed attempt, and is skipped.
      *

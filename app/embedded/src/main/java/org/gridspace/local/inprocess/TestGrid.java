@@ -5,6 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.entry.PackedEntry;
@@ -26,6 +27,7 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
     private final TestHooks hooks;
     private final Queue<Runnable> consumerStops = new ConcurrentLinkedQueue<>();
     private final Queue<Thread> consumerThreads = new ConcurrentLinkedQueue<>();
+    private final AtomicLong agedMillis = new AtomicLong();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     private TestGrid(InProcessGrid grid, @Nullable FaultPlan plan) {
@@ -33,6 +35,11 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
         this.grid = grid;
         this.plan = plan;
         this.hooks = new TestHooks(grid.embeddedSpace().address().spaceId()) {
+            @Override
+            public long currentTimeMillis() {
+                return System.currentTimeMillis() + agedMillis.get();
+            }
+
             @Override
             public boolean losesClaim(Point point, long entryId, PackedEntry content, Object entry) {
                 return plan != null && plan.losesClaim(point, entryId, content, entry);
@@ -62,6 +69,7 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
         if (Thread.currentThread().isInterrupted()) { // or a loop that advances would outlast its timeout
             throw new IllegalStateException("cannot advance the clock, because the test has been interrupted");
         }
+        agedMillis.addAndGet(millis); // first, so that the handlers of released entries see the new time
         grid.embeddedSpace().ageEntries(millis);
     }
 

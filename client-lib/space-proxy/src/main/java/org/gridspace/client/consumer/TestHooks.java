@@ -46,6 +46,11 @@ public abstract class TestHooks {
         return System.nanoTime();
     }
 
+    /** Returns the time of day from which the delay until a given time is computed. */
+    public long currentTimeMillis() {
+        return System.currentTimeMillis();
+    }
+
     /** Returns whether the caller must return a claimed entry to the space, instead of going on. */
     public abstract boolean losesClaim(Point point, long entryId, PackedEntry content, Object entry);
 

@@ -153,10 +153,11 @@ public final class SpaceUsage {
 
     /** Returns the entries of a party that a command removes by committing its transaction. Other commands remove none. */
     public Amount removedBy(Command command, long party) {
-        Transaction own =
-                command instanceof Command.OfSession asked && asked.request().asked() instanceof Request.Commit commit
-                        ? ownTransaction(command.session(), commit.transaction())
-                        : null;
+        Request request =
+                command instanceof Command.OfSession asked ? asked.request().asked() : null;
+        long transaction = request instanceof ClaimRequest.WriteIf write ? write.claim() : 0;
+        Transaction own = ownTransaction(
+                command.session(), request instanceof Request.Commit commit ? commit.transaction() : transaction);
         return takenUnder(own == null ? List.of() : List.of(own), party);
     }
 

@@ -13,6 +13,7 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
@@ -243,7 +244,9 @@ final class CommandSource {
         List<Long> claims = space.claims.of(origin.session());
         long absent = anyOf(List.copyOf(space.claims.absent.keySet()), 5);
         long after = chance(70) ? 0 : absent;
-        if (kind < 15) {
+        if (space.takes.level() >= ClaimRequest.CONDITIONS_SINCE && chance(25)) {
+            return ofConditions(origin, chance(50) ? 0 : anyOf(claims, 2), after);
+        } else if (kind < 15) {
             return origin.asks(n -> new ClaimRequest.WriteAfter(n, entry(), delay()));
         } else if (kind < 19) {
             return replacement(origin, chance(50) ? absent : anyOf(List.copyOf(space.items.keySet()), 5));
@@ -265,6 +268,23 @@ final class CommandSource {
         var retry = new RetryPolicy(chance(2) ? 0 : 1 + random.nextInt(4), pick(0, 0, 2, 30), pick(20, 70, 500));
         return origin.asks(
                 n -> new ClaimRequest.Claim(n, wideTemplate(), timeout, retry, pick(0, 1, 1, 1, 3), pick(0, 0, 1, 4)));
+    }
+
+    private Command.OfSession ofConditions(Command.Origin origin, long claim, long after) {
+        if (chance(20)) {
+            return origin.asks(n -> new ClaimRequest.Count(n, wideTemplate()));
+        } else if (chance(12)) {
+            return origin.asks(n -> new ClaimRequest.Remove(n, wideTemplate(), after));
+        }
+        var entries = new ArrayList<ConditionalEntry>();
+        for (int i = random.nextInt(4); i > 0; i--) {
+            var unless = new ArrayList<ConditionalEntry.Unless>();
+            for (int left = pick(0, 1, 1, 2); left > 0; left--) {
+                unless.add(new ConditionalEntry.Unless(template(), chance(50)));
+            }
+            entries.add(new ConditionalEntry(entry(), chance(50) ? 0 : delay(), unless, null));
+        }
+        return origin.asks(n -> new ClaimRequest.WriteIf(n, claim, entries));
     }
 
     private long delay() {

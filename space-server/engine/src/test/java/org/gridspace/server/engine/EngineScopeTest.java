@@ -139,6 +139,9 @@ class EngineScopeTest extends ScopeScenario {
         refused.add(inside().asks(n -> new ClaimRequest.ListDead(n, templates.get(0), 0)));
         refused.add(inside().asks(n -> new ClaimRequest.Revive(n, templates.get(0), 0, FOREVER, true)));
         refused.add(inside().asks(n -> new ClaimRequest.Replace(n, 1, new byte[0])));
+        refused.add(inside().asks(n -> new ClaimRequest.WriteIf(n, 0, List.of())));
+        refused.add(inside().asks(n -> new ClaimRequest.Remove(n, templates.get(0), 0)));
+        refused.add(inside().asks(n -> new ClaimRequest.Count(n, templates.get(0))));
         refused.forEach(command -> assertOutOfScope(apply(command)));
         assertThat(apply(new ServiceCommand.AttachSession(new SessionId(9, 9), 0)))
                 .isInstanceOf(Outcome.Refused.class);

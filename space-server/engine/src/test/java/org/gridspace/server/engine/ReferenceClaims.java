@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements the claims, delayed entries and dead entries of {@link ReferenceSpace}. */
 final class ReferenceClaims {
-    private static final long DEAD = Long.MAX_VALUE;
+    static final long DEAD = Long.MAX_VALUE;
 
     /** The delayed and the dead entries, which are not among the items of the space. */
     final TreeMap<Long, Item> absent = new TreeMap<>();
@@ -49,6 +49,8 @@ final class ReferenceClaims {
             return writeAfter(write, client);
         } else if (request instanceof ClaimRequest.Replace replace) {
             return replace(replace, client);
+        } else if (request.since() == ClaimRequest.CONDITIONS_SINCE) {
+            return new ReferenceConditions(space).perform(request, client);
         }
         return request instanceof ClaimRequest.ListDead list
                 ? listDead(list)
@@ -169,7 +171,7 @@ final class ReferenceClaims {
                 .longValueExact();
     }
 
-    private void setAside(Item item, long due) {
+    void setAside(Item item, long due) {
         item.taker = null;
         item.due = due;
         absent.put(item.id, space.items.remove(item.id));

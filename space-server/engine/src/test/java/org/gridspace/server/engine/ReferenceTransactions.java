@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.gridspace.server.engine.ReferenceParts.Client;
 import org.gridspace.server.engine.ReferenceParts.Deal;
 import org.gridspace.server.engine.ReferenceParts.Item;
@@ -154,6 +155,16 @@ final class ReferenceTransactions {
 
     /** Commits all operations of a transaction. */
     long[] makeSo(Deal deal, List<NewEntry> lastWrites) {
+        return makeSo(
+                deal,
+                () -> lastWrites.stream()
+                        .mapToLong(entry -> space.add(entry).id)
+                        .toArray(),
+                () -> {});
+    }
+
+    /** @param writer adds the last writes and returns their IDs, or 0 for one that it skips */
+    long[] makeSo(Deal deal, Supplier<long[]> writer, Runnable beforeEvents) {
         space.events.mark();
         space.deals.remove(deal.id);
         endUse(deal);
@@ -168,9 +179,10 @@ final class ReferenceTransactions {
                 written.add(item.id);
             }
         }
-        long[] ids = lastWrites.stream().mapToLong(entry -> space.add(entry).id).toArray();
-        Arrays.stream(ids).forEach(written::add);
+        long[] ids = writer.get();
+        Arrays.stream(ids).filter(id -> id != 0).forEach(written::add);
         space.history.committed(taken, written, space);
+        beforeEvents.run();
         space.events.tell(written);
         space.offerWhatIsFree();
         return ids;

@@ -16,6 +16,7 @@ import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
@@ -67,13 +68,17 @@ final class CommandSamples {
         all.add(ORIGIN.asks(n -> new RenewTransactions(n, renewals)));
         all.addAll(ofClaims());
         all.add(ORIGIN.asks(n -> new HeapRequest.RenewHeap(n, new HeapId(1, 2), EVER)));
+        var conditional = new ConditionalEntry(ENTRY, 750, List.of(new ConditionalEntry.Unless(TEMPLATE, true)), ENTRY);
+        all.add(ORIGIN.asks(n -> new ClaimRequest.WriteIf(n, 8, List.of(conditional))));
+        all.add(ORIGIN.asks(n -> new ClaimRequest.Remove(n, TEMPLATE, 9)));
+        all.add(ORIGIN.asks(n -> new ClaimRequest.Count(n, TEMPLATE)));
         return all;
     }
 
-    /** Returns the lines of a golden file, followed by those of the requests that feature levels 5 and 6 added. */
+    /** Returns the lines of a golden file, followed by those of the requests that feature levels 5 to 7 added. */
     static String golden(String file) throws IOException {
         var lines = new StringBuilder();
-        for (String name : List.of(file, "commands-5.txt", "commands-6.txt")) {
+        for (String name : List.of(file, "commands-5.txt", "commands-6.txt", "commands-7.txt")) {
             try (InputStream in = CommandSamples.class.getResourceAsStream(name)) {
                 lines.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }

@@ -5,6 +5,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -14,6 +15,7 @@ import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.Comparison;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
@@ -100,6 +102,16 @@ final class RandomCommands {
         } else if (kind == ClaimRequest.WriteAfter.class) {
             var entry = new NewEntry(template.typeId(), template.fields(), natural());
             return new ClaimRequest.WriteAfter(sequence, entry, natural());
+        } else if (kind == ClaimRequest.WriteIf.class) {
+            var entry = new NewEntry(template.typeId(), template.fields(), natural());
+            var unless =
+                    Collections.nCopies(random.nextInt(3), new ConditionalEntry.Unless(template, random.nextBoolean()));
+            var conditional = new ConditionalEntry(entry, natural(), unless, random.nextBoolean() ? entry : null);
+            return new ClaimRequest.WriteIf(sequence, natural(), Collections.nCopies(random.nextInt(3), conditional));
+        } else if (kind == ClaimRequest.Remove.class) {
+            return new ClaimRequest.Remove(sequence, template, natural());
+        } else if (kind == ClaimRequest.Count.class) {
+            return new ClaimRequest.Count(sequence, template);
         } else if (kind == ClaimRequest.Replace.class) {
             return new ClaimRequest.Replace(sequence, natural(), template.fields());
         } else if (kind == ClaimRequest.ListDead.class) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.gridspace.insight.Question;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.ChunkRequest;
@@ -42,6 +43,7 @@ public final class RequiredRights {
             List.of(
                     Request.TakeCensus.class,
                     ClaimRequest.ListDead.class,
+                    ClaimRequest.Count.class,
                     Request.Ask.class,
                     HeapRequest.ReadHeap.class,
                     ChunkRequest.Get.class,
@@ -107,6 +109,19 @@ public final class RequiredRights {
         return null;
     }
 
+    private static Set<Right> requiredToWrite(ClaimRequest.WriteIf write) {
+        Set<Right> rights = EnumSet.of(Right.WRITE);
+        if (write.claim() != 0) {
+            rights.add(Right.TRANSACTIONS);
+        }
+        for (ConditionalEntry each : write.entries()) {
+            if (!each.unless().isEmpty()) {
+                rights.add(Right.READ);
+            }
+        }
+        return rights;
+    }
+
     private static Set<Right> requiredFor(Request request) {
         if (request instanceof Request.Register register) {
             return register.kind() == EventKind.WRITTEN ? Set.of(Right.NOTIFY) : EnumSet.of(Right.NOTIFY, Right.READ);
@@ -116,6 +131,10 @@ public final class RequiredRights {
             return Set.of(Right.TAKE);
         } else if (request instanceof ClaimRequest.Revive revive) {
             return revive.removes() ? Set.of(Right.TAKE) : EnumSet.of(Right.TAKE, Right.WRITE);
+        } else if (request instanceof ClaimRequest.Remove) {
+            return Set.of(Right.TAKE);
+        } else if (request instanceof ClaimRequest.WriteIf write) {
+            return requiredToWrite(write);
         } else if (request instanceof AccessRequest access) {
             return access.text().isEmpty() ? NONE : Set.of(Right.ADMINISTER);
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.HeapChangeSizeEstimator;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
@@ -116,6 +117,28 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
     @Override
     public MemoryEstimate writeAfter(ClaimRequest.WriteAfter request, MemoryEstimate sum) {
         return entries(sum, 0, List.of(request.entry()));
+    }
+
+    /** Counts the entries that will be skipped too, because that is not known yet. */
+    @Override
+    public MemoryEstimate writeIf(ClaimRequest.WriteIf request, MemoryEstimate sum) {
+        for (ConditionalEntry each : request.entries()) {
+            NewEntry marker = each.marker();
+            sum.entries += bytes(each.entry()) + (marker == null ? 0 : bytes(marker));
+            sum.count += marker == null ? 1 : 2;
+        }
+        sum.transaction = request.claim();
+        return sum;
+    }
+
+    @Override
+    public MemoryEstimate remove(ClaimRequest.Remove request, MemoryEstimate sum) {
+        return sum;
+    }
+
+    @Override
+    public MemoryEstimate count(ClaimRequest.Count request, MemoryEstimate sum) {
+        return sum;
     }
 
     @Override

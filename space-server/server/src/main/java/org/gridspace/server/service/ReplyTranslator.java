@@ -59,6 +59,8 @@ final class ReplyTranslator {
             return new Reply.Inherited(sequence, inherited.registrations());
         } else if (outcome instanceof Outcome.Granted granted) {
             return new Reply.Granted(sequence, remainingMillis(granted.expiresAtMillis(), nowMillis));
+        } else if (outcome instanceof Outcome.Counted counted) {
+            return new Reply.Counted(sequence, counted.counts());
         } else if (outcome instanceof Outcome.Begun begun) {
             return new Reply.Begun(sequence, begun.transaction(), remainingMillis(begun.expiresAtMillis(), nowMillis));
         } else if (outcome instanceof Outcome.Settled settled) {

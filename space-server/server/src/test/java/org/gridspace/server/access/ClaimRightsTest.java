@@ -8,6 +8,7 @@ import static org.gridspace.server.access.RawSession.LONG;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -19,11 +20,13 @@ import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.client.Write;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.RetryPolicy;
@@ -54,14 +57,24 @@ class ClaimRightsTest extends JobScenario {
 
     /** Returns each request under a name that includes the rights that it needs. */
     private static Map<String, LongFunction<Request>> requests(Template template, NewEntry entry) {
-        return Map.of(
+        var plain = List.of(new ConditionalEntry(entry, LONG, List.of(), null));
+        var unless =
+                List.of(new ConditionalEntry(entry, 0, List.of(new ConditionalEntry.Unless(template, true)), null));
+        Map<String, LongFunction<Request>> all = new HashMap<>(Map.of(
+                "writeIf: write", n -> new ClaimRequest.WriteIf(n, 0, plain),
+                "unless: write read", n -> new ClaimRequest.WriteIf(n, 0, unless),
+                "commit: write transactions", n -> new ClaimRequest.WriteIf(n, 1, plain),
+                "count: read", n -> new ClaimRequest.Count(n, template),
+                "removeWaiting: take", n -> new ClaimRequest.Remove(n, template, 0)));
+        all.putAll(Map.of(
                 "claim: take transactions", n -> new ClaimRequest.Claim(n, template, 0, ONCE, 1, 0),
                 "release:", n -> reject(n, 1),
                 "delay: write", n -> new ClaimRequest.WriteAfter(n, entry, LONG),
                 "list: read", n -> new ClaimRequest.ListDead(n, template, 0),
                 "replace: take write", n -> new ClaimRequest.Replace(n, 999, entry.fields()),
                 "remove: take", n -> new ClaimRequest.Revive(n, template, 0, Long.MAX_VALUE, true),
-                "revive: take write", n -> new ClaimRequest.Revive(n, template, 0, Long.MAX_VALUE, false));
+                "revive: take write", n -> new ClaimRequest.Revive(n, template, 0, Long.MAX_VALUE, false)));
+        return all;
     }
 
     private static Request reject(long sequence, long transaction) {
@@ -92,6 +105,15 @@ class ClaimRightsTest extends JobScenario {
                         .isEqualTo(request.getKey().contains(" " + missing));
             }
         }
+    }
+
+    @Test
+    void once_withOnlyTheRightToWrite_writesOneEntry() throws Exception {
+        rules("role admin everything *\nada write render");
+        TypedSpace space = typed("ada", Role.USER);
+        Write write = Write.of(new Note("a", 1)).once("key", Duration.ofDays(1));
+
+        assertThat(List.of(space.write(write), space.write(write))).containsExactly(true, false);
     }
 
     @Test

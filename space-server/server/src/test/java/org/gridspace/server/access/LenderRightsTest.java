@@ -42,6 +42,7 @@ import org.gridspace.task.JobBound;
 import org.gridspace.task.SubtaskResult;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.vocabulary.ChunkHash;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
@@ -451,6 +452,9 @@ class LenderRightsTest extends JobScenario {
                 send(lender, n -> new ClaimRequest.Release(n, 1, ClaimRequest.Release.Kind.REJECTED, 0, "bad")),
                 Refusal.UNKNOWN_TRANSACTION);
         denied(n -> new ClaimRequest.WriteAfter(n, entry, 1));
+        denied(n -> new ClaimRequest.WriteIf(n, 0, List.of(new ConditionalEntry(entry, 1, List.of(), null))));
+        denied(n -> new ClaimRequest.Remove(n, tile, 0));
+        denied(n -> new ClaimRequest.Count(n, tile));
         denied(n -> new ClaimRequest.ListDead(n, tile, 0));
         denied(n -> new ClaimRequest.Replace(n, 1, entry.fields()));
         denied(n -> new ClaimRequest.Revive(n, tile, 0, Long.MAX_VALUE, true));

@@ -40,7 +40,7 @@ record ClassState(String className, List<Answer.TypeFigures> types, List<QueueFi
 
     /** Returns whether the grid itself uses a class. */
     static boolean isInternal(EntryType type) {
-        return type.isJobEntry() || type.className().equals(LockToken.class.getName());
+        return type.isJobEntry() || type.isBookkeeping() || type.className().equals(LockToken.class.getName());
     }
 
     String name() {

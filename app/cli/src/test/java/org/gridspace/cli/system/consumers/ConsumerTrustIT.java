@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.gridspace.cli.SecuredGrid;
 import org.gridspace.client.Claim;
@@ -22,6 +23,7 @@ import org.gridspace.client.ResultOptions;
 import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.client.Write;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -79,6 +81,13 @@ class ConsumerTrustIT {
                 throw new Postpone(TypedSpace.FOREVER, "never");
             } else if (!isTrusted && work.action().equals("forge")) {
                 return List.of(new Done(work.number(), false), new Payment(1_000_000));
+            } else if (work.action().equals("write")) {
+                var done = new Done(work.number(), isTrusted);
+                Query<Done> same = Query.of(Done.class).where("number").is(work.number());
+                return List.of(
+                        Write.of(done).unless(same),
+                        Write.of(done).unless(same),
+                        Write.of(new Payment(1)).after(Duration.ofDays(1)));
             }
             return List.of(new Done(work.number(), isTrusted));
         }
@@ -190,6 +199,27 @@ class ConsumerTrustIT {
 
             assertThat(awaitResults(300)).hasSize(300).doesNotHaveDuplicates().allMatch(Done::isTrusted);
         }
+    }
+
+    @Test
+    @Order(4)
+    void writes_withQueries_countOnlyFromATrustedWorkerAndUseNoAttempt() throws Exception {
+        startTrustedWorker();
+        write("write", 0, 40);
+        var failures = new CopyOnWriteArrayList<Object>();
+        try (GridExecutor pool = grid.executor("writes")) {
+            pool.consume(
+                    WORK,
+                    ConsumeOptions.builder()
+                            .results(OPEN)
+                            .onFailure(failures::add)
+                            .build(),
+                    new Handler());
+
+            assertThat(awaitResults(40)).hasSize(40).doesNotHaveDuplicates().allMatch(Done::isTrusted);
+        }
+        assertThat(failures).isEmpty();
+        assertThat(space.remove(Query.of(Payment.class))).isEqualTo(40);
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.gridspace.server.engine.command;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.TransactionState;
@@ -261,6 +262,9 @@ public sealed interface Outcome permits Outcome.Transient, Outcome.Retained {
             return (long) Long.BYTES * registrations.length;
         }
     }
+
+    /** The numbers of the matching entries. */
+    record Counted(EntryCounts counts) implements Transient {}
 
     /** The new expiry time of a lease. */
     record Granted(long expiresAtMillis) implements Transient {}

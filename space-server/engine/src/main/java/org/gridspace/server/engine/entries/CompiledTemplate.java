@@ -132,7 +132,7 @@ public record CompiledTemplate(
 
     /** Returns whether entries of the given type never match, even if the type is a subtype of this template's. */
     boolean skips(TypeNode its) {
-        return skipsJobEntries && its.isJobEntry();
+        return skipsJobEntries && its.isJobEntry() || its.isBookkeeping() && type.parent() == null;
     }
 
     /**

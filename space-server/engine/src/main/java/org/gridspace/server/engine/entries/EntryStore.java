@@ -294,7 +294,7 @@ public final class EntryStore {
         return search(visible, pattern, byAge, after, takes, transaction);
     }
 
-    private MatchCursor search(
+    MatchCursor search(
             IndexedEntrySet set,
             CompiledTemplate pattern,
             boolean byAge,
@@ -325,7 +325,7 @@ public final class EntryStore {
      * Returns the template for its own version, followed by a translation for each other version that may have matching
      * entries.
      */
-    private List<CompiledTemplate> inVersions(CompiledTemplate pattern) {
+    List<CompiledTemplate> inVersions(CompiledTemplate pattern) {
         var patterns = new ArrayList<CompiledTemplate>();
         patterns.add(pattern.forOwnVersion());
         for (ClassVersions.OtherVersion version : pattern.type().otherVersions()) {

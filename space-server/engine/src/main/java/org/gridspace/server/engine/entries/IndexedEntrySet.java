@@ -253,7 +253,7 @@ public final class IndexedEntrySet {
 
     private long nextByScan(CompiledTemplate pattern, long after, LongPredicate acceptable) {
         scanned.clear();
-        collect(pattern.type(), pattern.skipsJobEntries(), scanned);
+        collect(pattern.type(), pattern, scanned);
         long id = after;
         while ((id = next(scanned, id)) >= 0) {
             if (pattern.matches(entries.fields(id)) && acceptable.test(id)) {
@@ -309,12 +309,12 @@ public final class IndexedEntrySet {
 
     private List<IdQueue> queues(TypeNode type) {
         var queues = new ArrayList<IdQueue>(1);
-        collect(type, false, queues);
+        collect(type, null, queues);
         return queues;
     }
 
-    private void collect(TypeNode node, boolean skipsJobEntries, List<IdQueue> queues) {
-        if (skipsJobEntries && node.isJobEntry()) {
+    private void collect(TypeNode node, @Nullable CompiledTemplate skipping, List<IdQueue> queues) {
+        if (skipping != null && skipping.skips(node)) {
             return;
         }
         TypePartition its = node.partition(part);
@@ -323,7 +323,7 @@ public final class IndexedEntrySet {
         }
         if (its.subtreeSize() > its.queue().size()) {
             for (TypeNode child : node.children()) {
-                collect(child, skipsJobEntries, queues);
+                collect(child, skipping, queues);
             }
         }
     }

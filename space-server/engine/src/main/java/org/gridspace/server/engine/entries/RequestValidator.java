@@ -113,6 +113,11 @@ public final class RequestValidator {
                 return refusal;
             }
         }
+        return refusalOfScans(templates);
+    }
+
+    /** Returns a refusal if one request could need too many scans for the given valid templates, and otherwise null. */
+    public Outcome.@Nullable Refused refusalOfScans(List<Template> templates) {
         return templates.size() > MAX_SCANS && needsTooManyScans(templates)
                 ? refused(Refusal.BAD_REQUEST, "too many templates with conditions or of different shapes")
                 : null;

@@ -6,6 +6,7 @@ import java.util.function.IntSupplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Story;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ public final class TypeNode {
     private final int fieldCount;
     private final boolean isJobEntry;
     private final boolean hasHistory;
+    private final boolean isBookkeeping;
     private final List<TypeNode> children = new ArrayList<>();
     private final @Nullable ClassVersions versions;
     private final List<ClassVersions.OtherVersion> otherVersions = new ArrayList<>(0);
@@ -32,6 +34,7 @@ public final class TypeNode {
         this.parent = parent;
         this.fieldCount = type.fieldCount();
         this.isJobEntry = type.isJobEntry();
+        this.isBookkeeping = type.isBookkeeping();
         this.hasHistory = Story.isKeptFor(type);
         this.partitions =
                 new TypePartition[] {new TypePartition(), new TypePartition(), new TypePartition(), new TypePartition()
@@ -76,6 +79,11 @@ public final class TypeNode {
     /** Returns the cached result of {@link EntryType#isJobEntry}. */
     public boolean isJobEntry() {
         return isJobEntry;
+    }
+
+    /** Returns the cached result of {@link EntryType#isBookkeeping}, from the level at which that has an effect. */
+    public boolean isBookkeeping() {
+        return isBookkeeping && level.getAsInt() >= FeatureLevel.CONDITIONS;
     }
 
     /** Returns the cached result of {@link Story#isKeptFor}. */

@@ -59,6 +59,7 @@ final class QueueInspector {
         store.returns().rows().long2ObjectEntrySet().forEach(each -> addReturns(each.getLongKey(), each.getValue()));
         List<QueueFigures> types = state.types().nodes().stream()
                 .filter(type -> !type.isJobEntry()
+                        && !type.isBookkeeping()
                         && (store.count(type) > 0 || type.statistics().written() > 0))
                 .sorted(Comparator.comparingLong(store::count).reversed())
                 .limit(MAX_TYPES)

@@ -4,7 +4,6 @@ import static org.gridspace.server.engine.entries.RequestValidator.refused;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownTransaction;
 
 import it.unimi.dsi.fastutil.longs.LongList;
-import it.unimi.dsi.fastutil.longs.LongLists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +14,7 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.CompiledTemplate;
+import org.gridspace.server.engine.entries.EntrySelection;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.session.EntryBatch;
@@ -22,6 +22,7 @@ import org.gridspace.server.engine.session.MatchParameters;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
@@ -32,7 +33,8 @@ import org.gridspace.wire.OperationHandlers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles requests to claim, release and replace entries, to write delayed entries, and to list, revive and remove dead ones.
+ * Handles requests to claim, release and replace entries, to write them with a delay or a condition, to remove and count
+ * them, and to list and revive dead ones.
  */
 final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Outcome> {
     private final SpaceState state;
@@ -98,17 +100,48 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         } else if (request.delayMillis() < 0) {
             return refused(Refusal.BAD_REQUEST, "the delay of an entry is negative");
         }
-        long now = state.context().nowMillis();
-        long id = store.insert(entry, SpaceTime.after(now, request.delayMillis()));
-        var written = new Outcome.Written(id, store.table().expiresAtMillis(id));
-        store.table().chargeTo(state.context().partyOf(session), id);
-        store.setAttempts(id, new AttemptTable.Row(0, "", AttemptTable.Row.dueAfter(now, request.delayMillis())));
-        if (request.delayMillis() == 0) {
-            state.terminations().written(LongLists.singleton(id), null);
-        } else {
-            state.history().writtenWithDelay(id, request.delayMillis());
+        long id = write(session)
+                .apply(null, List.of(new ConditionalEntry(entry, request.delayMillis(), List.of(), null)))[0];
+        long start = SpaceTime.after(state.context().nowMillis(), request.delayMillis());
+        return new Outcome.Written(id, SpaceTime.after(start, entry.leaseMillis()));
+    }
+
+    private ConditionalWrite write(Session session) {
+        return new ConditionalWrite(state, this::pattern, state.context().partyOf(session));
+    }
+
+    @Override
+    public Outcome writeIf(ClaimRequest.WriteIf request, Session session) {
+        Outcome.Refused refusal = refusalOf(request.entries());
+        Transaction claim = state.transactions().get(session, request.claim());
+        if (refusal != null) {
+            return refusal;
+        } else if (request.claim() != 0 && (claim == null || claim.claim() == null)) {
+            return unknownTransaction(request.claim());
+        } else if (claim != null && claim.commitProtocol() != null) {
+            return refused(Refusal.BAD_REQUEST, "not alone this session's to commit");
         }
-        return written;
+        return new Outcome.Committed(write(session).apply(claim, request.entries()));
+    }
+
+    @Override
+    public Outcome remove(ClaimRequest.Remove request, Session session) {
+        Outcome.Refused refusal = refusalOfSelection(request.template());
+        if (refusal != null) {
+            return refusal;
+        }
+        LongList ids = new EntrySelection(store, pattern(request.template()))
+                .removable(request.afterEntryId(), RequestLimits.CLAIMED_ENTRIES);
+        ids.forEach(id -> state.terminations().removeEntry(id));
+        return new Outcome.Committed(ids.toLongArray());
+    }
+
+    @Override
+    public Outcome count(ClaimRequest.Count request, Session session) {
+        Outcome.Refused refusal = refusalOfSelection(request.template());
+        return refusal != null
+                ? refusal
+                : new Outcome.Counted(new EntrySelection(store, pattern(request.template())).count());
     }
 
     @Override
@@ -174,6 +207,52 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                 .commit(transaction, List.of(entry), row.isDelayed() ? row.dueMillis() : AttemptTable.Row.READY);
         store.chargeTo(state.context().partyOf(session), written);
         return new Outcome.Committed(written);
+    }
+
+    private Outcome.@Nullable Refused refusalOf(List<ConditionalEntry> entries) {
+        if (state.context().level() < FeatureLevel.CONDITIONS) {
+            return needsConditions();
+        } else if (entries.size() > state.limits().batchEntries()) {
+            return refused(Refusal.BAD_REQUEST, "too many entries");
+        }
+        var templates = new ArrayList<Template>(0);
+        for (ConditionalEntry each : entries) {
+            Outcome.Refused refusal = refusalOf(each);
+            if (refusal != null) {
+                return refusal;
+            }
+            each.unless().forEach(unless -> templates.add(unless.template()));
+        }
+        return validator.refusalOfScans(templates);
+    }
+
+    private Outcome.@Nullable Refused refusalOf(ConditionalEntry entry) {
+        Outcome.Refused refusal =
+                refusalOf(validator.refusalOf(entry.entry()), entry.entry().typeId());
+        for (ConditionalEntry.Unless unless : entry.unless()) {
+            refusal = refusal == null ? refusalOf(unless.template()) : refusal;
+        }
+        NewEntry marker = entry.marker();
+        if (refusal == null && marker != null) {
+            refusal = refusalOf(validator.refusalOf(marker), marker.typeId());
+            if (refusal == null
+                    && !Objects.requireNonNull(state.types().node(marker.typeId()))
+                            .isBookkeeping()) {
+                // Otherwise the right to write would be enough to find out which entries exist.
+                return refused(Refusal.BAD_REQUEST, "the marker of a write must be of a bookkeeping class");
+            }
+        }
+        return refusal == null && entry.delayMillis() < 0
+                ? refused(Refusal.BAD_REQUEST, "the delay of an entry is negative")
+                : refusal;
+    }
+
+    private Outcome.@Nullable Refused refusalOfSelection(Template template) {
+        return state.context().level() < FeatureLevel.CONDITIONS ? needsConditions() : refusalOf(template);
+    }
+
+    private static Outcome.Refused needsConditions() {
+        return refused(Refusal.BAD_REQUEST, "conditional writes, removing and counting require feature level 7");
     }
 
     private Outcome.@Nullable Refused refusalOf(Template template) {

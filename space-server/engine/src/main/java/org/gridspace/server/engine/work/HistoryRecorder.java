@@ -78,8 +78,9 @@ public final class HistoryRecorder {
         append(kind, id, clientOf(session), transaction, 0, "");
     }
 
-    void writtenWithDelay(long id, long delayMillis) {
-        append(Story.Kind.WRITTEN, id, actor, null, delayMillis, "");
+    /** Records a write outside a transaction, or among the results of a claim. */
+    void writtenWithDelay(long id, long delayMillis, @Nullable Transaction claim) {
+        append(claim == null ? Story.Kind.WRITTEN : Story.Kind.PUBLISHED, id, actor, claim, delayMillis, "");
     }
 
     /** Records the release of a claim, which leaves its entry in the given state. */

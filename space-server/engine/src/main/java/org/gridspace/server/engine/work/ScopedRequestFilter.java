@@ -87,6 +87,21 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     }
 
     @Override
+    public Operation writeIf(ClaimRequest.WriteIf request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
+    public Operation remove(ClaimRequest.Remove request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
+    public Operation count(ClaimRequest.Count request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
     public Operation listDead(ClaimRequest.ListDead request, ScopeAccessChecker view) {
         throw ScopedCommandFilter.notAllowed(request);
     }

@@ -346,6 +346,23 @@ public final class TerminationHandler {
 
     /** Commits a transaction with last writes that have the given due time. */
     long[] commit(Transaction transaction, List<NewEntry> lastWrites, long dueMillis) {
+        LongRBTreeSet freed = beginCommit(transaction);
+        long[] ids = new long[lastWrites.size()];
+        for (int i = 0; i < ids.length; i++) {
+            ids[i] = store.insert(lastWrites.get(i), context.nowMillis());
+            history.record(Story.Kind.PUBLISHED, ids[i], transaction);
+            if (dueMillis == AttemptTable.Row.READY) {
+                freed.add(ids[i]);
+            } else {
+                store.setAttempts(ids[i], new AttemptTable.Row(0, "", dueMillis));
+            }
+        }
+        available(freed, AvailabilityCause.WRITTEN);
+        return ids;
+    }
+
+    /** Commits a transaction, and returns the entries that the caller must then make {@link #available}. */
+    LongRBTreeSet beginCommit(Transaction transaction) {
         endScopes(transaction, false);
         close(transaction);
         for (long id : transaction.taken()) {
@@ -368,18 +385,7 @@ public final class TerminationHandler {
             store.removeFromSet(id);
             freed.add(id);
         }
-        long[] ids = new long[lastWrites.size()];
-        for (int i = 0; i < ids.length; i++) {
-            ids[i] = store.insert(lastWrites.get(i), context.nowMillis());
-            history.record(Story.Kind.PUBLISHED, ids[i], transaction);
-            if (dueMillis == AttemptTable.Row.READY) {
-                freed.add(ids[i]);
-            } else {
-                store.setAttempts(ids[i], new AttemptTable.Row(0, "", dueMillis));
-            }
-        }
-        available(freed, AvailabilityCause.WRITTEN);
-        return ids;
+        return freed;
     }
 
     /**
@@ -461,7 +467,8 @@ public final class TerminationHandler {
      * Notifies registrations and blocked requests of entries that have become available. For entries that were already
      * visible the cause is a released read lock; for the others it is {@code cause}.
      */
-    private void available(LongCollection ids, AvailabilityCause cause) {
+    /** Announces entries, and offers them to the blocked requests. */
+    void available(LongCollection ids, AvailabilityCause cause) {
         announce(ids, cause);
         matcher.offer(ids);
     }

@@ -1,0 +1,143 @@
+package org.gridspace.server.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.gridspace.entry.EntryType;
+import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
+import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.engine.entries.FieldHash;
+import org.gridspace.vocabulary.Comparison;
+import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.ConditionalEntry;
+import org.gridspace.vocabulary.EntryCounts;
+import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.Template;
+import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+
+/** Tests the markers of writes, and the refusals of conditional requests. The reference model covers the conditions. */
+class EngineConditionTest extends EngineScenario {
+    private static final Template ANY = new Template(0, new byte[0]);
+
+    private int marker;
+
+    @BeforeEach
+    void raiseLevel(TestInfo test) {
+        boolean isBelow = test.getDisplayName().contains("belowTheirLevel");
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONDITIONS - (isBelow ? 1 : 0)));
+        marker = define(new EntryType(List.of(level("org.gridspace.bookkeeping.Key", "key"))));
+    }
+
+    private Outcome ask(LongFunction<Operation> request) {
+        return apply(origin().asks(request));
+    }
+
+    private ConditionalEntry once(String key, Template... unless) {
+        var conditions = Stream.of(unless)
+                .map(each -> new ConditionalEntry.Unless(each, false))
+                .toList();
+        return new ConditionalEntry(entry(FOREVER, base, key, "b"), 0, conditions, entry(1_000, marker, key));
+    }
+
+    private Outcome writeIf(ConditionalEntry... entries) {
+        return ask(n -> new ClaimRequest.WriteIf(n, 0, List.of(entries)));
+    }
+
+    private static List<Boolean> written(Outcome outcome) {
+        return LongStream.of(((Outcome.Committed) outcome).entryIds())
+                .mapToObj(id -> id != 0)
+                .toList();
+    }
+
+    @Test
+    void marker_skipsItsKeyForItsWindow_alsoAfterASnapshot() throws Exception {
+        assertThat(written(writeIf(once("a"), once("b"), once("a")))).containsExactly(true, true, false);
+        take(base, "a", null);
+        now += 999;
+        SpaceEngine restored = Images.restore(Images.of(engine), new FieldHash(1), EngineLimits.DEFAULT);
+
+        assertThat(written(writeIf(once("a")))).containsExactly(false);
+        assertThat(restored.state().store().count(restored.state().types().node(marker)))
+                .isEqualTo(2);
+        now++;
+        assertThat(written(writeIf(once("a")))).containsExactly(true);
+    }
+
+    @Test
+    void write_thatAConditionSkips_leavesNoMarker() {
+        write(base, "x", "y");
+
+        assertThat(written(writeIf(once("a", template(base, "x", null)), once("a"))))
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void markers_matchOnlyTemplatesThatNameTheirClass() {
+        assertThat(ask(n -> new Request.Match(n, MatchKind.TAKE, 0, ANY, FOREVER, 0)))
+                .isEqualTo(new Outcome.Blocked());
+        assertThat(ask(n -> new Request.Match(n, MatchKind.TAKE, 0, ANY, FOREVER, 0)))
+                .isEqualTo(new Outcome.Blocked());
+
+        writeIf(once("a"));
+
+        assertThat(completed).hasSize(1);
+        assertThat(ask(n -> new Request.Match(n, MatchKind.READ, 0, ANY, 0, 0))).isEqualTo(new Outcome.NothingFound());
+        assertThat(ask(n -> new ClaimRequest.Count(n, ANY)))
+                .isEqualTo(new Outcome.Counted(new EntryCounts(0, 0, 0, 0)));
+        assertThat(written(ask(n -> new ClaimRequest.Remove(n, ANY, 0)))).isEmpty();
+        assertThat(written(ask(n -> new ClaimRequest.Remove(n, template(marker, "a"), 0))))
+                .hasSize(1);
+    }
+
+    @Test
+    void marker_ofAnOrdinaryClass_isRefused() {
+        NewEntry entry = entry(FOREVER, base, "a", "b");
+
+        assertThat(writeIf(new ConditionalEntry(entry, 0, List.of(), entry)))
+                .asString()
+                .contains("BAD_REQUEST", "marker");
+    }
+
+    @Test
+    void conditions_thatNeedTooManyScans_areRefused() {
+        var range = new Template(
+                base, template(base, null, null).fields(), List.of(new Condition(0, Comparison.LESS, new byte[] {1})));
+
+        assertThat(ask(n -> new ClaimRequest.WriteIf(n, 0, Collections.nCopies(65, once("a", range)))))
+                .asString()
+                .contains("too many templates");
+    }
+
+    private void assertRefused(int type, String text) {
+        Template template = template(type, null, null);
+        var entry = new ConditionalEntry(entry(FOREVER, type, "a", "b"), 0, List.of(), null);
+        assertThat(Stream.of(
+                        writeIf(entry),
+                        writeIf(once("a", template)),
+                        ask(n -> new ClaimRequest.Remove(n, template, 0)),
+                        ask(n -> new ClaimRequest.Count(n, template))))
+                .allSatisfy(outcome -> assertThat(outcome).asString().contains("BAD_REQUEST", text));
+    }
+
+    @Test
+    void requests_belowTheirLevel_areRefused() {
+        assertRefused(base, "feature level 7");
+    }
+
+    @Test
+    void requests_forJobEntries_areRefused() {
+        assertRefused(define(new EntryType(List.of(level("org.gridspace.job.JobEntry", "job", "name")))), "runs jobs");
+    }
+}
