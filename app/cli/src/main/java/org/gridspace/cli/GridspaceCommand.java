@@ -1,5 +1,7 @@
 package org.gridspace.cli;
 
+import org.gridspace.cli.command.RemoveCommand;
+import org.gridspace.cli.command.CountCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -249,6 +251,8 @@ public final class GridspaceCommand implements Runnable {
         commands.put("cache", CacheCommand::new);
         commands.put("replay", ReplayCommand::new);
         commands.put("console", ConsoleCommand::new);
+        commands.put("count", CountCommand::new);
+        commands.put("remove", RemoveCommand::new);
         commands.put("dead", DeadCommand::new);
         commands.put("why", WhyCommand::new);
         commands.put("history", HistoryCommand::new);

@@ -52,6 +52,8 @@ class GridspaceTest {
                 "report",
                 "cancel",
                 "watch",
+                "count",
+                "remove",
                 "policy",
                 "bench",
                 "verify",

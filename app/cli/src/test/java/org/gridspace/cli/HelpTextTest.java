@@ -23,6 +23,8 @@ class HelpTextTest {
                 "stats",
                 "transactions",
                 "watch",
+                "count",
+                "remove",
                 "peers",
                 "doctor",
                 "replicas",

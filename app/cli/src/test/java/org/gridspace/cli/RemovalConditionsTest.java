@@ -128,7 +128,7 @@ class RemovalConditionsTest {
         for (Mistake mistake : MistakenConditions.sparing(orders.get(0), random)) {
             List<Order> spared =
                     orders.stream().filter(mistake.meant().negate()).toList();
-            for (String command : List.of("take", "dead --remove", "dead --retry", "dead --export --remove")) {
+            for (String command : List.of("take", "remove", "dead --remove", "dead --retry", "dead --export --remove")) {
                 String[] words = (command + " " + ORDER + " " + mistake.condition()).split(" ");
                 Ran ran = run(words[0], Stream.of(words).skip(1).toArray(String[]::new));
 
@@ -140,6 +140,37 @@ class RemovalConditionsTest {
                 assertThat(ran.exitCode()).as(where).isEqualTo(2);
             }
         }
+    }
+
+    @Test
+    void remove_takesReadyAndDelayedEntries_andAllOnlyIfAsked() throws Exception {
+        String offer = Offer.class.getName();
+        reject(new Offer(MistakenConditions.State.OPEN, null));
+        run("write", offer, "price=1");
+        run("write", offer, "price=2", "--after", "1h");
+        run("write", offer, "price=3", "--at", "2999-01-01T00:00:00+01:00");
+        assertThat(run("count", offer).out()).startsWith("4 in all: 1 ready, 0 held, 2 delayed, 1 dead");
+
+        assertThat(run("remove", offer).err()).contains("--all");
+        assertThat(run("remove", offer, "price>=3").out()).startsWith("1 entry was removed");
+        assertThat(run("remove", offer, "--all", "--json").out()).contains("\"removed\":2");
+        assertThat(run("count", offer, "--json").out()).contains("\"dead\":1,\"total\":1");
+        assertThat(run("count", "Ofer").exitCode()).isOne();
+    }
+
+    @Test
+    void write_withAKey_isSkippedTheSecondTime() throws Exception {
+        space.write(new Offer(null, null), TypedSpace.FOREVER);
+        String offer = Offer.class.getName();
+
+        assertThat(run("write", offer, "price=1", "--once", "a").out()).startsWith("written");
+        Ran again = run("write", offer, "price=2", "--once", "a", "--json");
+
+        assertThat(again.exitCode()).isZero();
+        assertThat(again.out()).contains("\"written\":false");
+        assertThat(space.count(Query.of(Offer.class)).total()).isEqualTo(2);
+        assertThat(Stream.of("--after 5", "--at tomorrow", "--after 1h --at 2999-01-01T00:00Z", "--once-for 1h", "--once="))
+                .allSatisfy(options -> assertThat(run("write", (offer + " " + options).split(" ")).exitCode()).as(options).isEqualTo(2));
     }
 
     @Test

@@ -96,6 +96,11 @@ public final class SpaceClients {
                 .connected(address, identity);
     }
 
+    /** Returns the typed API for the space and the identity of a tool's client. It uses their shared client. */
+    public static TypedSpace typed(SpaceClient client) {
+        return new RemoteSpace(client.address(), null, client.identity()).typed();
+    }
+
     /** Returns the shared client that has the default credentials of the process. */
     public static SpaceClient shared(SpaceAddress address) throws IOException {
         return shared(address, ProcessCredentials.identity());

@@ -301,11 +301,12 @@ public final class ConsumeCommand extends BaseCommand {
                         new ConditionChecker(client, known, className, wanted, force.doubts(), this::warn).template();
             }
             var assembler = new EntryAssembler(() -> lookup.connect(space), this::warn, MAX_NEW_CLASSES);
+            WriteTerms terms = WriteTerms.plain(leaseMillis == null ? Long.MAX_VALUE : leaseMillis);
             ResultOptions results = SpaceClients.encoding(
                     leaseMillis == null
                             ? ResultOptions.DEFAULT
                             : ResultOptions.DEFAULT.lease(Duration.ofMillis(leaseMillis)),
-                    returned -> entriesOf(outputOf(returned), assembler));
+                    returned -> entriesOf(outputOf(returned), assembler, terms));
             var builder = ConsumeOptions.builder().retry(retry).threads(jobs).results(results);
             ConsumeOptions options = (grace == null ? builder : builder.grace(grace)).build();
             TypedSpace typed = grid == null ? lookup.awaitSpace(space).proxy().typed() : grid.typedSpace();
@@ -362,13 +363,13 @@ public final class ConsumeCommand extends BaseCommand {
     }
 
     @SuppressWarnings("checkstyle:IllegalCatch") // what is not the output's fault postpones the entry
-    private static List<PackedEntry> entriesOf(byte[] output, EntryAssembler assembler) {
-        List<PackedEntry> entries = new ArrayList<>();
+    private static List<Object> entriesOf(byte[] output, EntryAssembler assembler, WriteTerms terms) {
+        List<Object> entries = new ArrayList<>();
         JsonLines lines = null;
         try {
             lines = new JsonLines(new ByteArrayInputStream(output));
             for (Map<?, ?> object = lines.next(); object != null; object = lines.next()) {
-                entries.add(assembler.assemble(JsonEntry.of(object, null)));
+                entries.add(assembler.assemble(JsonEntry.of(object, null), terms));
             }
             return entries;
         } catch (IllegalArgumentException | CharConversionException e) {

@@ -55,8 +55,16 @@ final class EntryAssembler {
         this.maxDefined = maxDefined;
     }
 
-    /** @throws IllegalArgumentException if the entry is invalid; the message names the field */
-    synchronized PackedEntry assemble(JsonEntry entry) throws Exception {
+    /**
+     * Returns the packed entry, or a {@code Write} of it.
+     *
+     * @throws IllegalArgumentException if the entry is invalid; the message names the field or member
+     */
+    Object assemble(JsonEntry entry, WriteTerms terms) throws Exception {
+        return terms.applyTo(pack(entry), entry.members());
+    }
+
+    private synchronized PackedEntry pack(JsonEntry entry) throws Exception {
         EntryType type = typeOf(entry);
         if (type.equals(EntryType.ANY) || type.isJobEntry()) {
             throw new IllegalArgumentException(type.className() + " is not an application's entry class");

@@ -1,5 +1,8 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.failure.RequestDenied;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.Write;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,18 +28,19 @@ final class EntryLoader {
 
     private final SpaceClient space;
     private final EntryAssembler assembler;
-    private final long leaseMillis;
-    private final List<PackedEntry> batch = new ArrayList<>();
+    private final WriteTerms terms;
+    private final List<Object> batch = new ArrayList<>();
     private long batchBytes;
     private int firstLine;
     private int lastLine;
     private long ofLastLine;
     private long written;
+    private long skipped;
 
-    EntryLoader(SpaceClient space, EntryAssembler assembler, long leaseMillis) {
+    EntryLoader(SpaceClient space, EntryAssembler assembler, WriteTerms terms) {
         this.space = space;
         this.assembler = assembler;
-        this.leaseMillis = leaseMillis;
+        this.terms = terms;
     }
 
     /**
@@ -56,7 +60,7 @@ final class EntryLoader {
         });
         try {
             for (Map<?, ?> object = lines.next(); object != null; object = lines.next()) {
-                add(assembler.assemble(JsonEntry.of(object, usualClass)), lines.line());
+                add(assembler.assemble(JsonEntry.of(object, usualClass), terms), lines.line());
             }
         } catch (IllegalArgumentException | IOException | ExecutionException | GridException | OutOfMemoryError e) {
             flush();
@@ -71,12 +75,12 @@ final class EntryLoader {
         return written;
     }
 
-    private void add(PackedEntry entry, int line) {
+    private void add(Object entry, int line) {
         firstLine = batch.isEmpty() ? line : firstLine;
         batch.add(entry);
         ofLastLine = line == lastLine ? ofLastLine + 1 : 1;
         lastLine = line;
-        batchBytes += entry.fields().length;
+        batchBytes += ((PackedEntry) (entry instanceof Write write ? write.entry() : entry)).fields().length;
         if (batch.size() == BATCH_ENTRIES || batchBytes >= BATCH_BYTES) {
             flush();
         }
@@ -87,25 +91,45 @@ final class EntryLoader {
             return;
         }
         try {
-            space.writeAllPacked(batch, Collections.nCopies(batch.size(), leaseMillis), 0)
-                    .join();
-        } catch (CompletionException e) {
+            long fresh = send();
+            written += fresh;
+            skipped += batch.size() - fresh;
+        } catch (CompletionException | GridException e) {
             FailureReport report = FailureReport.of(e);
-            boolean isRefusal = e.getCause() instanceof RequestRefused || report.exitCode() == ExitCode.DENIED;
+            boolean isRefusal = e instanceof RequestDenied || e.getCause() instanceof RequestRefused || report.exitCode() == ExitCode.DENIED;
             throw failure(report, firstLine, isRefusal ? "" : ", and perhaps the next " + batch.size());
         }
-        written += batch.size();
         batch.clear();
         batchBytes = 0;
+    }
+
+    /** Writes the batch, and returns the number of entries that were not skipped. */
+    private long send() {
+        if (batch.stream().noneMatch(Write.class::isInstance)) {
+            List<PackedEntry> entries = batch.stream().map(PackedEntry.class::cast).toList();
+            List<Long> leases = Collections.nCopies(batch.size(), terms.lease().toMillis());
+            return space.writeAllPacked(entries, leases, 0).join().size();
+        }
+        List<Write> writes = batch.stream()
+                .map(each -> each instanceof Write write ? write : terms.writeOf(each))
+                .toList();
+        return Collections.frequency(SpaceClients.typed(space).writeAll(writes), true);
+    }
+
+    /** Returns the number of entries whose key had already been written. */
+    long skipped() {
+        return skipped;
     }
 
     private CommandFailedException failure(FailureReport report, int line, String doubt) {
         return new CommandFailedException(
                 report.exitCode(),
-                "line " + line + ": " + report.line() + ". " + summary(written) + " before the error" + doubt);
+                "line " + line + ": " + report.line() + ". " + summary() + " before the error" + doubt);
     }
 
-    static String summary(long written) {
-        return written + (written == 1 ? " entry was written" : " entries were written");
+    String summary() {
+        return written
+                + (written == 1 ? " entry was written" : " entries were written")
+                + (skipped == 0 ? "" : " and " + skipped + " skipped");
     }
 }

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hierarchy the topmost superclass first and the class itself last, each with the names of its own fields; may be empty
  * @param defines whether the entry describes its class even if the space knows another version
+ * @param members all members, including the {@linkplain WriteTerms terms of its write}
  */
 record JsonEntry(
-        String className, Map<String, @Nullable Object> fields, JsonValues tables, List<?> hierarchy, boolean defines) {
+        String className, Map<String, @Nullable Object> fields, JsonValues tables, List<?> hierarchy, boolean defines, Map<?, ?> members) {
     private static final List<String> MEMBERS = List.of("class", "fields", "types", "ordinals", "hierarchy", "define");
 
     /** @param usualClass the class of an object that has only the fields, or null if there are no such objects */
@@ -33,7 +34,7 @@ record JsonEntry(
             throw new IllegalArgumentException("an entry must have the form {\"class\":\"…\",\"fields\":{…}}");
         }
         object.keySet().stream()
-                .filter(name -> !MEMBERS.contains(name))
+                .filter(name -> !MEMBERS.contains(name) && !WriteTerms.MEMBERS.contains(name))
                 .findFirst()
                 .ifPresent(name -> {
                     throw new IllegalArgumentException(
@@ -66,7 +67,7 @@ record JsonEntry(
                 fields,
                 tables,
                 isOwn ? hierarchy : List.of(),
-                member(object, "define", Boolean.class, false));
+                member(object, "define", Boolean.class, false), object);
     }
 
     private static String classOf(@Nullable Object level) {

@@ -38,7 +38,7 @@ public final class ReadCommand extends MatchCommand {
     }
 
     private void printAll(SpaceClient client, PackedTemplate template) {
-        TypedSpace space = new RemoteSpace(client.address(), null, client.identity()).typed();
+        TypedSpace space = SpaceClients.typed(client);
         boolean isAny = template.entry().type().equals(EntryType.ANY);
         var export = new EntryExport(this);
         try (Stream<PackedEntry> all =

@@ -1,5 +1,9 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.Write;
+import java.util.Map;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,6 +67,32 @@ public final class WriteCommand extends BaseCommand {
                     + " milliseconds. Default: the entry stays until it is taken.")
     private @Nullable Long leaseMillis;
 
+    @Option(
+            names = "--after",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Delay before the entry appears, such as 90s or 3d. Its lease starts then. Default: none.")
+    private @Nullable Duration after;
+
+    @Option(
+            names = "--at",
+            paramLabel = "INSTANT",
+            description = "Time at which the entry appears, such as 2027-05-01T08:00:00+02:00. Default: now.")
+    private @Nullable String at;
+
+    @Option(
+            names = "--once",
+            paramLabel = "KEY",
+            description = "Skip the write if an entry of this class was written with this key. That is no error. Default: off.")
+    private @Nullable String key;
+
+    @Option(
+            names = "--once-for",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Duration for which the space remembers a key, such as 7d. Default: 1d.")
+    private @Nullable Duration window;
+
     @Option(names = "--stdin", description = "Read the entries as JSON Lines from standard input. Default: off.")
     private boolean readsJson;
 
@@ -74,25 +104,36 @@ public final class WriteCommand extends BaseCommand {
         if (readsJson ? !fields.isEmpty() : named == null) {
             throw UsageErrors.of("specify either CLASS and its fields, or --stdin");
         }
-        long lease = leaseMillis == null ? Lease.FOREVER : leaseMillis;
-        return readsJson ? load(lease) : write(Objects.requireNonNull(named), lease);
+        if (readsJson ? key != null : key == null && window != null) {
+            throw UsageErrors.of(readsJson
+                    ? "--once would give all lines the same key; give each line its own, as in \"once\":\"A-7\""
+                    : "--once-for needs --once");
+        }
+        WriteTerms terms = UsageErrors.validate(() -> new WriteTerms(
+                after,
+                at == null ? null : WriteTerms.instant(at),
+                key,
+                Objects.requireNonNullElse(window, WriteTerms.DEFAULT_WINDOW),
+                Duration.ofMillis(leaseMillis == null ? Lease.FOREVER : leaseMillis)));
+        return readsJson ? load(terms) : write(Objects.requireNonNull(named), terms);
     }
 
     @SuppressWarnings("checkstyle:RegexpSinglelineJava")
-    private int load(long lease) throws Exception {
+    private int load(WriteTerms terms) throws Exception {
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
             var assembler = new EntryAssembler(() -> grid.connect(space), this::warn, Integer.MAX_VALUE);
-            long count = new EntryLoader(client, assembler, lease).load(System.in, named);
-            out().println(
-                            output.json()
-                                    ? Json.text(Json.object("space", space, "written", count))
-                                    : EntryLoader.summary(count));
+            var loader = new EntryLoader(client, assembler, terms);
+            long count = loader.load(System.in, named);
+            var counts = loader.skipped() == 0
+                    ? Json.object("space", space, "written", count)
+                    : Json.object("space", space, "written", count, "skipped", loader.skipped());
+            out().println(output.json() ? Json.text(counts) : loader.summary());
             return ExitCode.DONE.number();
         }
     }
 
-    private int write(String className, long lease) throws Exception {
+    private int write(String className, WriteTerms terms) throws Exception {
         List<FieldArgument> values = FieldArgument.parseAll(fields);
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
@@ -106,7 +147,11 @@ public final class WriteCommand extends BaseCommand {
             KnownEntryTypes.requireComplete(type, values);
             var encoder = new FieldEncoder(client, type);
             PackedEntry entry = pack(encoder, type, values);
-            report(className, FutureAwaiter.await(client.writePacked(entry, lease)));
+            if (UsageErrors.validate(() -> terms.applyTo(entry, Map.of())) instanceof Write write) {
+                report(className, SpaceClients.typed(client).write(write));
+            } else {
+                report(className, FutureAwaiter.await(client.writePacked(entry, terms.lease().toMillis())));
+            }
             encoder.warnings().forEach(warning -> err().println("Note: " + warning));
             if (known.named(className).isEmpty()) {
                 known.suggestClass(className)
@@ -125,6 +170,15 @@ public final class WriteCommand extends BaseCommand {
             return encoder.change(FieldArgument.pack(type, values).fields(), untyped);
         } catch (IllegalArgumentException e) {
             throw UsageErrors.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void report(String className, boolean isWritten) {
+        if (output.json()) {
+            Json.print(out(), Json.object("space", space, "class", className, "written", isWritten));
+        } else {
+            out().println(isWritten ? "written" : "skipped, because this key has already been written");
+            out().flush();
         }
     }
 

@@ -1,0 +1,44 @@
+package org.gridspace.cli.command;
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.client.PackedTemplate;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.entry.PackedEntry;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import org.gridspace.client.Query;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.client.Counts;
+import org.gridspace.cli.output.Json;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Base class of {@code count} and {@code remove}, which apply one query to the entries in all states. */
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
+abstract class QueryCommand extends EntriesCommand {
+    @Parameters(
+            index = "1",
+            paramLabel = "CLASS",
+            description = "Entry class or one of its superclasses; java.lang.Object matches every entry.")
+    private String className;
+
+    /** Applies the query and prints the result. */
+    abstract void apply(TypedSpace typed, Query<?> query);
+
+    final int run(ConditionChecker.Doubts doubts) throws Exception {
+        ConditionArguments wanted = conditions().forTemplate();
+        try (GridLookup grid = network.lookup(space, this);
+                SpaceClient client = grid.connect(space)) {
+            KnownEntryTypes types = KnownEntryTypes.awaitNamed(client, className, 0);
+            if (types.named(className).isEmpty()) {
+                throw new CommandFailedException(
+                        ExitCode.FAILED, "the space has no class " + className + types.hint(className));
+            }
+            PackedTemplate template = new ConditionChecker(client, types, className, wanted, doubts, this::warn).template();
+            apply(SpaceClients.typed(client), SpaceClients.query(template, PackedEntry.class, entry -> entry));
+            out().flush();
+            return ExitCode.DONE.number();
+        }
+    }
+}
