@@ -42,7 +42,7 @@ final class ConditionChecker {
     private final Doubts doubts;
     private final Consumer<String> warnings;
 
-    /** What a command does with a condition that may select more entries than the user meant. */
+    /** The response to a condition that may select more entries than the user meant. */
     enum Doubts {
         /** For a command that only shows entries. */
         WARN,
