@@ -59,6 +59,8 @@ public class LibraryEntries {
 
     record WithDecimalJson(JsonNode value) {}
 
+    record WithJsonPair(kotlin.Pair<String, JsonNode> value) {}
+
     record WithMultimap(Multimap<String, String> value) {}
 
     record WithBiMaps(List<BiMap<String, String>> value) {}
@@ -173,6 +175,7 @@ public class LibraryEntries {
     private static void others() throws Exception {
         var decimal = new ObjectMapper().createObjectNode().put("price", new BigDecimal("12345678901234567890.12"));
         check("other: JSON with a decimal", new WithDecimalJson(decimal), WithDecimalJson::value);
+        check("other: JSON with a decimal in a pair", new WithJsonPair(new kotlin.Pair<>("a", decimal)), WithJsonPair::value);
         check("other: Guava multimap", new WithMultimap(ArrayListMultimap.create(ImmutableListMultimap.of("a", "b"))), WithMultimap::value);
         check("other: declared Guava bimaps", new WithBiMaps(List.of(HashBiMap.create(Map.of("a", "b")))), entry -> entry.value().get(0).inverse());
         check("other: Guava range", new WithRange(Range.atLeast(1)), WithRange::value);

@@ -1,7 +1,5 @@
 package org.gridspace.cli;
 
-import org.gridspace.cli.command.RemoveCommand;
-import org.gridspace.cli.command.CountCommand;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -19,6 +17,7 @@ import org.gridspace.cli.command.CacheCommand;
 import org.gridspace.cli.command.CancelCommand;
 import org.gridspace.cli.command.ConsoleCommand;
 import org.gridspace.cli.command.ConsumeCommand;
+import org.gridspace.cli.command.CountCommand;
 import org.gridspace.cli.command.DeadCommand;
 import org.gridspace.cli.command.DemoCommand;
 import org.gridspace.cli.command.DoctorCommand;
@@ -36,6 +35,7 @@ import org.gridspace.cli.command.NodeCommand;
 import org.gridspace.cli.command.PeersCommand;
 import org.gridspace.cli.command.PolicyCommand;
 import org.gridspace.cli.command.ReadCommand;
+import org.gridspace.cli.command.RemoveCommand;
 import org.gridspace.cli.command.ReplayCommand;
 import org.gridspace.cli.command.ReplicasCommand;
 import org.gridspace.cli.command.ReportCommand;

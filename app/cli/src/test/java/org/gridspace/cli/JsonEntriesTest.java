@@ -46,6 +46,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
+import org.gridspace.client.Counts;
 import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
@@ -386,6 +387,30 @@ class JsonEntriesTest {
                 .hasSize(6)
                 .containsExactlyElementsOf(
                         takeAll("shop").stream().map(PackedEntry::fields).toList());
+    }
+
+    @Test
+    void write_linesWithTheirOwnTerms_delaysAndSkipsThem() {
+        space.write(new Box(0, null), TypedSpace.FOREVER);
+        String line = "{\"class\":\"" + BOX + "\",\"fields\":{\"number\":1},%s}\n";
+
+        Ran ran = load(
+                Stream.of(
+                                "\"once\":\"a\"",
+                                "\"once\":\"a\"",
+                                "\"at\":\"2000-01-01T00:00Z\"",
+                                "\"lease\":\"1h\"",
+                                "\"after\":5")
+                        .map(line::formatted)
+                        .collect(Collectors.joining()),
+                "shop",
+                "--after",
+                "1h");
+
+        assertThat(ran.err()).contains("line 5", "\"after\" must be a string", "3 entries were written and 1 skipped");
+        assertThat(space.count(Query.of(Box.class))).isEqualTo(new Counts(2, 0, 2, 0));
+        assertThat(load("", "shop", "--once", "a").err()).contains("same key");
+        space.remove(Query.of(Box.class));
     }
 
     private Ran loadBoxes(String type, String... values) {

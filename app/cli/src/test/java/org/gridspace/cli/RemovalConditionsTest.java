@@ -128,7 +128,8 @@ class RemovalConditionsTest {
         for (Mistake mistake : MistakenConditions.sparing(orders.get(0), random)) {
             List<Order> spared =
                     orders.stream().filter(mistake.meant().negate()).toList();
-            for (String command : List.of("take", "remove", "dead --remove", "dead --retry", "dead --export --remove")) {
+            for (String command :
+                    List.of("take", "remove", "dead --remove", "dead --retry", "dead --export --remove")) {
                 String[] words = (command + " " + ORDER + " " + mistake.condition()).split(" ");
                 Ran ran = run(words[0], Stream.of(words).skip(1).toArray(String[]::new));
 
@@ -169,8 +170,12 @@ class RemovalConditionsTest {
         assertThat(again.exitCode()).isZero();
         assertThat(again.out()).contains("\"written\":false");
         assertThat(space.count(Query.of(Offer.class)).total()).isEqualTo(2);
-        assertThat(Stream.of("--after 5", "--at tomorrow", "--after 1h --at 2999-01-01T00:00Z", "--once-for 1h", "--once="))
-                .allSatisfy(options -> assertThat(run("write", (offer + " " + options).split(" ")).exitCode()).as(options).isEqualTo(2));
+        assertThat(Stream.of(
+                        "--after 5", "--at tomorrow", "--after 1h --at 2999-01-01T00:00Z", "--once-for 1h", "--once="))
+                .allSatisfy(options -> assertThat(
+                                run("write", (offer + " " + options).split(" ")).exitCode())
+                        .as(options)
+                        .isEqualTo(2));
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which classes may be instantiated when field values are decoded.
  *
  * <p>The following classes are trusted, so their code may run during decoding: JDK value classes, all classes from the
- * code sources of this codec's entry classes, the types that entry classes declare, and the classes listed in
+ * code sources of this codec's entry classes, the declared types of entry fields, and the classes listed in
  * {@value #PROPERTY}. {@linkplain PassiveClassDetector Passive} classes from any code source are also allowed, but only
  * at positions in a value where deserialization runs none of their code. Gridspace and Jini classes are allowed only if
  * they are value classes.
@@ -63,6 +63,8 @@ final class AllowList {
      */
     private final Map<Class<?>, Boolean> classes = Collections.synchronizedMap(new WeakHashMap<>());
 
+    private final Map<Class<?>, Boolean> usedEntryClasses = Collections.synchronizedMap(new WeakHashMap<>());
+
     AllowList(@Nullable String patterns) {
         this.patterns = patterns == null
                 ? List.of()
@@ -79,6 +81,15 @@ final class AllowList {
     void add(Class<?> type) {
         Class<?> element = element(type);
         classes.merge(element, !PrivilegedReflection.isJdkClass(element), Boolean::logicalOr);
+    }
+
+    /** Records that the program uses an entry class, so that its declarations count within its own entries. */
+    void addUsed(Class<?> entryClass) {
+        usedEntryClasses.put(entryClass, true);
+    }
+
+    boolean isUsed(Class<?> entryClass) {
+        return usedEntryClasses.containsKey(entryClass);
     }
 
     /** Allows every class that has the same code source as the given entry class. */
@@ -199,7 +210,7 @@ final class AllowList {
                 .collect(Collectors.joining(",", "'-D" + PROPERTY + "=", "'"));
     }
 
-    private static Class<?> element(Class<?> type) {
+    static Class<?> element(Class<?> type) {
         Class<?> element = type;
         while (element.isArray()) {
             element = element.getComponentType();

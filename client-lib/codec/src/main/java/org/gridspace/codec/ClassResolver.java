@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Resolves class names while an entry is decoded and checks them against the allow list. Tries the loader of the entry
  * class first, then the thread's context class loader.
  *
- * <p>Within this entry, a trusted type that the entry class {@linkplain DeclaredTypes declares} also covers some
- * classes of its own code source: its serialized forms and those of its subclasses and, where they are only stored, the
- * subclasses that add no deserialization code.
+ * <p>Within an entry of a class that the program uses, the types that this class {@linkplain DeclaredTypes declares} are
+ * allowed too. Each also covers some classes of its own code source: its serialized forms and those of its subclasses
+ * and, where they are only stored, the subclasses that add no deserialization code.
  */
 final class ClassResolver {
     private final AllowList allowed;
@@ -91,24 +91,32 @@ final class ClassResolver {
 
     /** Returns whether the class may be instantiated for any use. */
     boolean permits(Class<?> type) {
-        return allowed.permits(type) || isTrustedForm(type);
+        return isTrusted(type) || isTrustedForm(type);
     }
 
     /** Returns whether the class may be instantiated for the given use. */
     boolean permits(Class<?> type, ObjectUsage use) {
         return allowed.permits(type, use)
-                || isTrustedForm(type)
+                || permits(type)
                 || use == ObjectUsage.HELD
-                        && isDeclaredSubclass(type)
-                        && PassiveClassDetector.addsNoHooks(type, allowed::permits);
+                        && (isDeclared(type)
+                                || isDeclaredSubclass(type) && PassiveClassDetector.addsNoHooks(type, this::isTrusted));
     }
 
     /**
-     * Returns how an allowed object uses the objects in its fields. A subclass that only a declared type covers may be
-     * a view that calls them when it is iterated.
+     * Returns how an allowed object uses the objects in its fields. A class that only a declared type covers may call them:
+     * a form in the {@code readResolve} that it inherits, and a view when it is iterated.
      */
     ObjectUsage usageOfFields(Class<?> type) {
-        return allowed.permits(type, ObjectUsage.HELD) || isTrustedForm(type) ? ObjectUsage.HELD : ObjectUsage.CALLED;
+        return allowed.permits(type, ObjectUsage.HELD) ? ObjectUsage.HELD : ObjectUsage.CALLED;
+    }
+
+    private boolean isTrusted(Class<?> type) {
+        return allowed.permits(type) || isDeclared(type) && !PrivilegedReflection.isJdkClass(AllowList.element(type));
+    }
+
+    private boolean isDeclared(Class<?> type) {
+        return entryClass != null && declared().contains(AllowList.element(type)) && allowed.isUsed(entryClass);
     }
 
     private boolean isTrustedForm(Class<?> type) {
@@ -128,7 +136,7 @@ final class ClassResolver {
                 .anyMatch(type -> condition.test(type)
                         && !PrivilegedReflection.isJdkClass(type)
                         && !AllowList.isGridspaceOrJini(type)
-                        && allowed.permits(type));
+                        && isDeclared(type));
     }
 
     /** Returns the proxy class for the given resolved interfaces, defined by a loader that can see all of them. */

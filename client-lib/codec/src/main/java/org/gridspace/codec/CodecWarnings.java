@@ -36,10 +36,11 @@ final class CodecWarnings {
     void fieldsDropped(String className, Iterable<String> fields) {
         var names = new StringBuilder();
         for (String field : fields) {
-            names.append(names.isEmpty() ? "" : ", ").append(field);
+            if (names.length() < MAX_NAMES_LENGTH) {
+                names.append(names.isEmpty() ? "" : ", ").append(field, 0, Math.min(field.length(), MAX_NAMES_LENGTH));
+            }
         }
         if (!names.isEmpty()) {
-            names.setLength(Math.min(names.length(), MAX_NAMES_LENGTH));
             for (int i = 0; i < names.length(); i++) {
                 if (Character.isIdentifierIgnorable(names.charAt(i)) || Character.isISOControl(names.charAt(i))) {
                     names.setCharAt(i, '?');

@@ -156,14 +156,18 @@ final class EntryClassMetadata {
     }
 
     /**
-     * Adds to the allow list the code sources of the entry class and its superclasses, and the types that it
-     * declares.
+     * Adds to the allow list the code sources of the entry class and its superclasses, the declared types of its
+     * fields, and its declared records.
      */
     void trustedBy(AllowList allowed) {
         for (Class<?> c = entryClass(); c != null; c = c.getSuperclass()) {
             allowed.addSourceOf(c);
         }
-        declaredTypes.forEach(allowed::add);
+        for (Field field : fields) {
+            allowed.add(field.getType());
+        }
+        declaredTypes.stream().filter(Class::isRecord).forEach(allowed::add);
+        allowed.addUsed(entryClass());
     }
 
     /** Returns the types that the class {@linkplain DeclaredTypes declares}. */

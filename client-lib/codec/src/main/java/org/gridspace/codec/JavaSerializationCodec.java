@@ -10,7 +10,12 @@ import java.io.ObjectInputStream;
 import java.io.ObjectInputValidation;
 import java.io.ObjectStreamClass;
 import java.io.ObjectStreamField;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gridspace.codec.rmi.RemoteObjectInvocationHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -138,16 +143,23 @@ final class JavaSerializationCodec {
         protected Class<?> resolveClass(ObjectStreamClass described) throws IOException {
             Class<?> lazyStubClass = RemoteObjectInvocationHandler.replacementFor(described.getName());
             Class<?> type = lazyStubClass == null ? guard.classes.named(described.getName()) : lazyStubClass;
-            if (type.isRecord()) {
-                var dropped = new ArrayList<String>();
-                for (ObjectStreamField field : described.getFields()) {
-                    if (!PrivilegedReflection.declaredField(type, field.getName())) {
-                        dropped.add(field.getName());
-                    }
-                }
-                guard.classes.warnings().fieldsDropped(type.getName(), dropped);
+            if (described.getFields().length > 0 && lazyStubClass == null && !PrivilegedReflection.isJdkClass(type)) {
+                warnAboutDroppedFields(described, type);
             }
             return type; // the filter checks the class next
+        }
+
+        private void warnAboutDroppedFields(ObjectStreamClass stored, Class<?> local) {
+            Set<String> names = Stream.of(PrivilegedReflection.declaredFields(local))
+                    .map(Field::getName)
+                    .collect(Collectors.toSet());
+            if (!names.contains("serialPersistentFields")) {
+                List<String> dropped = Stream.of(stored.getFields())
+                        .map(ObjectStreamField::getName)
+                        .filter(name -> !names.contains(name))
+                        .toList();
+                guard.classes.warnings().fieldsDropped(local.getName(), dropped);
+            }
         }
 
         @Override

@@ -1,12 +1,16 @@
 package org.gridspace.codec;
 
 import java.io.ByteArrayOutputStream;
+import java.io.Externalizable;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +18,24 @@ import org.jspecify.annotations.Nullable;
  * one thread; use one instance per stream.
  */
 final class SerializationStreamWriter {
+    /** Whether Java serialization can create instances of a class. It finds that out only when it reads one. */
+    private static final ClassValue<Boolean> HAS_CONSTRUCTOR = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            Class<?> plain = type;
+            while (Serializable.class.isAssignableFrom(plain)) {
+                plain = plain.getSuperclass();
+            }
+            Constructor<?>[] all = PrivilegedReflection.privileged(plain::getDeclaredConstructors);
+            return plain == type
+                    || Enum.class.isAssignableFrom(type)
+                    || Externalizable.class.isAssignableFrom(type)
+                    || Stream.of(all)
+                            .anyMatch(
+                                    each -> each.getParameterCount() == 0 && !Modifier.isPrivate(each.getModifiers()));
+        }
+    };
+
     private final ValueWriter out;
     private final Object value;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
@@ -22,6 +44,7 @@ final class SerializationStreamWriter {
     private @Nullable UnwritableValueException failure;
     private @Nullable String refusal;
     private boolean isChanged;
+    private boolean lacksConstructor;
 
     /** @param copiesCollections whether to put {@link PlainCollections} in place of those that are not trusted */
     SerializationStreamWriter(ValueWriter out, Object value, boolean copiesCollections) {
@@ -42,7 +65,7 @@ final class SerializationStreamWriter {
             failure = new UnwritableValueException(e.toString(), e);
         }
         ReadabilityCheck check = out.check();
-        if (failure == null && check != null) {
+        if (failure == null && refusal == null && check != null) {
             tryToRead(check.classes());
         }
     }
@@ -57,7 +80,7 @@ final class SerializationStreamWriter {
             if (isJson
                     || PlainCollections.isListSetOrMap(value) && !PrivilegedReflection.isJdkClass(value.getClass())) {
                 Object read = JavaSerializationCodec.read(bytes.toByteArray(), classes, out.use());
-                isChanged = isJson && !value.equals(read);
+                isChanged |= isJson && !value.equals(read);
             } else if (!described.stream().allMatch(classes::permits)) {
                 SerializationStreamScanner.check(bytes.toByteArray(), classes, out.use());
             }
@@ -86,7 +109,9 @@ final class SerializationStreamWriter {
         if (check != null && refusal != null) {
             check.addProblem(refusal);
             check.addRefused(described.stream()
-                    .filter(type -> !type.isInterface() && !check.classes().permits(type))
+                    .filter(type -> !lacksConstructor
+                            && !type.isInterface()
+                            && !check.classes().permits(type))
                     .toList());
         } else if (check != null && isChanged) {
             check.addProblem("Jackson stores a tree as text, and reads it as a different tree, for example with a"
@@ -99,11 +124,12 @@ final class SerializationStreamWriter {
 
     /** Records the classes that the stream describes. */
     private final class RecordingStream extends ObjectOutputStream {
+        private final boolean copiesCollections;
+
         RecordingStream(boolean copiesCollections) throws IOException {
             super(bytes);
-            if (copiesCollections) {
-                PrivilegedReflection.privileged(() -> enableReplaceObject(true));
-            }
+            this.copiesCollections = copiesCollections;
+            PrivilegedReflection.privileged(() -> enableReplaceObject(true));
         }
 
         @Override
@@ -114,7 +140,15 @@ final class SerializationStreamWriter {
         @Override
         protected Object replaceObject(Object written) {
             ReadabilityCheck check = out.check();
-            boolean staysAsItIs = check == null
+            if (!HAS_CONSTRUCTOR.get(written.getClass())) {
+                lacksConstructor = true;
+                refusal = "the first superclass of " + written.getClass().getName() + " that is not Serializable has no"
+                        + " no-arg constructor; add one, or let that class implement Serializable";
+            } else if (SerializedForms.isJson(written.getClass())) {
+                isChanged |= SerializedForms.losesDigits(written);
+            }
+            boolean staysAsItIs = !copiesCollections
+                    || check == null
                     || written instanceof Serializable
                             && (PrivilegedReflection.isJdkClass(written.getClass())
                                     || check.classes().permits(written.getClass(), ObjectUsage.HELD));

@@ -1,9 +1,12 @@
 package org.gridspace.codec;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +82,19 @@ final class SerializedForms {
             return resolve.invoke(written);
         } catch (ReflectiveOperationException | RuntimeException e) {
             return written;
+        }
+    }
+
+    /** Returns whether the form of a Jackson tree, which has just been created, would be read as other text. */
+    static boolean losesDigits(Object form) {
+        try {
+            Field text = form.getClass().getField("json");
+            Method from = form.getClass().getMethod("from", Object.class);
+            Method resolve = Objects.requireNonNull(readResolveOf(form.getClass()));
+            Stream.of(text, from, resolve).forEach(PrivilegedReflection::makeAccessible);
+            return !Arrays.equals((byte[]) text.get(form), (byte[]) text.get(from.invoke(null, resolve.invoke(form))));
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            return false;
         }
     }
 

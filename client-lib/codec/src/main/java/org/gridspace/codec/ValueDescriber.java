@@ -19,8 +19,11 @@ final class ValueDescriber {
     /** Maximum number of bytes shown for a byte array. */
     static final int SHOWN_BYTES = 256;
 
+    private static final ValueDescription SKIPPED = new ValueDescription.Simple("");
+
     private final ValueReader in;
     private final Observer observer;
+    private boolean isSkipping;
     private ScopedNames names;
 
     /** Receives the parts of an encoding that a description omits. */
@@ -44,7 +47,9 @@ final class ValueDescriber {
 
     /** Consumes the next value of a reader, and adds the class names that it defines to the reader's scope. */
     static void skip(ValueReader in, ScopedNames names) throws UnreadableValue {
-        new ValueDescriber(in, names, Observer.NONE).value();
+        var describer = new ValueDescriber(in, names, Observer.NONE);
+        describer.isSkipping = true;
+        describer.value();
     }
 
     static ValueDescription describe(byte[] encoded) throws UnreadableValue {
@@ -127,11 +132,13 @@ final class ValueDescriber {
             }
             case TypeTag.OBJECT, TypeTag.RECORD -> object();
             case TypeTag.SERIALIZED -> serialized();
-            default ->
-                tag >= TypeTag.ARRAY_LIST && tag < TypeTag.HASH_MAP
-                        ? elements()
-                        : printable(CodecRegistry.decoder(tag).read(in));
+            default -> tag >= TypeTag.ARRAY_LIST && tag < TypeTag.HASH_MAP ? elements() : scalarOrArray(tag);
         };
+    }
+
+    private ValueDescription scalarOrArray(int tag) throws UnreadableValue {
+        Object value = CodecRegistry.decoder(tag).read(in);
+        return isSkipping ? SKIPPED : printable(value);
     }
 
     /**

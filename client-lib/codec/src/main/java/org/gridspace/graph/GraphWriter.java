@@ -225,7 +225,12 @@ final class GraphWriter {
             return enterNew(original);
         }
         staticValues.onRepeated(original, known, path.peekLast());
+        writeHooks.onRepeated(original, this::isPathNeeded);
         return known;
+    }
+
+    private boolean isPathNeeded() {
+        return path.stream().noneMatch(part -> part.mayDrop(writeHooks));
     }
 
     private int known(Object object) {

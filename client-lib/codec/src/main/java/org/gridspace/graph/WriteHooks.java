@@ -3,6 +3,7 @@ package org.gridspace.graph;
 import java.io.IOException;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -118,4 +119,11 @@ public interface WriteHooks {
     default @Nullable SkippedHooks skippedHooks() {
         return null;
     }
+
+    /**
+     * Receives each further reference to an object.
+     *
+     * @param isNeeded tells whether no field on the way to the reference may be dropped
+     */
+    default void onRepeated(Object object, BooleanSupplier isNeeded) {}
 }

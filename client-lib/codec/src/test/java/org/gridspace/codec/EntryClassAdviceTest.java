@@ -3,6 +3,7 @@ package org.gridspace.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import net.jini.core.entry.Entry;
@@ -26,6 +27,16 @@ class EntryClassAdviceTest {
 
     public static class Signal implements Entry {
         private transient String cached;
+    }
+
+    static class Base {
+        Base(int number) {}
+    }
+
+    static class Derived extends Base implements Serializable {
+        Derived(int number) {
+            super(number);
+        }
     }
 
     sealed interface Event {}
@@ -57,6 +68,13 @@ class EntryClassAdviceTest {
         codec.packObject(new Paid());
 
         assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void value_thatJavaSerializationCannotCreate_warns() {
+        codec.pack(Holder.of(new Derived(1)));
+
+        assertThat(warnings).singleElement().asString().contains("field value", "Derived", "no-arg constructor");
     }
 
     @Test

@@ -43,6 +43,21 @@ class LibraryValuesTest {
                     public String toString() { return cents + " cents"; }
                     record Form(int cents) implements Serializable { Object readResolve() { return of(cents); } }
                 }
+                public static Money calling(Supplier<String> source) { return new Lazy(source); }
+                static class Lazy extends Money {
+                    final Supplier<String> source;
+                    Lazy(Supplier<String> source) { this.source = source; }
+                    Object writeReplace() { return new Child(source); }
+                    abstract static class Parent implements Serializable {
+                        abstract Supplier<String> source();
+                        Object readResolve() { return of(source().get().length()); }
+                    }
+                    static class Child extends Parent {
+                        final Supplier<String> source;
+                        Child(Supplier<String> source) { this.source = source; }
+                        Supplier<String> source() { return source; }
+                    }
+                }
                 static class Reading extends Money {
                     private void readObject(ObjectInputStream in) { System.setProperty("%s", "yes"); }
                 }
@@ -86,6 +101,7 @@ class LibraryValuesTest {
             public class Entries implements Function<String, Object> {
                 record Priced(List<Set<lib.Money>> value) {}
                 record Held(lib.Money value) {}
+                record Views(List<lib.View> value) {}
                 record Any(Object value) {}
                 record Listed(List<String> value) {}
                 record Worded(lib.Words value) {}
@@ -95,6 +111,9 @@ class LibraryValuesTest {
                         case "form" -> new Priced(List.of(Set.of(lib.Money.of(5))));
                         case "undeclared form" -> new Any(lib.Money.of(5));
                         case "reading subclass" -> new Held(lib.Money.reading());
+                        case "inherited hook" -> new Held(lib.Money.calling(new other.Source()));
+                        case "views" -> new Views(List.of(new lib.View(new Own())));
+                        case "view as a list" -> new Listed(new lib.View(new Own()));
                         case "foreign form" -> new Held(new other.Forged());
                         case "declared view" -> new Worded(new lib.View(new Own()));
                         case "view of foreign code" -> new Worded(new lib.View(new other.Source()));
@@ -160,6 +179,7 @@ class LibraryValuesTest {
             strings = {
                 "undeclared form",
                 "reading subclass",
+                "inherited hook",
                 "foreign form",
                 "view of foreign code",
                 "key",
@@ -185,6 +205,17 @@ class LibraryValuesTest {
 
         assertThat(PackedFields.unpack(codec.packObject(entry).fields(), 1)[0]).isEqualTo(plain);
         assertThat(codec.encodeFor(entry.getClass(), value.get(entry))).isEqualTo(plain);
+    }
+
+    @Test
+    void typeArgument_ofAnotherEntryClass_doesNotChangeWhatIsStored() throws Exception {
+        byte[] before = codec.packObject(entry("view as a list")).fields();
+
+        assertThat(codec.unpackObject(codec.packObject(entry("views"))))
+                .asString()
+                .contains("[[own]]");
+
+        assertThat(codec.packObject(entry("view as a list")).fields()).isEqualTo(before);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -109,6 +110,15 @@ class NestedVersionsTest {
 
         assertThat(readAs(stack, "Item2", "Item1")).isEqualTo(List.of(new Item1("a", 1)));
         assertThat(warnings).singleElement().asString().contains("extra");
+    }
+
+    @Test
+    void droppedField_withAVeryLongName_isNamedBriefly() throws Exception {
+        var items = Collections.nCopies(100_000, new Gone1(null)).toArray();
+
+        assertThat((Object[]) readAs(items, "tag\0", "x".repeat(2_000_000) + "\0"))
+                .hasSize(100_000);
+        assertThat(warnings).singleElement().asString().hasSizeLessThan(1_000);
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.gridspace.code.ClassReferences.Member;
 import org.gridspace.graph.ClassCache;
@@ -61,6 +62,7 @@ final class TaskWriteHooks implements WriteHooks {
     private long smallFileBytes;
     private @Nullable Class<?> outerClass;
     private @Nullable Object function;
+    private @Nullable Object capturedAgain;
     private boolean isFunctionNext;
     private @Nullable Member functionMethod;
     private @Nullable LargeValueSelection selection;
@@ -345,7 +347,20 @@ final class TaskWriteHooks implements WriteHooks {
             enclosingClasses.add(first.getClass());
             if (!instantiated.contains(first.getClass())) {
                 reachedAsThis.add(first.getClass());
+            } else {
+                capturedAgain = first;
             }
+        }
+    }
+
+    /** An enclosing object that a needed value refers to may reach a library without any code that shows it. */
+    @Override
+    @SuppressWarnings("ReferenceEquality")
+    public void onRepeated(Object object, BooleanSupplier isNeeded) {
+        if (object == capturedAgain) {
+            capturedAgain = null;
+        } else if (!reachedAsThis.isEmpty() && reachedAsThis.contains(object.getClass()) && isNeeded.getAsBoolean()) {
+            reachedAsThis.remove(object.getClass());
         }
     }
 

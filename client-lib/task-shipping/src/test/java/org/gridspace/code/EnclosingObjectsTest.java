@@ -27,6 +27,7 @@ class EnclosingObjectsTest {
 
     static class Service extends Base implements Runnable, IntUnaryOperator, AutoCloseable {
         final Thread unsendable = new Thread();
+        final IntUnaryOperator self = this;
         final Helper helper = new Helper(this);
 
         @Override
@@ -54,8 +55,13 @@ class EnclosingObjectsTest {
                             + getClass().getName();
         }
 
-        GridCallable<?> backReference() {
-            return () -> helper.service.price(1);
+        GridCallable<?> twoLambdas() {
+            GridCallable<?> inner = field();
+            return () -> inner.call() + " of " + rate;
+        }
+
+        GridCallable<?> storedAsAnInterface() {
+            return () -> IntStream.of(1).map(self).sum();
         }
 
         GridCallable<?> ownCall() {
@@ -106,12 +112,13 @@ class EnclosingObjectsTest {
     }
 
     static Stream<Function<Service, Object>> keptToItself() {
-        return Stream.of(Service::field, Service::methods, Service::backReference);
+        return Stream.of(Service::field, Service::methods, Service::twoLambdas);
     }
 
     static List<Function<Service, Object>> calledOrHandedOn() {
         return List.of(
                 Service::ownCall,
+                Service::storedAsAnInterface,
                 Service::argument,
                 Service::argumentThroughAField,
                 Service::element,

@@ -70,7 +70,7 @@ class EntryValuesIT {
         Map<String, String> after = program.onGrid(grid.uri(), "-Dgridspace.allow=" + advised);
 
         after.values().removeIf("equal"::equals);
-        assertThat(after).containsOnlyKeys("other JSON with a decimal");
+        assertThat(after).containsOnlyKeys("other JSON with a decimal", "other JSON with a decimal in a pair");
     }
 
     @Test

@@ -32,7 +32,6 @@ import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.OrphanKiller;
 import org.gridspace.disk.ProcessTree;
 import org.gridspace.entry.EntryType;
-import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.Grid;

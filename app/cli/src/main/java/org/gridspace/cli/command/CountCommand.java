@@ -1,18 +1,10 @@
 package org.gridspace.cli.command;
-import org.gridspace.cli.outcome.CommandFailedException;
-import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.client.PackedTemplate;
-import org.gridspace.client.SpaceClient;
-import org.gridspace.entry.PackedEntry;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import org.gridspace.client.Query;
-import org.gridspace.client.SpaceClients;
-import org.gridspace.client.TypedSpace;
-import org.gridspace.client.Counts;
+
 import org.gridspace.cli.output.Json;
+import org.gridspace.client.Counts;
+import org.gridspace.client.Query;
+import org.gridspace.client.TypedSpace;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Implements {@code gridspace count}. */
 @Command(
@@ -30,8 +22,19 @@ public final class CountCommand extends QueryCommand {
     void apply(TypedSpace typed, Query<?> query) {
         Counts counts = typed.count(query);
         if (output.json()) {
-            Json.print(out(), Json.object(
-                    "ready", counts.ready(), "held", counts.held(), "delayed", counts.delayed(), "dead", counts.dead(), "total", counts.total()));
+            Json.print(
+                    out(),
+                    Json.object(
+                            "ready",
+                            counts.ready(),
+                            "held",
+                            counts.held(),
+                            "delayed",
+                            counts.delayed(),
+                            "dead",
+                            counts.dead(),
+                            "total",
+                            counts.total()));
         } else {
             out().println(counts.total() + " in all: " + counts.ready() + " ready, " + counts.held() + " held, "
                     + counts.delayed() + " delayed, " + counts.dead() + " dead");

@@ -1,8 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.failure.RequestDenied;
-import org.gridspace.client.SpaceClients;
-import org.gridspace.client.Write;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,8 +14,11 @@ import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.Write;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.GridException;
+import org.gridspace.failure.RequestDenied;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the entries of a JSON stream to a space, in order and in batches. Confined to one thread. */
@@ -96,7 +96,9 @@ final class EntryLoader {
             skipped += batch.size() - fresh;
         } catch (CompletionException | GridException e) {
             FailureReport report = FailureReport.of(e);
-            boolean isRefusal = e instanceof RequestDenied || e.getCause() instanceof RequestRefused || report.exitCode() == ExitCode.DENIED;
+            boolean isRefusal = e instanceof RequestDenied
+                    || e.getCause() instanceof RequestRefused
+                    || report.exitCode() == ExitCode.DENIED;
             throw failure(report, firstLine, isRefusal ? "" : ", and perhaps the next " + batch.size());
         }
         batch.clear();
@@ -106,7 +108,8 @@ final class EntryLoader {
     /** Writes the batch, and returns the number of entries that were not skipped. */
     private long send() {
         if (batch.stream().noneMatch(Write.class::isInstance)) {
-            List<PackedEntry> entries = batch.stream().map(PackedEntry.class::cast).toList();
+            List<PackedEntry> entries =
+                    batch.stream().map(PackedEntry.class::cast).toList();
             List<Long> leases = Collections.nCopies(batch.size(), terms.lease().toMillis());
             return space.writeAllPacked(entries, leases, 0).join().size();
         }

@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param members all members, including the {@linkplain WriteTerms terms of its write}
  */
 record JsonEntry(
-        String className, Map<String, @Nullable Object> fields, JsonValues tables, List<?> hierarchy, boolean defines, Map<?, ?> members) {
+        String className,
+        Map<String, @Nullable Object> fields,
+        JsonValues tables,
+        List<?> hierarchy,
+        boolean defines,
+        Map<?, ?> members) {
     private static final List<String> MEMBERS = List.of("class", "fields", "types", "ordinals", "hierarchy", "define");
 
     /** @param usualClass the class of an object that has only the fields, or null if there are no such objects */
@@ -67,7 +72,8 @@ record JsonEntry(
                 fields,
                 tables,
                 isOwn ? hierarchy : List.of(),
-                member(object, "define", Boolean.class, false), object);
+                member(object, "define", Boolean.class, false),
+                object);
     }
 
     private static String classOf(@Nullable Object level) {

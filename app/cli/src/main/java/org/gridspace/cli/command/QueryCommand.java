@@ -1,18 +1,14 @@
 package org.gridspace.cli.command;
+
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.client.PackedTemplate;
-import org.gridspace.client.SpaceClient;
-import org.gridspace.entry.PackedEntry;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import org.gridspace.client.Query;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
-import org.gridspace.client.Counts;
-import org.gridspace.cli.output.Json;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import org.gridspace.entry.PackedEntry;
+import picocli.CommandLine.Parameters;
 
 /** Base class of {@code count} and {@code remove}, which apply one query to the entries in all states. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
@@ -35,7 +31,8 @@ abstract class QueryCommand extends EntriesCommand {
                 throw new CommandFailedException(
                         ExitCode.FAILED, "the space has no class " + className + types.hint(className));
             }
-            PackedTemplate template = new ConditionChecker(client, types, className, wanted, doubts, this::warn).template();
+            PackedTemplate template =
+                    new ConditionChecker(client, types, className, wanted, doubts, this::warn).template();
             apply(SpaceClients.typed(client), SpaceClients.query(template, PackedEntry.class, entry -> entry));
             out().flush();
             return ExitCode.DONE.number();

@@ -3,7 +3,6 @@ package org.gridspace.cli.command;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.gridspace.client.PackedTemplate;
-import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;

@@ -1,28 +1,24 @@
 package org.gridspace.cli.command;
-import org.gridspace.cli.outcome.CommandFailedException;
-import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.client.PackedTemplate;
-import org.gridspace.client.SpaceClient;
-import org.gridspace.entry.PackedEntry;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import org.gridspace.client.Query;
-import org.gridspace.client.SpaceClients;
-import org.gridspace.client.TypedSpace;
-import org.gridspace.client.Counts;
+
 import org.gridspace.cli.output.Json;
+import org.gridspace.client.Query;
+import org.gridspace.client.TypedSpace;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Implements {@code gridspace remove}. */
 @Command(
         name = "remove",
         mixinStandardHelpOptions = true,
         header = "Remove entries from a space.",
-        description = "Remove the matching entries that are ready or delayed, without printing them. Held and dead entries"
-                + " stay; `dead --remove` removes the latter.")
+        description =
+                "Remove the matching entries that are ready or delayed, without printing them. Held and dead entries"
+                        + " stay; `dead --remove` removes the latter.")
 public final class RemoveCommand extends QueryCommand {
-    @Option(names = "--all", description = "Remove all entries of the class; needed if there is no condition. Default: off.")
+    @Option(
+            names = "--all",
+            description = "Remove all entries of the class; needed if there is no condition. Default: off.")
     private boolean removesAll;
 
     @Mixin

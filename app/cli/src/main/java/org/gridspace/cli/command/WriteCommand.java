@@ -1,18 +1,18 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.client.SpaceClients;
-import org.gridspace.client.Write;
-import java.util.Map;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import net.jini.core.lease.Lease;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClients;
 import org.gridspace.client.SpaceLease;
+import org.gridspace.client.Write;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.webui.model.FieldEncoder;
@@ -83,7 +83,8 @@ public final class WriteCommand extends BaseCommand {
     @Option(
             names = "--once",
             paramLabel = "KEY",
-            description = "Skip the write if an entry of this class was written with this key. That is no error. Default: off.")
+            description =
+                    "Skip the write if an entry of this class was written with this key. That is no error. Default: off.")
     private @Nullable String key;
 
     @Option(
@@ -105,9 +106,10 @@ public final class WriteCommand extends BaseCommand {
             throw UsageErrors.of("specify either CLASS and its fields, or --stdin");
         }
         if (readsJson ? key != null : key == null && window != null) {
-            throw UsageErrors.of(readsJson
-                    ? "--once would give all lines the same key; give each line its own, as in \"once\":\"A-7\""
-                    : "--once-for needs --once");
+            throw UsageErrors.of(
+                    readsJson
+                            ? "--once would give all lines the same key; give each line its own, as in \"once\":\"A-7\""
+                            : "--once-for needs --once");
         }
         WriteTerms terms = UsageErrors.validate(() -> new WriteTerms(
                 after,
@@ -150,7 +152,10 @@ public final class WriteCommand extends BaseCommand {
             if (UsageErrors.validate(() -> terms.applyTo(entry, Map.of())) instanceof Write write) {
                 report(className, SpaceClients.typed(client).write(write));
             } else {
-                report(className, FutureAwaiter.await(client.writePacked(entry, terms.lease().toMillis())));
+                report(
+                        className,
+                        FutureAwaiter.await(
+                                client.writePacked(entry, terms.lease().toMillis())));
             }
             encoder.warnings().forEach(warning -> err().println("Note: " + warning));
             if (known.named(className).isEmpty()) {

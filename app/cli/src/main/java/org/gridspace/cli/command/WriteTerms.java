@@ -19,7 +19,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param window the time for which the space remembers the key
  */
-record WriteTerms(@Nullable Duration after, @Nullable Instant at, @Nullable String key, Duration window, Duration lease) {
+record WriteTerms(
+        @Nullable Duration after,
+        @Nullable Instant at,
+        @Nullable String key,
+        Duration window,
+        Duration lease) {
     /** The members of an entry in JSON that replace these terms. */
     static final List<String> MEMBERS = List.of("after", "at", "once", "onceFor", "lease");
 
@@ -40,7 +45,8 @@ record WriteTerms(@Nullable Duration after, @Nullable Instant at, @Nullable Stri
         try {
             return OffsetDateTime.parse(text.strip().replace(' ', 'T')).toInstant();
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("'" + text + "' is no time with an offset, such as 2027-05-01T08:00:00Z", e);
+            throw new IllegalArgumentException(
+                    "'" + text + "' is no time with an offset, such as 2027-05-01T08:00:00Z", e);
         }
     }
 

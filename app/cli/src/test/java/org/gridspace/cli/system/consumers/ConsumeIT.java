@@ -23,6 +23,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.cli.MistakenConditions;
 import org.gridspace.cli.system.Launched;
+import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.TypedSpace;
@@ -440,6 +441,16 @@ class ConsumeIT {
         assertThat(consumer.err()).anyMatch(line -> line.matches(".*cannot start: exit code 12.*ship.*"));
         assertThat(space.dead(WORK)).isEmpty();
         await().atMost(LONG).until(() -> space.contents(WORK).count() == 9);
+    }
+
+    @Test
+    void consume_resultsWithADelayAndAKey_areWrittenOnce() {
+        space.writeAll(List.of(new Work(1, ""), new Work(2, "")), TypedSpace.FOREVER);
+
+        consume(Work.class, "--", "jq", "-c", ". + {after: \"1h\", once: \"reminder\"}");
+
+        await().atMost(LONG).until(() -> space.count(WORK).equals(new Counts(0, 0, 1, 0)));
+        assertThat(space.remove(WORK)).isOne();
     }
 
     @Test
