@@ -47,7 +47,7 @@ final class ReadabilityCheck {
         problem = reason;
     }
 
-    /** Warns if the field that has just been written would not come back, and starts anew for the next field. */
+    /** Warns if the field that has just been written would not come back, and resets the check for the next field. */
     void report(EntryClassMetadata plan, int index) {
         if (refused.isEmpty() && problem == null) {
             return;

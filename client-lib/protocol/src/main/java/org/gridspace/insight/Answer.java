@@ -283,6 +283,7 @@ public sealed interface Answer {
      * @param missed for each of the nearest entries, in order, a bit mask of the conditions that it fails
      * @param delayed the number of matching entries that are delayed
      * @param dead the number of matching entries that are dead
+     * @param waitsForGroups whether matches are ready, but the request is a claim for which their groups offer none
      */
     record Proof(
             boolean whole,
@@ -291,7 +292,8 @@ public sealed interface Answer {
             List<Occurrence> occurrences,
             List<Long> missed,
             long delayed,
-            long dead) {
+            long dead,
+            boolean waitsForGroups) {
         /** The value for spaces that do not report this information. */
         public static final Proof NONE = new Proof(false, false, 0, List.of(), List.of(), 0, 0);
 
@@ -299,6 +301,18 @@ public sealed interface Answer {
         public Proof {
             occurrences = List.copyOf(occurrences);
             missed = List.copyOf(missed);
+        }
+
+        /** Creates the proof for a request without groups. */
+        public Proof(
+                boolean whole,
+                boolean settled,
+                long free,
+                List<Occurrence> occurrences,
+                List<Long> missed,
+                long delayed,
+                long dead) {
+            this(whole, settled, free, occurrences, missed, delayed, dead, false);
         }
     }
 

@@ -11,7 +11,7 @@ public sealed interface ClaimRequest extends Operation {
     /** The first protocol version with these requests. */
     int SINCE = 6;
 
-    /** The first protocol version with conditional writes, and with removing and counting by a template. */
+    /** The first protocol version with conditional writes and grouped claims, and with removing and counting by a template. */
     int CONDITIONS_SINCE = 7;
 
     @Override
@@ -26,12 +26,33 @@ public sealed interface ClaimRequest extends Operation {
      *
      * @param count the number of entries that the client can start on at once; may be 0 only without a timeout
      * @param ahead the number of further entries. These end before the first entry that has failed before
+     * @param groupField the index of the field for each of whose values one entry at a time is claimed, or {@link #NO_GROUPS}
      */
-    record Claim(long sequence, Template template, long timeoutMillis, RetryPolicy retry, int count, int ahead)
+    record Claim(
+            long sequence,
+            Template template,
+            long timeoutMillis,
+            RetryPolicy retry,
+            int count,
+            int ahead,
+            int groupField)
             implements ClaimRequest, Searching, Waiting, Acquiring {
+        /** The group field of a claim that may get any match. */
+        public static final int NO_GROUPS = -1;
+
+        /** Creates a claim without groups. */
+        public Claim(long sequence, Template template, long timeoutMillis, RetryPolicy retry, int count, int ahead) {
+            this(sequence, template, timeoutMillis, retry, count, ahead, NO_GROUPS);
+        }
+
+        @Override
+        public int since() {
+            return groupField == NO_GROUPS ? SINCE : CONDITIONS_SINCE;
+        }
+
         @Override
         public Claim after(long waitedMillis) {
-            return new Claim(sequence, template, left(waitedMillis), retry, count, ahead);
+            return new Claim(sequence, template, left(waitedMillis), retry, count, ahead, groupField);
         }
 
         @Override

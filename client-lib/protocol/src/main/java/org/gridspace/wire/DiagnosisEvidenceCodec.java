@@ -13,6 +13,7 @@ import org.gridspace.insight.Cell;
 final class DiagnosisEvidenceCodec {
     private static final int WHOLE = 1;
     private static final int SETTLED = 2;
+    private static final int WAITS_FOR_GROUPS = 4;
 
     private DiagnosisEvidenceCodec() {}
 
@@ -26,7 +27,9 @@ final class DiagnosisEvidenceCodec {
         for (Answer.Occurrence each : proof.occurrences()) {
             all.add(new Answer.Finding(each.met(), each.empty(), each.kinds()));
         }
-        int flags = (proof.whole() ? WHOLE : 0) | (proof.settled() ? SETTLED : 0);
+        int flags = (proof.whole() ? WHOLE : 0)
+                | (proof.settled() ? SETTLED : 0)
+                | (proof.waitsForGroups() ? WAITS_FOR_GROUPS : 0);
         List<Answer.ValueCount> missed = proof.missed().stream()
                 .map(bits -> new Answer.ValueCount(Cell.NULL, bits >>> 1, (bits & 1) != 0))
                 .toList();
@@ -58,7 +61,8 @@ final class DiagnosisEvidenceCodec {
                         .map(each -> each.count() << 1 | (each.resembles() ? 1 : 0))
                         .toList(),
                 delayed,
-                dead);
+                dead,
+                (rest.otherKind() & WAITS_FOR_GROUPS) != 0);
         return new Answer.Explanation(
                 read.asked(),
                 read.looked(),

@@ -47,13 +47,17 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
 
     @Override
     public WireWriter claim(ClaimRequest.Claim request, WireWriter out) {
-        template(request.template(), out.begin(Opcode.CLAIM, request.sequence()));
+        boolean isGrouped = request.groupField() != ClaimRequest.Claim.NO_GROUPS;
+        template(request.template(), out.begin(isGrouped ? Opcode.GROUPED_CLAIM : Opcode.CLAIM, request.sequence()));
         out.number(request.timeoutMillis());
         out.number(request.retry().attempts());
         out.number(request.retry().firstDelayMillis());
         out.number(request.retry().longestDelayMillis());
         out.number(request.count());
         out.number(request.ahead());
+        if (isGrouped) {
+            out.number(request.groupField());
+        }
         return out;
     }
 

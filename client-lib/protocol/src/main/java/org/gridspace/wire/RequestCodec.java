@@ -158,14 +158,17 @@ public final class RequestCodec {
 
     private static Request readClaimRequest(int opcode, long sequence, WireReader in) throws WireFormatException {
         return switch (opcode) {
-            case Opcode.CLAIM ->
+            case Opcode.CLAIM, Opcode.GROUPED_CLAIM ->
                 new ClaimRequest.Claim(
                         sequence,
                         readTemplate(in),
                         in.number(),
                         new RetryPolicy(readAttempts(in), in.number(), in.number()),
                         in.number(RequestLimits.CLAIMED_ENTRIES, "entries to be claimed"),
-                        in.number(RequestLimits.CLAIMED_ENTRIES, "entries to be claimed"));
+                        in.number(RequestLimits.CLAIMED_ENTRIES, "entries to be claimed"),
+                        opcode == Opcode.CLAIM
+                                ? ClaimRequest.Claim.NO_GROUPS
+                                : in.number(EntryType.MAX_FIELDS, "field index"));
             case Opcode.RELEASE ->
                 new ClaimRequest.Release(sequence, in.number(), in.constant(RELEASES), in.number(), readReason(in));
             case Opcode.WRITE_AFTER -> new ClaimRequest.WriteAfter(sequence, readEntry(in), in.number());

@@ -182,6 +182,7 @@ final class Samples {
         add(all, new ClaimRequest.WriteIf(54, 5, entries));
         add(all, new ClaimRequest.Remove(55, TEMPLATES.get(0), 77));
         add(all, new ClaimRequest.Count(56, TEMPLATES.get(0)));
+        add(all, new ClaimRequest.Claim(57, TEMPLATES.get(0), 0, new RetryPolicy(3, 1, 2), 1, 0, 4));
         return all;
     }
 

@@ -19,6 +19,7 @@ final class ClaimCall<T> extends WaitingCall<List<SessionClaim<T>>> {
     private final long timeoutMillis;
     private final int count;
     private final int ahead;
+    private final int groupField;
 
     /** See {@link ClaimRequest.Claim} for the parameters. */
     ClaimCall(
@@ -36,6 +37,7 @@ final class ClaimCall<T> extends WaitingCall<List<SessionClaim<T>>> {
         this.timeoutMillis = timeoutMillis;
         this.count = count;
         this.ahead = ahead;
+        this.groupField = query.groupField();
     }
 
     @Override
@@ -44,7 +46,13 @@ final class ClaimCall<T> extends WaitingCall<List<SessionClaim<T>>> {
                 .with(
                         template.entry().type(),
                         typeId -> send(number -> new ClaimRequest.Claim(
-                                number, template.numbered(typeId, session), timeoutMillis, retry, count, ahead)),
+                                number,
+                                template.numbered(typeId, session),
+                                timeoutMillis,
+                                retry,
+                                count,
+                                ahead,
+                                groupField)),
                         this::failed);
     }
 

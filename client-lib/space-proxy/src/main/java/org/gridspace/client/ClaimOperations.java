@@ -27,6 +27,10 @@ final class ClaimOperations {
     static final String NEEDS_UPGRADE =
             "a host of the space runs a release without claims, delayed entries and dead entries";
 
+    /** Says the same of a space below feature level 7. */
+    static final String NEEDS_CONDITIONS =
+            "a host of the space runs a release without Write, remove, count and oneAtATime";
+
     private final RemoteSpace space;
 
     /** @throws IllegalStateException if the view belongs to a transaction */
@@ -76,15 +80,22 @@ final class ClaimOperations {
 
     <T> Optional<Claim<T>> claim(Query<T> query, Retry retry, Duration timeout) throws InterruptedException {
         long timeoutMillis = JiniDurations.millis(timeout);
+        boolean isGrouped = query.groupField() != ClaimRequest.Claim.NO_GROUPS;
         long startNanos = System.nanoTime();
         for (long left = timeoutMillis;
                 ;
                 left = Math.max(0, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))) {
             RemoteTypedSpace.requireUninterrupted();
-            Optional<SessionClaim<T>> found = RemoteTypedSpace.await(
-                            new ClaimCall<>(session(), space.guards(), query, retry, left, 1, 0)
-                                    .awaited()
-                                    .start())
+            Optional<SessionClaim<T>> found = RemoteTypedSpace.await(new ClaimCall<>(
+                                    isGrouped ? sessionWithConditions() : session(),
+                                    space.guards(),
+                                    query,
+                                    retry,
+                                    left,
+                                    1,
+                                    0)
+                            .awaited()
+                            .start())
                     .map(claims -> claims.get(0));
             if (found.isEmpty()) {
                 return Optional.empty();
@@ -118,9 +129,7 @@ final class ClaimOperations {
     }
 
     static RequestDenied needsConditions() {
-        return new RequestDenied(
-                "a host of the space runs a release without Write, remove and count; upgrade all its hosts first",
-                null);
+        return new RequestDenied(NEEDS_CONDITIONS + "; upgrade all its hosts first", null);
     }
 
     private Session sessionWithConditions() {

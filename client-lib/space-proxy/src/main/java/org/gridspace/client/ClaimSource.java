@@ -53,13 +53,15 @@ final class ClaimSource<T> {
     Session session() throws InterruptedException {
         try {
             Session session = ClaimOperations.open(client);
-            if (session.version() >= ClaimRequest.SINCE) {
+            boolean isGrouped = consumer.query.groupField() != ClaimRequest.Claim.NO_GROUPS;
+            if (session.version() >= (isGrouped ? ClaimRequest.CONDITIONS_SINCE : ClaimRequest.SINCE)) {
                 if (session != current) {
                     watch(session);
                 }
                 return session;
             }
-            pause("waits for an upgrade: " + ClaimOperations.NEEDS_UPGRADE);
+            pause("waits for an upgrade: "
+                    + (isGrouped ? ClaimOperations.NEEDS_CONDITIONS : ClaimOperations.NEEDS_UPGRADE));
         } catch (GridException e) {
             onClaimFailed(e);
         }

@@ -15,6 +15,7 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,7 @@ public final class Query<T> {
     private final byte[] @Nullable [] values;
     private final PackedTemplate template;
     private final @Nullable Function<PackedEntry, T> decoder;
+    private final int groupField;
 
     /** Creates a query for a tool that has no entry classes. Conditions cannot be added. */
     Query(PackedTemplate template, Class<T> type, Function<PackedEntry, T> decoder) {
@@ -57,6 +59,21 @@ public final class Query<T> {
         this.values = PackedFields.unpack(template.entry().fields(), packedType.fieldCount());
         this.template = template;
         this.decoder = decoder;
+        this.groupField = ClaimRequest.Claim.NO_GROUPS;
+    }
+
+    private Query(Query<T> other, byte[] @Nullable [] values, List<Condition> conditions, int groupField) {
+        this.type = other.type;
+        this.packedType = other.packedType;
+        this.fieldTypes = other.fieldTypes;
+        this.values = values;
+        this.template = new PackedTemplate(new PackedEntry(packedType, PackedFields.pack(values)), conditions);
+        this.decoder = other.decoder;
+        this.groupField = groupField;
+        if (groupField != ClaimRequest.Claim.NO_GROUPS && template.hasOrder()) {
+            throw new IllegalArgumentException(
+                    "a query cannot have both orderBy and oneAtATime, which keeps each group in the order of writing");
+        }
     }
 
     private Query(
@@ -71,6 +88,7 @@ public final class Query<T> {
         this.values = values;
         this.template = new PackedTemplate(new PackedEntry(packedType, PackedFields.pack(values)), conditions);
         this.decoder = null;
+        this.groupField = ClaimRequest.Claim.NO_GROUPS;
     }
 
     /**
@@ -134,7 +152,24 @@ public final class Query<T> {
         }
         var conditions = new ArrayList<>(template.unordered().conditions());
         conditions.add(Condition.orderBy(index));
-        return new Query<>(type, packedType, fieldTypes, values, conditions);
+        return new Query<>(this, values, conditions, groupField);
+    }
+
+    /**
+     * Returns a query with which claims and consumers get one entry at a time for each value of a field, in the order of
+     * writing. The matches with one value are a group. A group offers no entry while one of its entries is held, waits for a
+     * retry, is postponed or is dead. An entry whose field is null belongs to no group. Reads and takes ignore groups.
+     *
+     * @param name the name of a record component or of a public field; it replaces that of an earlier call
+     * @throws IllegalArgumentException if the class has no such field, or the query has an {@linkplain #orderBy order}
+     */
+    public Query<T> oneAtATime(String name) {
+        return new Query<>(this, values, template.conditions(), indexOf(name));
+    }
+
+    /** Returns the index of the field of {@link #oneAtATime}, or {@link ClaimRequest.Claim#NO_GROUPS}. */
+    int groupField() {
+        return groupField;
     }
 
     private int indexOf(String name) {
@@ -146,7 +181,8 @@ public final class Query<T> {
         }
         var names = new TreeSet<String>();
         fields.forEach(field -> names.add(field.name()));
-        throw new IllegalArgumentException(type.getName() + " has no field " + name + "; its fields are " + names);
+        throw new IllegalArgumentException(
+                packedType.className() + " has no field " + name + "; its fields are " + names);
     }
 
     /** Returns the class of the entries that this query matches. */
@@ -201,7 +237,7 @@ public final class Query<T> {
             }
             byte[] @Nullable [] more = values.clone();
             more[index] = encoded;
-            return new Query<>(Query.this.type, packedType, fieldTypes, more, template.conditions());
+            return new Query<>(Query.this, more, template.conditions(), groupField);
         }
 
         /** Returns a query that also requires the field to be non-null and different from the value. */
@@ -251,6 +287,6 @@ public final class Query<T> {
     private Query<T> with(int field, Comparison comparison, byte[] encoded) {
         var more = new ArrayList<>(template.conditions());
         more.add(new Condition(field, comparison, encoded));
-        return new Query<>(type, packedType, fieldTypes, values, more);
+        return new Query<>(this, values, more, groupField);
     }
 }

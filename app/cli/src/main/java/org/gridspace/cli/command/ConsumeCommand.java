@@ -106,6 +106,13 @@ public final class ConsumeCommand extends BaseCommand {
     private @Nullable Integer attempts;
 
     @Option(
+            names = "--one-at-a-time",
+            paramLabel = "FIELD",
+            description =
+                    "Handle the entries with the same value in this field one after another, oldest first. Default: off.")
+    private @Nullable String groupField;
+
+    @Option(
             names = "--retry-for",
             paramLabel = "TIME",
             converter = DurationConverter.class,
@@ -309,9 +316,10 @@ public final class ConsumeCommand extends BaseCommand {
             var builder = ConsumeOptions.builder().retry(retry).threads(jobs).results(results);
             ConsumeOptions options = (grace == null ? builder : builder.grace(grace)).build();
             TypedSpace typed = grid == null ? lookup.awaitSpace(space).proxy().typed() : grid.typedSpace();
+            Query<byte[]> query = SpaceClients.query(template, byte[].class, entry -> EntryJson.line(entry, false));
             EntryConsumer consumer = UsageErrors.validate(() -> starter.start(
                     typed,
-                    SpaceClients.query(template, byte[].class, entry -> EntryJson.line(entry, false)),
+                    groupField == null ? query : query.oneAtATime(groupField),
                     waits ? options : SpaceClients.withOutageLimit(options)));
             started.complete(consumer);
             err().println("Consuming " + className + "; press Ctrl-C to stop.");

@@ -266,8 +266,16 @@ final class CommandSource {
         }
         long timeout = chance(patience) ? chance(20) ? Long.MAX_VALUE : 1 + random.nextInt(300) : 0;
         var retry = new RetryPolicy(chance(2) ? 0 : 1 + random.nextInt(4), pick(0, 0, 2, 30), pick(20, 70, 500));
-        return origin.asks(
-                n -> new ClaimRequest.Claim(n, wideTemplate(), timeout, retry, pick(0, 1, 1, 1, 3), pick(0, 0, 1, 4)));
+        boolean isGrouped = space.takes.level() >= ClaimRequest.CONDITIONS_SINCE && chance(45);
+        int field = isGrouped ? pick(0, 0, 1, 1, 2) : ClaimRequest.Claim.NO_GROUPS;
+        return origin.asks(n -> new ClaimRequest.Claim(
+                n,
+                isGrouped ? template() : wideTemplate(),
+                timeout,
+                retry,
+                pick(0, 1, 1, 1, 3),
+                pick(0, 0, 1, 4),
+                field));
     }
 
     private Command.OfSession ofConditions(Command.Origin origin, long claim, long after) {

@@ -2,6 +2,7 @@ package org.gridspace.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -13,21 +14,26 @@ import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
+import org.gridspace.server.engine.entries.GroupTable;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.ClaimRequest.Release.Kind;
+import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
-/** Tests the markers of writes, and the refusals of conditional requests. The reference model covers the conditions. */
+/** Tests markers, places in groups and refusals by example. The reference model covers conditions and groups. */
 class EngineConditionTest extends EngineScenario {
     private static final Template ANY = new Template(0, new byte[0]);
 
@@ -120,6 +126,55 @@ class EngineConditionTest extends EngineScenario {
                 .contains("too many templates");
     }
 
+    private Outcome claim(Template template, int groupField, long timeout) {
+        return ask(n -> new ClaimRequest.Claim(n, template, timeout, new RetryPolicy(2, 100, 100), 9, 0, groupField));
+    }
+
+    private List<AttemptedEntry> claimAll() {
+        return claim(template(base, null, null), 0, 0) instanceof Outcome.Attempted claimed
+                ? claimed.entries()
+                : List.of();
+    }
+
+    private static List<Long> ids(List<AttemptedEntry> claims) {
+        return claims.stream().map(each -> each.entry().entryId()).toList();
+    }
+
+    @Test
+    void editedEntry_keepsItsPlaceAndHoldsUpItsGroup_alsoAfterASnapshot() throws Exception {
+        write(base, "ada", "1");
+        write(base, "ada", "2");
+        long transaction = claimAll().get(0).transaction();
+        ask(n -> new ClaimRequest.Release(n, transaction, Kind.FAILED, 0, "bad"));
+
+        ask(n -> new ClaimRequest.Replace(n, 1, template(base, "ada", "better").fields()));
+
+        assertThat(claimAll()).isEmpty();
+        SpaceEngine restored = Images.restore(Images.of(engine), new FieldHash(1), EngineLimits.DEFAULT);
+        assertThat(restored.state().store().groups().placeOf(3)).isOne();
+        now += 100;
+        assertThat(ids(claimAll())).containsExactly(3L);
+    }
+
+    @Test
+    void groupedClaims_ofMoreQueriesThanHaveAnIndex_waitForTheirGroups() {
+        int queries = GroupTable.MAX_INDEXES + 2;
+        for (int i = 0; i < 2 * queries; i++) {
+            write(base, "ada", "shop " + i % queries);
+        }
+        var first = new ArrayList<AttemptedEntry>();
+        for (int i = 0; i < queries; i++) {
+            first.addAll(((Outcome.Attempted) claim(template(base, null, "shop " + i), 0, 0)).entries());
+            assertThat(claim(template(base, null, "shop " + i), 0, FOREVER)).isEqualTo(new Outcome.Blocked());
+        }
+
+        first.forEach(each -> ask(
+                n -> new Request.CancelLease(n, LeaseKind.ENTRY, each.entry().entryId())));
+
+        assertThat(first).hasSize(queries);
+        assertThat(completed).hasSize(queries);
+    }
+
     private void assertRefused(int type, String text) {
         Template template = template(type, null, null);
         var entry = new ConditionalEntry(entry(FOREVER, type, "a", "b"), 0, List.of(), null);
@@ -134,6 +189,7 @@ class EngineConditionTest extends EngineScenario {
     @Test
     void requests_belowTheirLevel_areRefused() {
         assertRefused(base, "feature level 7");
+        assertThat(claim(template(base, null, null), 0, 0)).asString().contains("feature level 7");
     }
 
     @Test

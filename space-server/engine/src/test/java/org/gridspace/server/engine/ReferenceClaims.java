@@ -5,10 +5,14 @@ import static org.gridspace.server.engine.ReferenceSpace.refused;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.insight.Story;
@@ -64,6 +68,7 @@ final class ReferenceClaims {
             return refusal;
         } else if (retry.attempts() == 0
                 || retry.firstDelayMillis() > retry.longestDelayMillis()
+                || claim.groupField() >= 0 && !space.templates.canGroupBy(claim.template(), claim.groupField())
                 || claim.count() == 0 && (claim.ahead() == 0 || claim.timeoutMillis() > 0)) {
             return refused(Refusal.BAD_REQUEST);
         } else if (space.deals.size() >= space.limits.transactions()) {
@@ -83,7 +88,7 @@ final class ReferenceClaims {
         var items = new ArrayList<Item>();
         var claimed = new ArrayList<AttemptedEntry>();
         Item next;
-        while ((next = space.first(wait, claim.template())) != null
+        while ((next = claim.groupField() < 0 ? space.first(wait, claim.template()) : firstOffered(claim)) != null
                 && space.templates.hasRoom(items, wait.most, next)
                 && (items.isEmpty() || space.deals.size() < space.limits.transactions())
                 && (items.size() < claim.count() || next.failures == 0)) {
@@ -96,6 +101,41 @@ final class ReferenceClaims {
             claimed.add(new AttemptedEntry(ReferenceTemplates.found(next), deal.id, next.failures, reason));
         }
         return claimed.isEmpty() ? null : kept(wait.client, claim, new Outcome.Attempted(claimed));
+    }
+
+    private @Nullable Item firstOffered(ClaimRequest.Claim claim) {
+        Predicate<Item> matches = item -> item.writer == null && space.templates.matches(claim.template(), item);
+        Function<Item, String> group = item -> space.templates.groupOf(claim.template(), claim.groupField(), item);
+        Set<String> busy = Stream.concat(
+                        space.items.values().stream().filter(item -> item.taker != null),
+                        absent.values().stream().filter(item -> !item.reason.isEmpty()))
+                .filter(matches)
+                .map(group)
+                .collect(Collectors.toCollection(HashSet::new));
+        List<Item> ready = space.items.values().stream()
+                .filter(matches.and(item -> item.taker == null))
+                .sorted(Comparator.comparingLong(ReferenceClaims::placeOf))
+                .toList();
+        for (Item item : ready) {
+            boolean isFirst = group.apply(item) == null || busy.add(group.apply(item));
+            if (isFirst && ReferenceSpace.isFree(item, true, null)) {
+                return item;
+            }
+        }
+        return null;
+    }
+
+    private static long placeOf(Item item) {
+        return item.place == 0 ? item.id : item.place;
+    }
+
+    /** Serves the claims with groups from what the other requests have left. */
+    void serveGroups() {
+        for (Waiting wait : List.copyOf(space.waiting)) {
+            if (wait.claim != null && wait.claim.groupField() >= 0 && wait.isWanted()) {
+                space.retry(wait);
+            }
+        }
     }
 
     private Outcome release(ClaimRequest.Release release, Client client) {
@@ -209,9 +249,18 @@ final class ReferenceClaims {
         Deal deal = space.newDeal(client, Long.MAX_VALUE);
         space.items.put(old.id, old);
         old.taker = deal;
-        long[] ids = space.transactions.makeSo(deal, isDelayed ? List.of() : List.of(entry));
-        if (isDelayed) {
+        boolean keepsPlace = space.takes.level() >= 7;
+        Supplier<Item> edited = () -> {
             Item item = space.add(entry);
+            item.place = keepsPlace ? placeOf(old) : 0;
+            return item;
+        };
+        long[] ids =
+                space.transactions.makeSo(deal, () -> isDelayed ? new long[0] : new long[] {edited.get().id}, () -> {});
+        if (isDelayed) {
+            Item item = edited.get();
+            item.reason = keepsPlace ? old.reason : "";
+            item.isRetrying = old.isRetrying;
             space.history.addToCommit(old, item, space);
             setAside(item, old.due);
             ids = new long[] {item.id};

@@ -32,6 +32,10 @@ final class ReferenceParts {
         long end;
         int failures;
         boolean isRetrying;
+
+        /** The ID of the entry that this one has replaced, or 0. */
+        long place;
+
         String reason = "";
         String failure = "";
         long due; // while the entry is absent; Long.MAX_VALUE if it is dead

@@ -73,10 +73,12 @@ final class ReferenceSpace {
             beginTerm();
         }
         expire();
+        claims.serveGroups();
         endThoseWithoutHope();
         Outcome outcome = command instanceof Command.OfSession request
                 ? numbered(request)
                 : command instanceof TwoPhaseCommitCommand found ? transactions.apply(found) : service.apply(command);
+        claims.serveGroups();
         endThoseWithoutHope();
         return outcome;
     }
@@ -426,6 +428,7 @@ final class ReferenceSpace {
     private boolean mayHave(Waiting wait, Item item) {
         return wait.isWanted()
                 && !wait.closed
+                && (wait.claim == null || wait.claim.groupField() < 0)
                 && templates.matchesAny(wait.templates, item)
                 && isFree(item, wait.kind.takes(), wait.deal);
     }

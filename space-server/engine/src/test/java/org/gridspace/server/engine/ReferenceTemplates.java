@@ -56,6 +56,18 @@ final class ReferenceTemplates {
         return template.conditions().stream().allMatch(condition -> isMet(condition, values[condition.field()]));
     }
 
+    /** Returns the value by which a matching entry belongs to a group, or null if it belongs to none. */
+    @Nullable
+    String groupOf(Template template, int field, Item item) {
+        byte[] value = valuesFor(template, item)[field];
+        return value == null ? null : withoutOrdinal(value);
+    }
+
+    boolean canGroupBy(Template template, int field) {
+        return field < typeOf(template).fieldCount()
+                && template.conditions().stream().noneMatch(Condition::isOrder);
+    }
+
     private EntryType typeOf(Template template) {
         return types.get(template.typeId() % EntryType.ANY_VERSION);
     }

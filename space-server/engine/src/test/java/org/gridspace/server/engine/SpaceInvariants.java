@@ -336,7 +336,9 @@ final class SpaceInvariants implements AfterEachCallback {
                 EntryLock lock = store().locks().get(id);
                 boolean matches =
                         wait.matches(store().typeOf(id), store().table().fields(id));
-                if (matches && store().attempts().get(id).isReady()) {
+                if (matches
+                        && store().attempts().get(id).isReady()
+                        && !wait.parameters().isGrouped()) {
                     require(!isFree(lock, takes, transaction), "wait %d could have %d", wait.order(), id);
                     blocked |= lock == null || lock.taker() == null || lock.taker() != transaction;
                 }

@@ -95,7 +95,13 @@ final class RandomCommands {
             var retry = new RetryPolicy(random.nextInt(Integer.MAX_VALUE), natural(), natural());
             int most = RequestLimits.CLAIMED_ENTRIES + 1;
             return new ClaimRequest.Claim(
-                    sequence, template, natural(), retry, random.nextInt(most), random.nextInt(most));
+                    sequence,
+                    template,
+                    natural(),
+                    retry,
+                    random.nextInt(most),
+                    random.nextInt(most),
+                    random.nextInt(3) - 1);
         } else if (kind == ClaimRequest.Release.class) {
             var how = (ClaimRequest.Release.Kind) value(ClaimRequest.Release.Kind.class, kind);
             return new ClaimRequest.Release(sequence, natural(), how, natural(), text().replaceAll("\\p{Cs}", "?"));

@@ -24,7 +24,9 @@ final class HeldEntryAnalyzer {
         Answer.Proof proof = found.found().proof();
         List<DiagnosisClaim> absent = absent(found, now);
         long present = found.found().fits() - proof.delayed() - proof.dead();
-        if (present == 0) {
+        if (proof.waitsForGroups()) {
+            return ofGroups(found, absent, name, clients);
+        } else if (present == 0) {
             return new WaitCause(proof.dead() > 0 ? WaitDiagnosis.WARN : WaitDiagnosis.OK, absent, List.of());
         }
         WaitCause cause = ofPresent(found, present, name, clients, now);
@@ -32,6 +34,28 @@ final class HeldEntryAnalyzer {
                 cause.level(),
                 Stream.concat(cause.says().stream(), absent.stream()).toList(),
                 cause.more());
+    }
+
+    /** The analysis lists only the entries that hold up their groups. Only a dead one needs a person. */
+    private static WaitCause ofGroups(
+            SearchFindings found, List<DiagnosisClaim> absent, String name, LongFunction<String> clients) {
+        List<DiagnosisClaim> says = new ArrayList<>(
+                List.of(
+                        new DiagnosisClaim.Advice(
+                                "This claim takes one entry at a time per value of a field, and each ready entry waits for an unfinished one of its group.")));
+        found.found().fitting().stream()
+                .filter(row -> row.hold().keeping() != Row.Keeping.DELAYED
+                        && row.hold().keeping() != Row.Keeping.DEAD)
+                .findFirst()
+                .ifPresent(row -> says.add(new HeldEntryClaim.Held(
+                        HeldEntryClaim.Quantifier.ONE,
+                        name,
+                        row.entry(),
+                        row.hold().keeping(),
+                        row.hold().client() == 0 ? "" : clients.apply(row.hold().client()),
+                        false)));
+        says.addAll(absent);
+        return new WaitCause(found.found().proof().dead() > 0 ? WaitDiagnosis.WARN : WaitDiagnosis.OK, says, List.of());
     }
 
     /** Describes the matching entries that are delayed or dead. */

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.cli.MistakenConditions;
+import org.gridspace.cli.Ran;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
@@ -451,6 +452,22 @@ class ConsumeIT {
 
         await().atMost(LONG).until(() -> space.count(WORK).equals(new Counts(0, 0, 1, 0)));
         assertThat(space.remove(WORK)).isOne();
+    }
+
+    @Test
+    void consume_oneAtATime_stopsOnlyTheGroupOfADeadEntryAndSaysWhy() {
+        space.writeAll(List.of(new Work(1, "a"), new Work(0, "a"), new Work(0, "b")), TypedSpace.FOREVER);
+
+        consume(Work.class, "--one-at-a-time", "action", "--attempts=1", "--", "sh", "-c", "exit $(jq .fields.number)");
+
+        await().atMost(LONG).until(() -> space.count(WORK).equals(new Counts(1, 0, 0, 1)));
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(Ran.gridspace(
+                                        "why", "--tracker", tracker.address().toString(), "shop")
+                                .out())
+                        .contains("one entry at a time", "dead"));
+        space.removeDead(WORK);
+        await().atMost(LONG).until(() -> space.count(WORK).total() == 0);
     }
 
     @Test

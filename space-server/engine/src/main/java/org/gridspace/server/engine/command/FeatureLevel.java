@@ -21,7 +21,8 @@ package org.gridspace.server.engine.command;
  *   <li>A claim tells why its entry has last failed. Consumers can ask who else consumes their class. An entry that
  *       waits for a retry blocks {@code readIfExists} and {@code takeIfExists}. The renewal of an entry that was
  *       written with a delay counts from its due time. An abort is accepted however many outcomes are unacknowledged.
- *       Writes can have conditions, and entries can be removed and counted by a template.
+ *       Writes can have conditions, and entries can be removed and counted by a template. A claim can ask for one entry at
+ *       a time per value of a field, and an edited entry keeps its place in such a group.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.
@@ -50,7 +51,7 @@ public final class FeatureLevel {
     /** The first level at which a session with too many unacknowledged outcomes can still abort a transaction. */
     public static final int ABORT_WHEN_FULL = 7;
 
-    /** The first level at which writes can have conditions, and at which templates without a class skip bookkeeping. */
+    /** The first level at which writes can have conditions and claims groups, and at which templates without a class skip bookkeeping. */
     public static final int CONDITIONS = 7;
 
     /** The newest level that this release supports. */

@@ -35,6 +35,7 @@ public final class EntryStore {
     private final ReturnedEntries returns = new ReturnedEntries();
     private final Long2ObjectOpenHashMap<EntryLock> locks = new Long2ObjectOpenHashMap<>();
     private final AddedEntryFeed arrivals = new AddedEntryFeed();
+    private final GroupTable groups = new GroupTable(this);
     private final DeadlineQueue deadlines = new DeadlineQueue(table);
     private final List<WatcherIndex<?>> watches = new ArrayList<>(2);
     private long lastId;
@@ -43,16 +44,16 @@ public final class EntryStore {
     public EntryStore(TypeTree types, FieldHash hash) {
         this.types = types;
         this.hash = hash;
-        this.visible = new IndexedEntrySet(0, table, types, hash, arrivals);
-        this.held = new IndexedEntrySet(1, table, types, hash, arrivals);
-        this.delayed = new IndexedEntrySet(2, table, types, hash, arrivals);
-        this.dead = new IndexedEntrySet(3, table, types, hash, arrivals);
+        this.visible = new IndexedEntrySet(0, table, types, hash, arrivals, groups);
+        this.held = new IndexedEntrySet(1, table, types, hash, arrivals, groups);
+        this.delayed = new IndexedEntrySet(2, table, types, hash, arrivals, groups);
+        this.dead = new IndexedEntrySet(3, table, types, hash, arrivals, groups);
         this.sets = List.of(visible, held, delayed, dead);
     }
 
     /** Returns the memory used by the indexes that were built for queries, in bytes. */
     public long indexBytes() {
-        long bytes = 0;
+        long bytes = groups.bytes();
         for (TypeNode type : types.nodes()) {
             for (int i = 0; i < sets.size(); i++) {
                 bytes += type.partition(i).indexBytes();
@@ -98,6 +99,11 @@ public final class EntryStore {
     /** Returns the entries that have recently come back after a take. */
     public ReturnedEntries returns() {
         return returns;
+    }
+
+    /** Returns the groups of the claims that take one entry at a time per value. */
+    public GroupTable groups() {
+        return groups;
     }
 
     /** Returns the failed attempts and due times of the entries. */
@@ -196,6 +202,7 @@ public final class EntryStore {
         removeFromSet(id);
         locks.remove(id);
         attempts.remove(id);
+        groups.forget(id);
         typeOf(id).statistics().addBytes(-table.fields(id).length);
         table.remove(id);
     }

@@ -37,17 +37,20 @@ public final class IndexedEntrySet {
     private final TypeTree types;
     private final FieldHash hash;
     private final AddedEntryFeed arrivals;
+    private final GroupTable groups;
     private final LongPredicate present;
     private final List<IdQueue> scanned = new ArrayList<>(); // reused, because a batch scans once for each entry
     private long queryCount;
 
-    IndexedEntrySet(int part, EntryTable entries, TypeTree types, FieldHash hash, AddedEntryFeed arrivals) {
+    IndexedEntrySet(
+            int part, EntryTable entries, TypeTree types, FieldHash hash, AddedEntryFeed arrivals, GroupTable groups) {
         this.part = part;
         this.mark = (byte) (part + 1);
         this.entries = entries;
         this.types = types;
         this.hash = hash;
         this.arrivals = arrivals;
+        this.groups = groups;
         this.present = this::contains;
     }
 
@@ -62,6 +65,7 @@ public final class IndexedEntrySet {
         byte[] fields = entries.fields(id);
         entries.setEntrySet(id, mark);
         arrivals.onAdded(id);
+        groups.onAdded(id, this);
         type.partition(part).queue().add(id);
         for (TypeNode node = type; node != null; node = node.parent()) {
             node.partition(part).count(1);
@@ -104,6 +108,7 @@ public final class IndexedEntrySet {
         TypeNode type = typeOf(id);
         byte[] fields = entries.fields(id);
         entries.setEntrySet(id, EntryTable.NO_SET);
+        groups.onRemoved(id, this);
         type.partition(part).queue().remove(id, present);
         for (TypeNode node = type; node != null; node = node.parent()) {
             node.partition(part).count(-1);

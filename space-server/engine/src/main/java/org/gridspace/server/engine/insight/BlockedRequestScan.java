@@ -157,7 +157,14 @@ final class BlockedRequestScan implements InspectionTask {
                 occurrences(),
                 close.stream().map(NearMissCollector.Candidate::missed).toList(),
                 matching.longStream().filter(store.delayed()::contains).count(),
-                matching.longStream().filter(store.dead()::contains).count());
+                matching.longStream().filter(store.dead()::contains).count(),
+                matching.longStream().anyMatch(this::isBehindItsGroup));
+    }
+
+    /** A listed claim would already have received an entry that its group offers. */
+    private boolean isBehindItsGroup(long id) {
+        BlockedRequest wait = state.waits().get(requester.request());
+        return wait != null && wait.isListed() && wait.parameters().isGrouped() && isAccessible(id);
     }
 
     private List<Answer.Occurrence> occurrences() {
@@ -184,12 +191,17 @@ final class BlockedRequestScan implements InspectionTask {
     }
 
     private boolean isFree(long id) {
+        return isAccessible(id) && !isBehindItsGroup(id);
+    }
+
+    private boolean isAccessible(long id) {
         return store.attempts().get(id).isReady() && requester.canAccess(store.lockIfAny(id));
     }
 
     /** Returns the first matching entries: those available to the request now, then those that may become available. */
     private List<Row> matchingRows() {
         List<Long> sorted = matching.longStream()
+                .filter(id -> !isBehindItsGroup(id))
                 .boxed()
                 .sorted(Comparator.<Long>comparingLong(
                                 id -> store.attempts().get(id).dueMillis())

@@ -1,6 +1,8 @@
 package org.gridspace.server.engine.session;
 
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
+import it.unimi.dsi.fastutil.longs.Long2ObjectRBTreeMap;
+import java.util.Collection;
 import java.util.List;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.SpaceTime;
@@ -20,6 +22,7 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
     private long lastOrder;
     private int listed;
     private int listedIfExists;
+    private final Long2ObjectRBTreeMap<BlockedRequest> listedGrouped = new Long2ObjectRBTreeMap<>();
     private int expiringCount;
     private long templateBytes;
 
@@ -179,5 +182,17 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
     private void count(BlockedRequest wait, int change) {
         listed += change;
         listedIfExists += wait.parameters().kind().ifExists() ? change : 0;
+        if (wait.parameters().isGrouped()) {
+            if (change > 0) {
+                listedGrouped.put(wait.order(), wait);
+            } else {
+                listedGrouped.remove(wait.order());
+            }
+        }
+    }
+
+    /** Returns the listed claims that take one entry at a time per group, oldest first. */
+    public Collection<BlockedRequest> listedGrouped() {
+        return listedGrouped.values();
     }
 }

@@ -27,8 +27,9 @@ public record MatchParameters(
      * The parameters that only a claim has.
      *
      * @param count the number of leading entries of the batch that may have failed before
+     * @param groupField see {@link ClaimRequest.Claim#groupField}
      */
-    public record Claims(RetryPolicy retry, int count) {}
+    public record Claims(RetryPolicy retry, int count, int groupField) {}
 
     public static MatchParameters of(ClaimRequest.Claim request, Session session) {
         return new MatchParameters(
@@ -36,7 +37,7 @@ public record MatchParameters(
                 MatchKind.TAKE,
                 0,
                 Math.min(RequestLimits.CLAIMED_ENTRIES, (long) request.count() + request.ahead()),
-                new Claims(request.retry(), request.count()));
+                new Claims(request.retry(), request.count(), request.groupField()));
     }
 
     public static MatchParameters of(Request.Match request, Session session) {
@@ -49,6 +50,11 @@ public record MatchParameters(
 
     public boolean takes() {
         return kind.takes();
+    }
+
+    /** Returns whether the request claims one entry at a time per value of a field. */
+    public boolean isGrouped() {
+        return claims != null && claims.groupField() != ClaimRequest.Claim.NO_GROUPS;
     }
 
     public boolean isBatch() {

@@ -30,10 +30,12 @@ import org.jspecify.annotations.Nullable;
 final class BlockedRequestSection implements SnapshotSection {
     private final Long2ObjectOpenHashMap<BlockedRequest> waits;
     private final boolean hasClaims;
+    private final boolean hasGroups;
 
     BlockedRequestSection(SpaceState state) {
         waits = state.waits().freeze();
         hasClaims = state.context().level() >= FeatureLevel.CONSUMERS;
+        hasGroups = state.context().level() >= FeatureLevel.CONDITIONS;
     }
 
     private BlockedRequest[] inOrder() {
@@ -82,6 +84,9 @@ final class BlockedRequestSection implements SnapshotSection {
             if (claims != null) {
                 AttemptSection.writePolicy(claims.retry(), sink);
                 sink.number(claims.count());
+                if (hasGroups) {
+                    sink.number(claims.groupField() + 1);
+                }
             }
             sink.number(transaction == null ? 0 : transaction.id());
             StoredValueCodec.time(wait.deadlineMillis(), sink);
@@ -127,6 +132,15 @@ final class BlockedRequestSection implements SnapshotSection {
                 parameters.isBatch() || patterns.size() == 1,
                 "a blocked request for a single entry must have exactly one template",
                 source);
+        MatchParameters.Claims claims = parameters.claims();
+        RestoreContext.require(
+                claims == null
+                        || claims.groupField() >= -1
+                                && patterns.stream()
+                                        .allMatch(each -> claims.groupField()
+                                                < each.type().fieldCount()),
+                "a claim groups entries by a field that does not exist",
+                source);
         boolean isNew = waits.add(new BlockedRequest(
                 parameters, patterns, session, transaction, session.firstAttachment(), order, deadline));
         RestoreContext.require(isNew, "duplicate blocked request", source);
@@ -134,8 +148,12 @@ final class BlockedRequestSection implements SnapshotSection {
 
     private static MatchParameters.@Nullable Claims readClaims(ByteSource source, RestoreContext to)
             throws MalformedBytesException {
-        return to.state().context().level() >= FeatureLevel.CONSUMERS && source.flag()
-                ? new MatchParameters.Claims(AttemptSection.readPolicy(source), source.int32("entries"))
+        int level = to.state().context().level();
+        return level >= FeatureLevel.CONSUMERS && source.flag()
+                ? new MatchParameters.Claims(
+                        AttemptSection.readPolicy(source),
+                        source.int32("entries"),
+                        (level >= FeatureLevel.CONDITIONS ? source.int32("field index") : 0) - 1)
                 : null;
     }
 }

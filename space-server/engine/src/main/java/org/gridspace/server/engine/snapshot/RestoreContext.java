@@ -54,7 +54,8 @@ final class RestoreContext {
             Map.entry(SnapshotSection.Kinds.ACCESS, AccessRulesSection::read),
             Map.entry(SnapshotSection.Kinds.PARTIES, EntrySection::readParty),
             Map.entry(SnapshotSection.Kinds.ATTEMPTS, AttemptSection::read),
-            Map.entry(SnapshotSection.Kinds.RETRIES, AttemptSection::readRetry));
+            Map.entry(SnapshotSection.Kinds.RETRIES, AttemptSection::readRetry),
+            Map.entry(SnapshotSection.Kinds.PLACES, PlaceSection::read));
 
     RestoreContext(SpaceState state) {
         this.state = state;

@@ -37,6 +37,7 @@ interface SnapshotSection {
         static final int PARTIES = 18;
         static final int ATTEMPTS = 19;
         static final int RETRIES = 20;
+        static final int PLACES = 21;
 
         private Kinds() {}
     }

@@ -59,7 +59,8 @@ public final class SpaceSnapshot {
                         new OperationCountSection(state),
                         new AccessRulesSection(state),
                         entries::writeParties,
-                        new AttemptSection(state)));
+                        new AttemptSection(state),
+                        new PlaceSection(state)));
     }
 
     /**

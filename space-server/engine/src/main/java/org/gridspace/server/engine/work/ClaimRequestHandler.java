@@ -22,6 +22,7 @@ import org.gridspace.server.engine.session.MatchParameters;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
@@ -57,6 +58,10 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                 || request.ahead() < 0
                 || request.count() < (request.ahead() == 0 || request.timeoutMillis() > 0 ? 1 : 0)) {
             return refused(Refusal.BAD_REQUEST, "a claim has an invalid retry policy, timeout or number of entries");
+        } else if (request.groupField() != ClaimRequest.Claim.NO_GROUPS && !hasValidGroups(request)) {
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "a claim with groups requires feature level 7, a field of its class and no order");
         } else if (state.transactions().isFull()) {
             return refused(Refusal.LIMIT, "too many transactions");
         }
@@ -67,6 +72,13 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                         List.of(pattern(request.template())),
                         session,
                         null);
+    }
+
+    private boolean hasValidGroups(ClaimRequest.Claim request) {
+        return state.context().level() >= FeatureLevel.CONDITIONS
+                && request.groupField() >= 0
+                && request.groupField() < pattern(request.template()).type().fieldCount()
+                && Condition.firstOrder(request.template().conditions()) == null;
     }
 
     @Override
@@ -201,10 +213,21 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             return refusal;
         }
         AttemptTable.Row row = store.attempts().get(id);
+        boolean keepsPlace = state.context().level() >= FeatureLevel.CONDITIONS;
+        boolean isRetrying = store.attempts().retrying().contains(id);
+        if (keepsPlace) {
+            store.groups().place(store.lastId() + 1, store.groups().placeOf(id));
+        }
         Transaction transaction = state.transactions().begin(session, Long.MAX_VALUE, now);
         transaction.addTaken(id);
         long[] written = state.terminations()
                 .commit(transaction, List.of(entry), row.isDelayed() ? row.dueMillis() : AttemptTable.Row.READY);
+        if (keepsPlace && row.isDelayed()) { // with its reason, an entry that has been claimed still holds up its group
+            store.setAttempts(written[0], new AttemptTable.Row(0, row.reason(), row.dueMillis()));
+            if (isRetrying) {
+                store.attempts().markRetrying(written[0]);
+            }
+        }
         store.chargeTo(state.context().partyOf(session), written);
         return new Outcome.Committed(written);
     }

@@ -5,11 +5,11 @@ import it.unimi.dsi.fastutil.longs.LongIterable;
 import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.EngineLimits;
@@ -18,9 +18,9 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.CompiledTemplate;
-import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.EntryTable;
+import org.gridspace.server.engine.entries.GroupTable;
 import org.gridspace.server.engine.entries.MultiTemplateCursor;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.WatcherBucket;
@@ -50,7 +50,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EntryMatcher {
     private static final List<MatchKind> READS = List.of(MatchKind.READ, MatchKind.READ_IF_EXISTS);
-    private static final List<MatchKind> TAKES = List.of(MatchKind.TAKE, MatchKind.TAKE_IF_EXISTS);
     private static final List<MatchKind> IF_EXISTS = List.of(MatchKind.READ_IF_EXISTS, MatchKind.TAKE_IF_EXISTS);
 
     private final EntryStore store;
@@ -59,6 +58,7 @@ public final class EntryMatcher {
     private final ApplyContext context;
     private final HistoryRecorder history;
     private final EngineLimits limits;
+    private final BlockedRequestFinder finder;
     private final List<RemovedEntry> gone = new ArrayList<>();
     private final List<BlockedRequest> gatherers = new ArrayList<>();
 
@@ -80,6 +80,7 @@ public final class EntryMatcher {
         this.context = context;
         this.history = history;
         this.limits = limits;
+        this.finder = new BlockedRequestFinder(store, transactions);
     }
 
     /** Answers a read or take immediately, or blocks it. */
@@ -217,8 +218,8 @@ public final class EntryMatcher {
             TypeNode type = store.typeOf(id);
             byte[] fields = store.table().fields(id);
             BlockedRequest taker = writer == null
-                    ? firstTaker(waits.linesFor(type, fields), id, type, fields)
-                    : firstTaker(writer, type, fields);
+                    ? finder.firstTaker(waits.linesFor(type, fields), id, type, fields)
+                    : finder.firstTaker(writer, type, fields);
             if (taker != null) {
                 retry(taker);
             }
@@ -227,15 +228,16 @@ public final class EntryMatcher {
     }
 
     private void offer(long id, LongIterable offered) {
+        store.groups().touch(id); // a transaction that has read the entry may have ended
         if (waits.anyListed()) {
             TypeNode type = store.typeOf(id);
             byte[] fields = store.table().fields(id);
             List<WatcherBucket<BlockedRequest>> lines = waits.linesFor(type, fields);
             if (!lines.isEmpty()) {
-                for (BlockedRequest wait : matchingRequests(lines, READS, type, fields)) {
+                for (BlockedRequest wait : BlockedRequestFinder.matchingRequests(lines, READS, type, fields)) {
                     offerToRead(wait, id, offered);
                 }
-                giveToFirst(() -> firstTaker(lines, id, type, fields), id, fields);
+                giveToFirst(() -> finder.firstTaker(lines, id, type, fields), id, fields);
             }
         }
         if (store.table().contains(id) && store.table().entrySet(id) == EntryTable.NO_SET) {
@@ -259,7 +261,7 @@ public final class EntryMatcher {
                 offerToRead(wait, id, offered);
             }
         }
-        giveToFirst(() -> firstTaker(transaction, type, fields), id, fields);
+        giveToFirst(() -> finder.firstTaker(transaction, type, fields), id, fields);
     }
 
     /**
@@ -335,7 +337,8 @@ public final class EntryMatcher {
         for (int i = 0; i < gone.size(); i++) {
             RemovedEntry entry = gone.get(i);
             List<WatcherBucket<BlockedRequest>> lines = waits.linesFor(entry.type(), entry.fields());
-            for (BlockedRequest wait : matchingRequests(lines, IF_EXISTS, entry.type(), entry.fields())) {
+            for (BlockedRequest wait :
+                    BlockedRequestFinder.matchingRequests(lines, IF_EXISTS, entry.type(), entry.fields())) {
                 if (stillBlocked.contains(wait.order())) {
                     continue;
                 }
@@ -347,6 +350,24 @@ public final class EntryMatcher {
             }
         }
         gone.clear();
+    }
+
+    /**
+     * Serves the blocked claims with groups, oldest first, from what the other requests have left. Runs at the end of a
+     * command, because a group's entries may be in no set before that.
+     */
+    public void serveGroups() {
+        GroupTable groups = store.groups();
+        if (groups.hasAnyChanged()) {
+            for (BlockedRequest wait : List.copyOf(waits.listedGrouped())) {
+                int field = Objects.requireNonNull(wait.parameters().claims()).groupField();
+                if (groups.hasChanged(wait.pattern(0))
+                        && groups.offers(wait.pattern(0), field).getAsLong() >= 0) {
+                    retry(wait);
+                }
+            }
+        }
+        groups.watch(!waits.listedGrouped().isEmpty());
     }
 
     /** Ends a blocked request with the given outcome. */
@@ -444,9 +465,11 @@ public final class EntryMatcher {
             @Nullable Transaction transaction) {
         MatchParameters.Claims claims = parameters.claims();
         var batch = new EntryBatch(parameters.maxEntries(), limits);
-        var available = new MultiTemplateCursor(store, patterns, false, 0, true, transaction);
+        LongSupplier available = claims != null && parameters.isGrouped()
+                ? store.groups().offers(patterns.get(0), claims.groupField())
+                : new MultiTemplateCursor(store, patterns, false, 0, true, transaction)::next;
         long id;
-        while (!batch.isFull() && (id = available.next()) >= 0) {
+        while (!batch.isFull() && (id = available.getAsLong()) >= 0) {
             if (!batch.hasRoomFor(store.table().fields(id)) || claims != null && !mayClaim(claims, batch, id)) {
                 break;
             }
@@ -517,66 +540,5 @@ public final class EntryMatcher {
         store.lock(id).takenBy(transaction);
         store.held().add(id);
         transaction.addTaken(id);
-    }
-
-    /**
-     * Returns the oldest blocked take that may take the entry, or null. Any take qualifies if the entry has no read
-     * locks. If exactly one transaction has a read lock, only its takes qualify; with more read locks, none does.
-     */
-    private @Nullable BlockedRequest firstTaker(
-            List<WatcherBucket<BlockedRequest>> lines, long id, TypeNode type, byte[] fields) {
-        EntryLock lock = store.lockIfAny(id);
-        if (lock != null && lock.isToken()) {
-            return null;
-        }
-        if (lock != null && !lock.readers().isEmpty()) {
-            Transaction reader =
-                    lock.readers().size() == 1 ? transactions.get(lock.readers().getLong(0)) : null;
-            return reader == null ? null : firstTaker(reader, type, fields);
-        }
-        BlockedRequest first = null;
-        for (WatcherBucket<BlockedRequest> line : lines) {
-            for (MatchKind kind : TAKES) {
-                BlockedRequest candidate = firstMatch(line.of(kind.ordinal()), type, fields);
-                if (candidate != null && (first == null || candidate.order() < first.order())) {
-                    first = candidate;
-                }
-            }
-        }
-        return first;
-    }
-
-    private static @Nullable BlockedRequest firstTaker(Transaction transaction, TypeNode type, byte[] fields) {
-        for (BlockedRequest wait : transaction.waits().values()) {
-            if (wait.parameters().takes() && wait.isListed() && wait.matches(type, fields)) {
-                return wait;
-            }
-        }
-        return null;
-    }
-
-    private static @Nullable BlockedRequest firstMatch(Iterable<BlockedRequest> waits, TypeNode type, byte[] fields) {
-        for (BlockedRequest wait : waits) {
-            if (wait.matches(type, fields)) {
-                return wait;
-            }
-        }
-        return null;
-    }
-
-    private static List<BlockedRequest> matchingRequests(
-            List<WatcherBucket<BlockedRequest>> lines, List<MatchKind> kinds, TypeNode type, byte[] fields) {
-        var matching = new ArrayList<BlockedRequest>();
-        for (WatcherBucket<BlockedRequest> line : lines) {
-            for (MatchKind kind : kinds) {
-                for (BlockedRequest wait : line.of(kind.ordinal())) {
-                    if (wait.matches(type, fields)) {
-                        matching.add(wait);
-                    }
-                }
-            }
-        }
-        matching.sort(Comparator.comparingLong(BlockedRequest::order));
-        return matching;
     }
 }
