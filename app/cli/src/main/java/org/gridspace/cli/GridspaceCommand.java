@@ -34,6 +34,7 @@ import org.gridspace.cli.command.NewCommand;
 import org.gridspace.cli.command.NodeCommand;
 import org.gridspace.cli.command.PeersCommand;
 import org.gridspace.cli.command.PolicyCommand;
+import org.gridspace.cli.command.QueuesCommand;
 import org.gridspace.cli.command.ReadCommand;
 import org.gridspace.cli.command.RemoveCommand;
 import org.gridspace.cli.command.ReplayCommand;
@@ -254,6 +255,7 @@ public final class GridspaceCommand implements Runnable {
         commands.put("count", CountCommand::new);
         commands.put("remove", RemoveCommand::new);
         commands.put("dead", DeadCommand::new);
+        commands.put("queues", QueuesCommand::new);
         commands.put("why", WhyCommand::new);
         commands.put("history", HistoryCommand::new);
         commands.put("stats", StatsCommand::new);

@@ -32,7 +32,7 @@ final class GroupedCommandList {
             new Group("Securing a grid", List.of("keys", "join", "access", "policy")),
             new Group(
                     "Reading and writing entries",
-                    List.of("read", "take", "write", "watch", "consume", "count", "remove", "dead")),
+                    List.of("read", "take", "write", "watch", "consume", "count", "remove", "dead", "queues")),
             new Group("Inspecting a space", List.of("ls", "stats", "why", "history", "transactions", "console")),
             new Group("Testing Gridspace itself", List.of("bench", "verify")));
 

@@ -54,6 +54,7 @@ class GridspaceTest {
                 "watch",
                 "count",
                 "remove",
+                "queues",
                 "policy",
                 "bench",
                 "verify",

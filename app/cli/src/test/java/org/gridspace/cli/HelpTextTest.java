@@ -25,6 +25,7 @@ class HelpTextTest {
                 "watch",
                 "count",
                 "remove",
+                "queues",
                 "peers",
                 "doctor",
                 "replicas",

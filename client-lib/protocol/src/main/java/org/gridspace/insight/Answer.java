@@ -271,6 +271,14 @@ public sealed interface Answer {
         }
     }
 
+    /** The reasons why a claim waits although a match is ready. The ordinal is sent, and has two bits. */
+    enum Obstacle {
+        NONE,
+        GROUP,
+        LIMIT,
+        PAUSE
+    }
+
     /**
      * Describes how conclusive an explanation is.
      *
@@ -283,7 +291,7 @@ public sealed interface Answer {
      * @param missed for each of the nearest entries, in order, a bit mask of the conditions that it fails
      * @param delayed the number of matching entries that are delayed
      * @param dead the number of matching entries that are dead
-     * @param waitsForGroups whether matches are ready, but the request is a claim for which their groups offer none
+     * @param obstacle why the request, if it is a claim, gets none of the matches that are ready
      */
     record Proof(
             boolean whole,
@@ -293,7 +301,7 @@ public sealed interface Answer {
             List<Long> missed,
             long delayed,
             long dead,
-            boolean waitsForGroups) {
+            Obstacle obstacle) {
         /** The value for spaces that do not report this information. */
         public static final Proof NONE = new Proof(false, false, 0, List.of(), List.of(), 0, 0);
 
@@ -303,7 +311,7 @@ public sealed interface Answer {
             missed = List.copyOf(missed);
         }
 
-        /** Creates the proof for a request without groups. */
+        /** Creates the proof for a request without an obstacle. */
         public Proof(
                 boolean whole,
                 boolean settled,
@@ -312,7 +320,7 @@ public sealed interface Answer {
                 List<Long> missed,
                 long delayed,
                 long dead) {
-            this(whole, settled, free, occurrences, missed, delayed, dead, false);
+            this(whole, settled, free, occurrences, missed, delayed, dead, Obstacle.NONE);
         }
     }
 

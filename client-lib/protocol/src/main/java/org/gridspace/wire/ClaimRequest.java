@@ -11,7 +11,7 @@ public sealed interface ClaimRequest extends Operation {
     /** The first protocol version with these requests. */
     int SINCE = 6;
 
-    /** The first protocol version with conditional writes and grouped claims, and with removing and counting by a template. */
+    /** The first protocol version with conditional writes, grouped claims and limits, and with removing and counting by a template. */
     int CONDITIONS_SINCE = 7;
 
     @Override
@@ -136,6 +136,41 @@ public sealed interface ClaimRequest extends Operation {
         @Override
         public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
             return handlers.claims().remove(this, context);
+        }
+    }
+
+    /**
+     * Limits, pauses or resumes the claims of a class name and its subclasses. Reply: {@link Reply.Done}.
+     *
+     * @param claims for {@link Kind#LIMIT}, the claims per period, up to {@link #MAX_CLAIMS}; 0 removes the limit
+     * @param periodMillis 1 to {@link #MAX_PERIOD_MILLIS}, if there are claims
+     */
+    record Throttle(long sequence, String className, Kind kind, int claims, long periodMillis)
+            implements ClaimRequest, Deduplicated, Guardable {
+        public static final int MAX_CLAIMS = 10_000_000;
+        public static final long MAX_PERIOD_MILLIS = 366L * 24 * 60 * 60 * 1_000;
+
+        /** The change. The ordinal is sent and stored, so only append constants. */
+        public enum Kind {
+            LIMIT,
+            PAUSE,
+            RESUME
+        }
+
+        /** Returns whether numbers of claims and of milliseconds are in range. */
+        public static boolean isValid(long claims, long periodMillis) {
+            return claims == 0
+                    || claims > 0 && claims <= MAX_CLAIMS && periodMillis > 0 && periodMillis <= MAX_PERIOD_MILLIS;
+        }
+
+        @Override
+        public int since() {
+            return CONDITIONS_SINCE;
+        }
+
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().throttle(this, context);
         }
     }
 

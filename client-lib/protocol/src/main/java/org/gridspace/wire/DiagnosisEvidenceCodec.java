@@ -13,7 +13,7 @@ import org.gridspace.insight.Cell;
 final class DiagnosisEvidenceCodec {
     private static final int WHOLE = 1;
     private static final int SETTLED = 2;
-    private static final int WAITS_FOR_GROUPS = 4;
+    private static final int OBSTACLE_SHIFT = 2;
 
     private DiagnosisEvidenceCodec() {}
 
@@ -29,7 +29,7 @@ final class DiagnosisEvidenceCodec {
         }
         int flags = (proof.whole() ? WHOLE : 0)
                 | (proof.settled() ? SETTLED : 0)
-                | (proof.waitsForGroups() ? WAITS_FOR_GROUPS : 0);
+                | proof.obstacle().ordinal() << OBSTACLE_SHIFT;
         List<Answer.ValueCount> missed = proof.missed().stream()
                 .map(bits -> new Answer.ValueCount(Cell.NULL, bits >>> 1, (bits & 1) != 0))
                 .toList();
@@ -62,7 +62,7 @@ final class DiagnosisEvidenceCodec {
                         .toList(),
                 delayed,
                 dead,
-                (rest.otherKind() & WAITS_FOR_GROUPS) != 0);
+                Answer.Obstacle.values()[(int) (rest.otherKind() >> OBSTACLE_SHIFT & 3)]);
         return new Answer.Explanation(
                 read.asked(),
                 read.looked(),

@@ -67,6 +67,7 @@ public sealed interface Operation extends Request
                     ClaimRequest.WriteAfter,
                     ClaimRequest.WriteIf,
                     ClaimRequest.Remove,
+                    ClaimRequest.Throttle,
                     ClaimRequest.Revive,
                     ClaimRequest.Replace {
         @Override
@@ -209,5 +210,6 @@ public sealed interface Operation extends Request
                     ClaimRequest.WriteAfter,
                     ClaimRequest.WriteIf,
                     ClaimRequest.Remove,
+                    ClaimRequest.Throttle,
                     ClaimRequest.Revive {}
 }

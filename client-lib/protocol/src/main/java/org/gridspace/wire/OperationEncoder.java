@@ -112,6 +112,15 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
     }
 
     @Override
+    public WireWriter throttle(ClaimRequest.Throttle request, WireWriter out) {
+        out.begin(Opcode.THROTTLE, request.sequence()).string(request.className());
+        out.constant(request.kind());
+        out.number(request.claims());
+        out.number(request.periodMillis());
+        return out;
+    }
+
+    @Override
     public WireWriter listDead(ClaimRequest.ListDead request, WireWriter out) {
         template(request.template(), out.begin(Opcode.LIST_DEAD, request.sequence()));
         out.number(request.afterEntryId());

@@ -68,6 +68,8 @@ public record OperationHandlers<C, R>(
 
         R count(ClaimRequest.Count request, C context);
 
+        R throttle(ClaimRequest.Throttle request, C context);
+
         R listDead(ClaimRequest.ListDead request, C context);
 
         R revive(ClaimRequest.Revive request, C context);

@@ -178,6 +178,13 @@ public final class RequestCodec {
             case Opcode.REPLACE -> new ClaimRequest.Replace(sequence, in.number(), readFields(in));
             case Opcode.WRITE_IF -> new ClaimRequest.WriteIf(sequence, in.number(), readConditionalEntries(in));
             case Opcode.REMOVE -> new ClaimRequest.Remove(sequence, readTemplate(in), in.number());
+            case Opcode.THROTTLE ->
+                new ClaimRequest.Throttle(
+                        sequence,
+                        in.string(EntryType.MAX_NAME_LENGTH, "class name"),
+                        in.constant(ClaimRequest.Throttle.Kind.values()),
+                        in.number(ClaimRequest.Throttle.MAX_CLAIMS, "claims per period"),
+                        in.number());
             case Opcode.COUNT -> new ClaimRequest.Count(sequence, readTemplate(in));
             default -> HeapCodec.read(opcode, sequence, in);
         };

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import net.jini.core.entry.Entry;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
@@ -29,7 +30,7 @@ final class ClaimOperations {
 
     /** Says the same of a space below feature level 7. */
     static final String NEEDS_CONDITIONS =
-            "a host of the space runs a release without Write, remove, count and oneAtATime";
+            "a host of the space runs a release without Write, remove, count, oneAtATime, limit and pause";
 
     private final RemoteSpace space;
 
@@ -161,6 +162,37 @@ final class ClaimOperations {
                 (sequence, typeId) -> new ClaimRequest.Count(sequence, template.numbered(typeId, session)),
                 (counted, sent) -> counted.counts());
         return new Counts(counts.ready(), counts.held(), counts.delayed(), counts.dead());
+    }
+
+    /** @throws IllegalArgumentException if no entry can have the class */
+    static String nameOf(Class<?> type) {
+        if (!type.isRecord() && (type.isInterface() || !Entry.class.isAssignableFrom(type))) {
+            throw new IllegalArgumentException(
+                    type.getName() + " is neither a record nor a class that implements Entry");
+        }
+        return type.getName();
+    }
+
+    void limit(String className, int claims, Duration period) {
+        long periodMillis = JiniDurations.millis(period);
+        if (claims == 0 || !ClaimRequest.Throttle.isValid(claims, periodMillis)) {
+            throw new IllegalArgumentException("a limit must allow 1 to " + ClaimRequest.Throttle.MAX_CLAIMS
+                    + " claims in a period of 1 ms to 366 days, but was " + claims + " in " + period
+                    + "; pause allows none");
+        }
+        throttle(className, ClaimRequest.Throttle.Kind.LIMIT, claims, periodMillis);
+    }
+
+    void throttle(String className, ClaimRequest.Throttle.Kind kind, int claims, long periodMillis) {
+        Session session = sessionWithConditions();
+        RemoteTypedSpace.await(SimpleCall.withoutResult(Reply.Done.class)
+                .awaitedIn(session)
+                .send(
+                        session,
+                        0,
+                        sequence -> Guards.over(
+                                space.guards(),
+                                new ClaimRequest.Throttle(sequence, className, kind, claims, periodMillis))));
     }
 
     long remove(Query<?> query) {

@@ -20,6 +20,7 @@ import org.gridspace.common.ExitDrain;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,12 @@ public final class SpaceClients {
     /** Returns the typed API for the space and the identity of a tool's client. It uses their shared client. */
     public static TypedSpace typed(SpaceClient client) {
         return new RemoteSpace(client.address(), null, client.identity()).typed();
+    }
+
+    /** Limits, pauses or resumes a class for a tool that has only its name. See {@link ClaimRequest.Throttle}. */
+    public static void throttle(
+            SpaceClient client, String className, ClaimRequest.Throttle.Kind kind, int claims, long periodMillis) {
+        new ClaimOperations(typed(client)).throttle(className, kind, claims, periodMillis);
     }
 
     /** Returns the shared client that has the default credentials of the process. */

@@ -9,6 +9,7 @@ import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 import net.jini.space.JavaSpace;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.wire.ClaimRequest;
 
 /**
  * A type-safe API for a space, with records as entries, {@link Query queries} with comparisons, {@link Optional},
@@ -296,6 +297,39 @@ public interface TypedSpace {
      */
     default Counts count(Query<?> query) {
         return new ClaimOperations(this).count(query);
+    }
+
+    /**
+     * Limits the claims of a class and its subclasses, for all consumers together, until {@link #unlimit}. After a quiet period,
+     * that many claims succeed at once; further ones are spread evenly. Plain takes ignore the limit. Setting the same limit
+     * again changes nothing.
+     *
+     * @param claims the number of claims per period, 1 to 10,000,000; each attempt is a claim
+     * @param period 1 ms to 366 days
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default void limit(Class<?> type, int claims, Duration period) {
+        new ClaimOperations(this).limit(ClaimOperations.nameOf(type), claims, period);
+    }
+
+    /** Removes the {@linkplain #limit limit} of a class, if it has one. */
+    default void unlimit(Class<?> type) {
+        new ClaimOperations(this).throttle(ClaimOperations.nameOf(type), ClaimRequest.Throttle.Kind.LIMIT, 0, 0);
+    }
+
+    /**
+     * Stops all further claims of a class and its subclasses, until {@link #resume}. Entries that have been claimed are still
+     * handled. Writes, reads and plain takes go on.
+     *
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default void pause(Class<?> type) {
+        new ClaimOperations(this).throttle(ClaimOperations.nameOf(type), ClaimRequest.Throttle.Kind.PAUSE, 0, 0);
+    }
+
+    /** Ends the {@linkplain #pause pause} of a class. Its limit stays. */
+    default void resume(Class<?> type) {
+        new ClaimOperations(this).throttle(ClaimOperations.nameOf(type), ClaimRequest.Throttle.Kind.RESUME, 0, 0);
     }
 
     /**

@@ -119,11 +119,11 @@ public final class SpaceEngine {
         }
         terminations.expire();
         lockHandler.processPendingChanges();
-        matcher.serveGroups();
+        matcher.serveClaims();
         matcher.processRemovals();
         Outcome outcome = command instanceof Command.OfSession request ? answer(request) : answer(command);
         lockHandler.processPendingChanges();
-        matcher.serveGroups();
+        matcher.serveClaims();
         matcher.processRemovals();
         return outcome;
     }
@@ -257,7 +257,7 @@ public final class SpaceEngine {
             throws IOException {
         var engine = new SpaceEngine(hash, limits, polling);
         SpaceSnapshot.restore(image, engine.state);
-        engine.matcher.serveGroups(); // only starts to watch for changes
+        engine.state.store().groups().watch(true);
         return engine;
     }
 

@@ -175,6 +175,27 @@ class EngineConditionTest extends EngineScenario {
         assertThat(completed).hasSize(queries);
     }
 
+    @Test
+    void limit_givesEachTokenToTheOldestClaim_alsoAfterASnapshot() throws Exception {
+        ask(n -> new ClaimRequest.Throttle(n, "Base", ClaimRequest.Throttle.Kind.LIMIT, 2, 1_000));
+        for (int i = 0; i < 5; i++) {
+            write(sub, "a" + i, "b", "c");
+        }
+        assertThat(claimAll()).hasSize(2);
+        claim(template(sub, null, null, null), -1, FOREVER);
+        long oldest = sequence;
+        claim(template(base, null, null), -1, FOREVER);
+        SpaceEngine restored = Images.restore(Images.of(engine), new FieldHash(1), EngineLimits.DEFAULT);
+        assertThat(List.of(engine.nextDeadlineMillis(), restored.nextDeadlineMillis()))
+                .containsOnly(now + 500);
+
+        now += 500;
+
+        assertThat(claimAll()).isEmpty();
+        assertThat(completed).singleElement().asString().startsWith(oldest + ":");
+        assertThat(take(base, null, null)).isNotEqualTo("nothing");
+    }
+
     private void assertRefused(int type, String text) {
         Template template = template(type, null, null);
         var entry = new ConditionalEntry(entry(FOREVER, type, "a", "b"), 0, List.of(), null);

@@ -142,6 +142,7 @@ class EngineScopeTest extends ScopeScenario {
         refused.add(inside().asks(n -> new ClaimRequest.WriteIf(n, 0, List.of())));
         refused.add(inside().asks(n -> new ClaimRequest.Remove(n, templates.get(0), 0)));
         refused.add(inside().asks(n -> new ClaimRequest.Count(n, templates.get(0))));
+        refused.add(inside().asks(n -> new ClaimRequest.Throttle(n, "Base", ClaimRequest.Throttle.Kind.PAUSE, 0, 0)));
         refused.forEach(command -> assertOutOfScope(apply(command)));
         assertThat(apply(new ServiceCommand.AttachSession(new SessionId(9, 9), 0)))
                 .isInstanceOf(Outcome.Refused.class);

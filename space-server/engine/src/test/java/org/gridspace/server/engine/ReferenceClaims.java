@@ -40,7 +40,10 @@ final class ReferenceClaims {
 
     private final ReferenceSpace space;
 
+    private final ReferenceThrottles throttles;
+
     ReferenceClaims(ReferenceSpace space) {
+        this.throttles = new ReferenceThrottles(space);
         this.space = space;
     }
 
@@ -53,6 +56,8 @@ final class ReferenceClaims {
             return writeAfter(write, client);
         } else if (request instanceof ClaimRequest.Replace replace) {
             return replace(replace, client);
+        } else if (request instanceof ClaimRequest.Throttle throttle) {
+            return throttles.perform(throttle, client);
         } else if (request.since() == ClaimRequest.CONDITIONS_SINCE) {
             return new ReferenceConditions(space).perform(request, client);
         }
@@ -88,10 +93,11 @@ final class ReferenceClaims {
         var items = new ArrayList<Item>();
         var claimed = new ArrayList<AttemptedEntry>();
         Item next;
-        while ((next = claim.groupField() < 0 ? space.first(wait, claim.template()) : firstOffered(claim)) != null
+        while ((next = claim.groupField() < 0 ? firstOpen(claim) : firstOffered(claim)) != null
                 && space.templates.hasRoom(items, wait.most, next)
                 && (items.isEmpty() || space.deals.size() < space.limits.transactions())
-                && (items.size() < claim.count() || next.failures == 0)) {
+                && (items.size() < claim.count() || next.failures == 0 && !throttles.isLimited(next))) {
+            throttles.spend(next);
             Deal deal = space.newDeal(wait.client, Long.MAX_VALUE);
             deal.claimed = next.id;
             deal.retry = claim.retry();
@@ -101,6 +107,20 @@ final class ReferenceClaims {
             claimed.add(new AttemptedEntry(ReferenceTemplates.found(next), deal.id, next.failures, reason));
         }
         return claimed.isEmpty() ? null : kept(wait.client, claim, new Outcome.Attempted(claimed));
+    }
+
+    private @Nullable Item firstOpen(ClaimRequest.Claim claim) {
+        return space.items.values().stream()
+                .filter(item ->
+                        ReferenceSpace.isFree(item, true, null) && space.templates.matches(claim.template(), item))
+                .filter(throttles::isOpen)
+                .min(space.templates.order(claim.template()))
+                .orElse(null);
+    }
+
+    /** Returns whether a blocked request is given an entry when that becomes free. */
+    boolean isOffered(Item item, Waiting wait) {
+        return wait.claim == null || wait.claim.groupField() < 0 && throttles.isOpen(item);
     }
 
     private @Nullable Item firstOffered(ClaimRequest.Claim claim) {
@@ -118,7 +138,7 @@ final class ReferenceClaims {
                 .toList();
         for (Item item : ready) {
             boolean isFirst = group.apply(item) == null || busy.add(group.apply(item));
-            if (isFirst && ReferenceSpace.isFree(item, true, null)) {
+            if (isFirst && throttles.isOpen(item) && ReferenceSpace.isFree(item, true, null)) {
                 return item;
             }
         }
@@ -129,10 +149,11 @@ final class ReferenceClaims {
         return item.place == 0 ? item.id : item.place;
     }
 
-    /** Serves the claims with groups from what the other requests have left. */
-    void serveGroups() {
+    /** Serves the claims that a group, a limit or a pause has held back, from what the other requests have left. */
+    void serveClaims() {
+        throttles.reopen();
         for (Waiting wait : List.copyOf(space.waiting)) {
-            if (wait.claim != null && wait.claim.groupField() >= 0 && wait.isWanted()) {
+            if (wait.claim != null && wait.isWanted()) {
                 space.retry(wait);
             }
         }
@@ -327,7 +348,7 @@ final class ReferenceClaims {
     }
 
     long nextDeadlineMillis() {
-        long next = Long.MAX_VALUE;
+        long next = throttles.nextDeadlineMillis();
         for (Item item : absent.values()) {
             next = Math.min(next, Math.min(item.due, item.end));
         }

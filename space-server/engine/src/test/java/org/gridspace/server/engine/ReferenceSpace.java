@@ -73,12 +73,12 @@ final class ReferenceSpace {
             beginTerm();
         }
         expire();
-        claims.serveGroups();
+        claims.serveClaims();
         endThoseWithoutHope();
         Outcome outcome = command instanceof Command.OfSession request
                 ? numbered(request)
                 : command instanceof TwoPhaseCommitCommand found ? transactions.apply(found) : service.apply(command);
-        claims.serveGroups();
+        claims.serveClaims();
         endThoseWithoutHope();
         return outcome;
     }
@@ -428,7 +428,7 @@ final class ReferenceSpace {
     private boolean mayHave(Waiting wait, Item item) {
         return wait.isWanted()
                 && !wait.closed
-                && (wait.claim == null || wait.claim.groupField() < 0)
+                && claims.isOffered(item, wait)
                 && templates.matchesAny(wait.templates, item)
                 && isFree(item, wait.kind.takes(), wait.deal);
     }

@@ -63,6 +63,12 @@ final class ReferenceTemplates {
         return value == null ? null : withoutOrdinal(value);
     }
 
+    List<String> classNamesOf(Item item) {
+        return types.get(item.type).levels().stream()
+                .map(EntryType.Level::className)
+                .toList();
+    }
+
     boolean canGroupBy(Template template, int field) {
         return field < typeOf(template).fieldCount()
                 && template.conditions().stream().noneMatch(Condition::isOrder);

@@ -336,9 +336,10 @@ final class SpaceInvariants implements AfterEachCallback {
                 EntryLock lock = store().locks().get(id);
                 boolean matches =
                         wait.matches(store().typeOf(id), store().table().fields(id));
-                if (matches
-                        && store().attempts().get(id).isReady()
-                        && !wait.parameters().isGrouped()) {
+                boolean isHeldBack = wait.parameters().isGrouped()
+                        || wait.parameters().claims() != null
+                                && store().throttles().isClosed(store().typeOf(id));
+                if (matches && store().attempts().get(id).isReady() && !isHeldBack) {
                     require(!isFree(lock, takes, transaction), "wait %d could have %d", wait.order(), id);
                     blocked |= lock == null || lock.taker() == null || lock.taker() != transaction;
                 }

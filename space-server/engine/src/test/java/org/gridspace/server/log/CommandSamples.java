@@ -72,6 +72,7 @@ final class CommandSamples {
         all.add(ORIGIN.asks(n -> new ClaimRequest.WriteIf(n, 8, List.of(conditional))));
         all.add(ORIGIN.asks(n -> new ClaimRequest.Remove(n, TEMPLATE, 9)));
         all.add(ORIGIN.asks(n -> new ClaimRequest.Count(n, TEMPLATE)));
+        all.add(ORIGIN.asks(n -> new ClaimRequest.Throttle(n, "hi", ClaimRequest.Throttle.Kind.LIMIT, 5, 750)));
         return all;
     }
 

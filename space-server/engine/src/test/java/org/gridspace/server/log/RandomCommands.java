@@ -116,6 +116,9 @@ final class RandomCommands {
             return new ClaimRequest.WriteIf(sequence, natural(), Collections.nCopies(random.nextInt(3), conditional));
         } else if (kind == ClaimRequest.Remove.class) {
             return new ClaimRequest.Remove(sequence, template, natural());
+        } else if (kind == ClaimRequest.Throttle.class) {
+            var how = (ClaimRequest.Throttle.Kind) value(ClaimRequest.Throttle.Kind.class, kind);
+            return new ClaimRequest.Throttle(sequence, "a.B" + natural(), how, random.nextInt(1_000), natural());
         } else if (kind == ClaimRequest.Count.class) {
             return new ClaimRequest.Count(sequence, template);
         } else if (kind == ClaimRequest.Replace.class) {

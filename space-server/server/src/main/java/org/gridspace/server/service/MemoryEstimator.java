@@ -141,6 +141,12 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         return sum;
     }
 
+    /** Not counted, because their number is limited, and an operator may need to resume a class of a full space. */
+    @Override
+    public MemoryEstimate throttle(ClaimRequest.Throttle request, MemoryEstimate sum) {
+        return sum;
+    }
+
     @Override
     public MemoryEstimate listDead(ClaimRequest.ListDead request, MemoryEstimate sum) {
         return sum;

@@ -69,7 +69,12 @@ final class ReplyTranslator {
             return new Reply.Enlisted(sequence, enlisted.transaction());
         } else if (outcome instanceof Outcome.StateIs is) {
             return new Reply.StateIs(sequence, is.state());
-        } else if (outcome instanceof Outcome.SessionOpened opened) {
+        }
+        return ofSessionLockOrHeap(sequence, outcome);
+    }
+
+    private static Reply ofSessionLockOrHeap(long sequence, Outcome outcome) {
+        if (outcome instanceof Outcome.SessionOpened opened) {
             return new Reply.SessionOpened(sequence, opened.leaseMillis());
         } else if (outcome instanceof Outcome.TypeDefined defined) {
             return new Reply.TypeDefined(sequence, defined.typeId());

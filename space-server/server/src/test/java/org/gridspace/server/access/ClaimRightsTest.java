@@ -64,6 +64,7 @@ class ClaimRightsTest extends JobScenario {
                 "writeIf: write", n -> new ClaimRequest.WriteIf(n, 0, plain),
                 "unless: write read", n -> new ClaimRequest.WriteIf(n, 0, unless),
                 "commit: write transactions", n -> new ClaimRequest.WriteIf(n, 1, plain),
+                "limit: take", n -> new ClaimRequest.Throttle(n, "a.B", ClaimRequest.Throttle.Kind.PAUSE, 0, 0),
                 "count: read", n -> new ClaimRequest.Count(n, template),
                 "removeWaiting: take", n -> new ClaimRequest.Remove(n, template, 0)));
         all.putAll(Map.of(

@@ -455,6 +455,7 @@ class LenderRightsTest extends JobScenario {
         denied(n -> new ClaimRequest.WriteIf(n, 0, List.of(new ConditionalEntry(entry, 1, List.of(), null))));
         denied(n -> new ClaimRequest.Remove(n, tile, 0));
         denied(n -> new ClaimRequest.Count(n, tile));
+        denied(n -> new ClaimRequest.Throttle(n, "a.B", ClaimRequest.Throttle.Kind.PAUSE, 0, 0));
         denied(n -> new ClaimRequest.ListDead(n, tile, 0));
         denied(n -> new ClaimRequest.Replace(n, 1, entry.fields()));
         denied(n -> new ClaimRequest.Revive(n, tile, 0, Long.MAX_VALUE, true));

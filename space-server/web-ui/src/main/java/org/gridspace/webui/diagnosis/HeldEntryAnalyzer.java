@@ -24,7 +24,17 @@ final class HeldEntryAnalyzer {
         Answer.Proof proof = found.found().proof();
         List<DiagnosisClaim> absent = absent(found, now);
         long present = found.found().fits() - proof.delayed() - proof.dead();
-        if (proof.waitsForGroups()) {
+        if (proof.obstacle() == Answer.Obstacle.PAUSE) {
+            return new WaitCause(
+                    WaitDiagnosis.WARN,
+                    new DiagnosisClaim.Advice(
+                            "Matching entries are ready, but their class is paused; `gridspace queues resume` resumes it."));
+        } else if (proof.obstacle() == Answer.Obstacle.LIMIT) {
+            return new WaitCause(
+                    WaitDiagnosis.OK,
+                    new DiagnosisClaim.Advice(
+                            "Matching entries are ready, but their class has reached its limit on claims per time."));
+        } else if (proof.obstacle() == Answer.Obstacle.GROUP) {
             return ofGroups(found, absent, name, clients);
         } else if (present == 0) {
             return new WaitCause(proof.dead() > 0 ? WaitDiagnosis.WARN : WaitDiagnosis.OK, absent, List.of());

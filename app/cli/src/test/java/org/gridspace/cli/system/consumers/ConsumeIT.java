@@ -462,11 +462,40 @@ class ConsumeIT {
 
         await().atMost(LONG).until(() -> space.count(WORK).equals(new Counts(1, 0, 0, 1)));
         await().atMost(LONG)
-                .untilAsserted(() -> assertThat(Ran.gridspace(
-                                        "why", "--tracker", tracker.address().toString(), "shop")
-                                .out())
-                        .contains("one entry at a time", "dead"));
+                .untilAsserted(() -> assertThat(inShop("why").out()).contains("one entry at a time", "dead"));
         space.removeDead(WORK);
+        await().atMost(LONG).until(() -> space.count(WORK).total() == 0);
+    }
+
+    private Ran inShop(String command, String... arguments) {
+        return Ran.gridspace(Stream.of(
+                        command.split(" "),
+                        new String[] {"--tracker", tracker.address().toString(), "shop"},
+                        arguments)
+                .flatMap(Stream::of)
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void queues_pausedAndLimited_holdAConsumerBackAndSayWhy() {
+        String work = Work.class.getName();
+        space.writeAll(List.of(new Work(1, ""), new Work(2, ""), new Work(3, "")), TypedSpace.FOREVER);
+        assertThat(inShop("queues pause", work).out()).contains("is paused");
+        assertThat(inShop("queues limit", work, "2/d").out()).contains("2 per 1d");
+        assertThat(Stream.of("0/s", "5", "5/1", "1/400d"))
+                .allSatisfy(
+                        rate -> assertThat(inShop("queues limit", work, rate).exitCode())
+                                .isEqualTo(2));
+        assertThat(inShop("queues pause", "Wrk").exitCode()).isOne();
+
+        consume(Work.class, "--", "true");
+        await().atMost(LONG).untilAsserted(() -> assertThat(inShop("why").out()).contains("is paused"));
+        assertThat(space.count(WORK).ready()).isEqualTo(3);
+
+        inShop("queues resume", work);
+        await().atMost(LONG).untilAsserted(() -> assertThat(inShop("why").out()).contains("reached its limit"));
+        assertThat(space.count(WORK).ready()).isOne();
+        inShop("queues limit", work, "none");
         await().atMost(LONG).until(() -> space.count(WORK).total() == 0);
     }
 

@@ -22,7 +22,8 @@ package org.gridspace.server.engine.command;
  *       waits for a retry blocks {@code readIfExists} and {@code takeIfExists}. The renewal of an entry that was
  *       written with a delay counts from its due time. An abort is accepted however many outcomes are unacknowledged.
  *       Writes can have conditions, and entries can be removed and counted by a template. A claim can ask for one entry at
- *       a time per value of a field, and an edited entry keeps its place in such a group.
+ *       a time per value of a field, and an edited entry keeps its place in such a group. The claims of a class can be
+ *       limited and paused.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.

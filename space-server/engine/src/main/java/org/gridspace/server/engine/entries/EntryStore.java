@@ -36,6 +36,7 @@ public final class EntryStore {
     private final Long2ObjectOpenHashMap<EntryLock> locks = new Long2ObjectOpenHashMap<>();
     private final AddedEntryFeed arrivals = new AddedEntryFeed();
     private final GroupTable groups = new GroupTable(this);
+    private final ThrottleTable throttles = new ThrottleTable();
     private final DeadlineQueue deadlines = new DeadlineQueue(table);
     private final List<WatcherIndex<?>> watches = new ArrayList<>(2);
     private long lastId;
@@ -104,6 +105,11 @@ public final class EntryStore {
     /** Returns the groups of the claims that take one entry at a time per value. */
     public GroupTable groups() {
         return groups;
+    }
+
+    /** Returns the classes whose claims are paused or limited. */
+    public ThrottleTable throttles() {
+        return throttles;
     }
 
     /** Returns the failed attempts and due times of the entries. */
@@ -181,6 +187,7 @@ public final class EntryStore {
 
     /** Shortens the leases and delays of the user's entries, so that none of them ends before {@code nowMillis}. */
     public void age(long millis, long nowMillis) {
+        throttles.age(millis);
         table.forEachId(id -> {
             if (typeOf(id).isJobEntry()) {
                 return;

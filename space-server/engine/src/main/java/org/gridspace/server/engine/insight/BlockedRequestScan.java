@@ -158,13 +158,21 @@ final class BlockedRequestScan implements InspectionTask {
                 close.stream().map(NearMissCollector.Candidate::missed).toList(),
                 matching.longStream().filter(store.delayed()::contains).count(),
                 matching.longStream().filter(store.dead()::contains).count(),
-                matching.longStream().anyMatch(this::isBehindItsGroup));
+                matching.longStream()
+                        .mapToObj(this::obstacleOf)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Answer.Obstacle.NONE));
     }
 
-    /** A listed claim would already have received an entry that its group offers. */
-    private boolean isBehindItsGroup(long id) {
+    /** A listed claim would already have received an accessible entry, unless something holds that back. */
+    private Answer.Obstacle obstacleOf(long id) {
         BlockedRequest wait = state.waits().get(requester.request());
-        return wait != null && wait.isListed() && wait.parameters().isGrouped() && isAccessible(id);
+        if (wait == null || !wait.isListed() || wait.parameters().claims() == null || !isAccessible(id)) {
+            return Answer.Obstacle.NONE;
+        } else if (store.throttles().isClosed(store.typeOf(id))) {
+            return store.throttles().isPaused(store.typeOf(id)) ? Answer.Obstacle.PAUSE : Answer.Obstacle.LIMIT;
+        }
+        return wait.parameters().isGrouped() ? Answer.Obstacle.GROUP : Answer.Obstacle.NONE;
     }
 
     private List<Answer.Occurrence> occurrences() {
@@ -191,7 +199,7 @@ final class BlockedRequestScan implements InspectionTask {
     }
 
     private boolean isFree(long id) {
-        return isAccessible(id) && !isBehindItsGroup(id);
+        return isAccessible(id) && obstacleOf(id) == Answer.Obstacle.NONE;
     }
 
     private boolean isAccessible(long id) {
@@ -201,7 +209,7 @@ final class BlockedRequestScan implements InspectionTask {
     /** Returns the first matching entries: those available to the request now, then those that may become available. */
     private List<Row> matchingRows() {
         List<Long> sorted = matching.longStream()
-                .filter(id -> !isBehindItsGroup(id))
+                .filter(id -> obstacleOf(id) == Answer.Obstacle.NONE)
                 .boxed()
                 .sorted(Comparator.<Long>comparingLong(
                                 id -> store.attempts().get(id).dueMillis())

@@ -55,7 +55,8 @@ final class RestoreContext {
             Map.entry(SnapshotSection.Kinds.PARTIES, EntrySection::readParty),
             Map.entry(SnapshotSection.Kinds.ATTEMPTS, AttemptSection::read),
             Map.entry(SnapshotSection.Kinds.RETRIES, AttemptSection::readRetry),
-            Map.entry(SnapshotSection.Kinds.PLACES, PlaceSection::read));
+            Map.entry(SnapshotSection.Kinds.PLACES, PlaceSection::read),
+            Map.entry(SnapshotSection.Kinds.THROTTLES, ThrottleSection::read));
 
     RestoreContext(SpaceState state) {
         this.state = state;

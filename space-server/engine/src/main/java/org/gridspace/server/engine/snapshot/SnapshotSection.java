@@ -38,6 +38,7 @@ interface SnapshotSection {
         static final int ATTEMPTS = 19;
         static final int RETRIES = 20;
         static final int PLACES = 21;
+        static final int THROTTLES = 22;
 
         private Kinds() {}
     }

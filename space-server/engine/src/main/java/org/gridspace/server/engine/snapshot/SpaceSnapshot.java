@@ -60,7 +60,8 @@ public final class SpaceSnapshot {
                         new AccessRulesSection(state),
                         entries::writeParties,
                         new AttemptSection(state),
-                        new PlaceSection(state)));
+                        new PlaceSection(state),
+                        new ThrottleSection(state)));
     }
 
     /**

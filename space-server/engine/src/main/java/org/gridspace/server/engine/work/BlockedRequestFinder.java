@@ -41,9 +41,10 @@ final class BlockedRequestFinder {
             return reader == null ? null : firstTaker(reader, type, fields);
         }
         BlockedRequest first = null;
+        boolean mayBeClaimed = !store.throttles().isClosed(type);
         for (WatcherBucket<BlockedRequest> line : lines) {
             for (MatchKind kind : TAKES) {
-                BlockedRequest candidate = firstMatch(line.of(kind.ordinal()), type, fields);
+                BlockedRequest candidate = firstMatch(line.of(kind.ordinal()), type, fields, mayBeClaimed);
                 if (candidate != null && (first == null || candidate.order() < first.order())) {
                     first = candidate;
                 }
@@ -62,9 +63,12 @@ final class BlockedRequestFinder {
         return null;
     }
 
-    private static @Nullable BlockedRequest firstMatch(Iterable<BlockedRequest> waits, TypeNode type, byte[] fields) {
+    private static @Nullable BlockedRequest firstMatch(
+            Iterable<BlockedRequest> waits, TypeNode type, byte[] fields, boolean mayBeClaimed) {
         for (BlockedRequest wait : waits) {
-            if (!wait.parameters().isGrouped() && wait.matches(type, fields)) {
+            boolean mayTake = wait.parameters().claims() == null
+                    || mayBeClaimed && !wait.parameters().isGrouped();
+            if (mayTake && wait.matches(type, fields)) {
                 return wait;
             }
         }

@@ -149,6 +149,18 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
     }
 
     @Override
+    public Outcome throttle(ClaimRequest.Throttle request, Session session) {
+        if (state.context().level() < FeatureLevel.CONDITIONS) {
+            return needsConditions();
+        } else if (!ClaimRequest.Throttle.isValid(request.claims(), request.periodMillis())) {
+            return refused(Refusal.BAD_REQUEST, "the number of claims or the period of a limit is out of range");
+        }
+        return store.throttles().apply(request, state.context().nowMillis())
+                ? new Outcome.Done()
+                : refused(Refusal.LIMIT, "too many classes are paused or limited");
+    }
+
+    @Override
     public Outcome count(ClaimRequest.Count request, Session session) {
         Outcome.Refused refusal = refusalOfSelection(request.template());
         return refusal != null
@@ -275,7 +287,8 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
     }
 
     private static Outcome.Refused needsConditions() {
-        return refused(Refusal.BAD_REQUEST, "conditional writes, removing and counting require feature level 7");
+        return refused(
+                Refusal.BAD_REQUEST, "conditional writes, limits, removing and counting require feature level 7");
     }
 
     private Outcome.@Nullable Refused refusalOf(Template template) {

@@ -5,12 +5,14 @@ import it.unimi.dsi.fastutil.longs.LongIterable;
 import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.StreamSupport;
 import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -22,6 +24,7 @@ import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.EntryTable;
 import org.gridspace.server.engine.entries.GroupTable;
 import org.gridspace.server.engine.entries.MultiTemplateCursor;
+import org.gridspace.server.engine.entries.ThrottleTable;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.WatcherBucket;
 import org.gridspace.server.engine.session.ApplyContext;
@@ -353,10 +356,17 @@ public final class EntryMatcher {
     }
 
     /**
-     * Serves the blocked claims with groups, oldest first, from what the other requests have left. Runs at the end of a
-     * command, because a group's entries may be in no set before that.
+     * Serves the blocked claims that wait for a limit, a pause or a group, oldest first, from what the other requests have left.
+     * Runs before and after a command, because a group's entries may be in no set in between.
      */
-    public void serveGroups() {
+    public void serveClaims() {
+        if (store.throttles().reopen(context.nowMillis())) {
+            StreamSupport.stream(waits.all().spliterator(), false)
+                    .filter(wait -> wait.isListed() && wait.parameters().claims() != null)
+                    .sorted(Comparator.comparingLong(BlockedRequest::order))
+                    .toList()
+                    .forEach(this::retry);
+        }
         GroupTable groups = store.groups();
         if (groups.hasAnyChanged()) {
             for (BlockedRequest wait : List.copyOf(waits.listedGrouped())) {
@@ -469,7 +479,14 @@ public final class EntryMatcher {
                 ? store.groups().offers(patterns.get(0), claims.groupField())
                 : new MultiTemplateCursor(store, patterns, false, 0, true, transaction)::next;
         long id;
-        while (!batch.isFull() && (id = available.getAsLong()) >= 0) {
+        ThrottleTable throttles = store.throttles();
+        boolean mayBeClosed = claims != null && !throttles.isEmpty();
+        while (!batch.isFull()
+                && !(mayBeClosed && throttles.isClosed(patterns.get(0).type()))
+                && (id = available.getAsLong()) >= 0) {
+            if (mayBeClosed && throttles.isClosed(store.typeOf(id))) {
+                continue; // only a subclass is closed
+            }
             if (!batch.hasRoomFor(store.table().fields(id)) || claims != null && !mayClaim(claims, batch, id)) {
                 break;
             }
@@ -480,16 +497,20 @@ public final class EntryMatcher {
 
     /**
      * A client's crash counts against all entries that it has claimed, so an entry that has failed before is not claimed
-     * ahead. The batch ends at such an entry, because skipping them would be a scan.
+     * ahead. The batch ends at such an entry, because skipping them would be a scan. Nothing is claimed ahead under a
+     * limit either, or the handlers would start in bursts.
      */
     private boolean mayClaim(MatchParameters.Claims claims, EntryBatch batch, long id) {
         return (batch.isEmpty() || !transactions.isFull())
-                && (batch.size() < claims.count() || store.attempts().get(id).failedAttempts() == 0);
+                && (batch.size() < claims.count()
+                        || store.attempts().get(id).failedAttempts() == 0
+                                && !store.throttles().isLimited(store.typeOf(id)));
     }
 
     private Transaction beginClaim(MatchParameters.Claims claims, Session session, long id) {
         Transaction transaction = transactions.begin(session, Long.MAX_VALUE, context.nowMillis());
         transaction.claim(new Transaction.Claim(id, claims.retry()));
+        store.throttles().spend(store.typeOf(id), context.nowMillis());
         return transaction;
     }
 

@@ -102,6 +102,11 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     }
 
     @Override
+    public Operation throttle(ClaimRequest.Throttle request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
     public Operation listDead(ClaimRequest.ListDead request, ScopeAccessChecker view) {
         throw ScopedCommandFilter.notAllowed(request);
     }

@@ -243,6 +243,7 @@ public final class TerminationHandler {
                 Math.min(
                         transactions.deadlines().next(),
                         Math.min(waits.deadlines().next(), locks.deadlines().next())));
+        entries = Math.min(entries, store.throttles().nextDeadlineMillis());
         return Math.min(Math.min(entries, heaps.deadlines().next()), Math.min(grants, requests));
     }
 
