@@ -167,6 +167,9 @@ class RemovalConditionsTest {
         assertThat(run("write", offer, "price=1", "--once", "a").out()).startsWith("written");
         Ran again = run("write", offer, "price=2", "--once", "a", "--json");
 
+        assertThat(run("why", "java.lang.Object").out())
+                .contains("2 entries match")
+                .doesNotContain("WrittenKey");
         assertThat(again.exitCode()).isZero();
         assertThat(again.out()).contains("\"written\":false");
         assertThat(space.count(Query.of(Offer.class)).total()).isEqualTo(2);

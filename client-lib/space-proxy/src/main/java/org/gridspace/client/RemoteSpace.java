@@ -77,6 +77,8 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
     /** Null if nothing but the proxy's address is known, as in a deserialized copy. */
     private transient volatile @Nullable Supplier<SpaceClient> finder;
 
+    private transient volatile @Nullable RemoteSpace successor;
+
     /** Creates a proxy for the space at the given address. It connects on first use. */
     @Internal
     public RemoteSpace(SpaceAddress address) {
@@ -146,6 +148,18 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
     @Nullable
     Guards guards() {
         return guards;
+    }
+
+    /** Makes the typed views of this proxy use a new space of the same name, which has taken the place of this one. */
+    @Internal
+    public void setSuccessor(RemoteSpace proxy) {
+        successor = proxy;
+    }
+
+    /** Returns the proxy of the newest space that has taken the place of this one, or else this proxy. */
+    RemoteSpace newest() {
+        RemoteSpace next = successor;
+        return next == null ? this : next.newest();
     }
 
     /** Returns the identity and network address of the space. */

@@ -33,9 +33,10 @@ final class RemoteTypedSpace implements TypedSpace {
         this.transaction = transaction;
     }
 
+    /** A transaction stays with its own space, because its number may mean another transaction in a new one. */
     @Override
     public RemoteSpace standard() {
-        return space;
+        return transaction == 0 ? space.newest() : space;
     }
 
     /** Returns whether this view belongs to a transaction. */
@@ -224,7 +225,8 @@ final class RemoteTypedSpace implements TypedSpace {
         UnaryOperator<Stream<PackedEntry>> order = ContentsOrder.of(queries.templates());
         MatchSetPager open =
                 await(client().contentsPacked(queries.templates(), CONTENTS_LEASE_MILLIS, Long.MAX_VALUE, transaction));
-        return order.apply(ContentsStream.of(new RemoteMatchSet(space, open))).map(queries::unpack);
+        return order.apply(ContentsStream.of(new RemoteMatchSet(standard(), open)))
+                .map(queries::unpack);
     }
 
     // listening
@@ -269,15 +271,17 @@ final class RemoteTypedSpace implements TypedSpace {
     @Override
     public TypedTransaction begin(Duration lease) {
         long millis = transactionLease(lease);
-        SpaceClient client = client();
-        return new RemoteTypedTransaction(space, client, await(client.begin(millis)));
+        RemoteSpace at = standard();
+        SpaceClient client = clientOf(at);
+        return new RemoteTypedTransaction(at, client, await(client.begin(millis)));
     }
 
     @Override
     public CompletableFuture<TypedTransaction> beginAsync(Duration lease) {
         long millis = transactionLease(lease);
+        RemoteSpace at = standard();
         return callAsync(
-                client -> client.begin(millis).thenApply(number -> new RemoteTypedTransaction(space, client, number)));
+                at, client -> client.begin(millis).thenApply(number -> new RemoteTypedTransaction(at, client, number)));
     }
 
     private long transactionLease(Duration lease) {
@@ -291,8 +295,12 @@ final class RemoteTypedSpace implements TypedSpace {
     // waiting
 
     SpaceClient client() {
+        return clientOf(standard());
+    }
+
+    private static SpaceClient clientOf(RemoteSpace at) {
         try {
-            return space.client();
+            return at.client();
         } catch (RemoteException e) {
             throw TypedExceptionTranslator.translate(e);
         }
@@ -315,8 +323,13 @@ final class RemoteTypedSpace implements TypedSpace {
     }
 
     private <T> CompletableFuture<T> callAsync(Function<SpaceClient, CompletableFuture<T>> request) {
+        return callAsync(standard(), request);
+    }
+
+    private static <T> CompletableFuture<T> callAsync(
+            RemoteSpace at, Function<SpaceClient, CompletableFuture<T>> request) {
         try {
-            return typed(request.apply(client()));
+            return typed(request.apply(clientOf(at)));
         } catch (GridUnavailable e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -22,90 +22,22 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.cli.MistakenConditions;
-import org.gridspace.cli.Ran;
 import org.gridspace.cli.system.Launched;
-import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
-import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.TypedSpace;
-import org.gridspace.discovery.GridNetwork;
-import org.gridspace.keys.Identity;
-import org.gridspace.server.host.SpaceHost;
-import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.testkit.SourceCheckout;
-import org.gridspace.tracker.TrackerConfig;
-import org.gridspace.tracker.TrackerServer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code gridspace consume} and {@code write --stdin} as processes, against a space in this process. */
-class ConsumeIT {
-    private static final Duration LONG = Duration.ofMinutes(2);
+class ConsumeIT extends ShopWithCommands {
     private static final Query<Work> WORK = Query.of(Work.class);
-    private static final Query<Done> DONE = Query.of(Done.class);
-
-    private final List<Launched> all = new ArrayList<>();
-
-    @TempDir
-    private Path folder;
-
-    private TrackerServer tracker;
-    private SpaceHost host;
-    private TypedSpace space;
 
     record Work(long number, String action) {}
 
     record Half(long number, List<Integer> parts) {}
-
-    record Done(long number, int sum) {}
-
-    @BeforeEach
-    void start() throws Exception {
-        tracker = TrackerServer.start(
-                new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("shop"), false, Identity.ANONYMOUS));
-        startSpace();
-    }
-
-    private void startSpace() throws Exception {
-        host = SpaceHost.start(
-                new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0));
-        assertThat(host.awaitRegistered(LONG)).isTrue();
-        space = new RemoteSpace(host.address(), null, Identity.ANONYMOUS).typed();
-        space.read(DONE, Duration.ZERO);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        all.forEach(Launched::close);
-        space.standard().client().close();
-        host.close();
-        tracker.close();
-    }
-
-    private Launched launch(List<String> options, String command, String... arguments) {
-        Launched launched = Launched.gridspaceIn(
-                folder,
-                options,
-                Stream.concat(
-                                Stream.of(
-                                        command, "--tracker", tracker.address().toString(), "shop"),
-                                Stream.of(arguments))
-                        .toArray(String[]::new));
-        all.add(launched);
-        return launched;
-    }
-
-    private Launched consume(Class<?> type, String... arguments) {
-        return launch(
-                List.of("-Dgridspace.timeout.session-lease=5s"),
-                "consume",
-                Stream.concat(Stream.of(type.getName()), Stream.of(arguments)).toArray(String[]::new));
-    }
 
     private void takeResults(List<Done> results, int upTo) throws InterruptedException {
         while (results.size() < upTo) {
@@ -442,61 +374,6 @@ class ConsumeIT {
         assertThat(consumer.err()).anyMatch(line -> line.matches(".*cannot start: exit code 12.*ship.*"));
         assertThat(space.dead(WORK)).isEmpty();
         await().atMost(LONG).until(() -> space.contents(WORK).count() == 9);
-    }
-
-    @Test
-    void consume_resultsWithADelayAndAKey_areWrittenOnce() {
-        space.writeAll(List.of(new Work(1, ""), new Work(2, "")), TypedSpace.FOREVER);
-
-        consume(Work.class, "--", "jq", "-c", ". + {after: \"1h\", once: \"reminder\"}");
-
-        await().atMost(LONG).until(() -> space.count(WORK).equals(new Counts(0, 0, 1, 0)));
-        assertThat(space.remove(WORK)).isOne();
-    }
-
-    @Test
-    void consume_oneAtATime_stopsOnlyTheGroupOfADeadEntryAndSaysWhy() {
-        space.writeAll(List.of(new Work(1, "a"), new Work(0, "a"), new Work(0, "b")), TypedSpace.FOREVER);
-
-        consume(Work.class, "--one-at-a-time", "action", "--attempts=1", "--", "sh", "-c", "exit $(jq .fields.number)");
-
-        await().atMost(LONG).until(() -> space.count(WORK).equals(new Counts(1, 0, 0, 1)));
-        await().atMost(LONG)
-                .untilAsserted(() -> assertThat(inShop("why").out()).contains("one entry at a time", "dead"));
-        space.removeDead(WORK);
-        await().atMost(LONG).until(() -> space.count(WORK).total() == 0);
-    }
-
-    private Ran inShop(String command, String... arguments) {
-        return Ran.gridspace(Stream.of(
-                        command.split(" "),
-                        new String[] {"--tracker", tracker.address().toString(), "shop"},
-                        arguments)
-                .flatMap(Stream::of)
-                .toArray(String[]::new));
-    }
-
-    @Test
-    void queues_pausedAndLimited_holdAConsumerBackAndSayWhy() {
-        String work = Work.class.getName();
-        space.writeAll(List.of(new Work(1, ""), new Work(2, ""), new Work(3, "")), TypedSpace.FOREVER);
-        assertThat(inShop("queues pause", work).out()).contains("is paused");
-        assertThat(inShop("queues limit", work, "2/d").out()).contains("2 per 1d");
-        assertThat(Stream.of("0/s", "5", "5/1", "1/400d"))
-                .allSatisfy(
-                        rate -> assertThat(inShop("queues limit", work, rate).exitCode())
-                                .isEqualTo(2));
-        assertThat(inShop("queues pause", "Wrk").exitCode()).isOne();
-
-        consume(Work.class, "--", "true");
-        await().atMost(LONG).untilAsserted(() -> assertThat(inShop("why").out()).contains("is paused"));
-        assertThat(space.count(WORK).ready()).isEqualTo(3);
-
-        inShop("queues resume", work);
-        await().atMost(LONG).untilAsserted(() -> assertThat(inShop("why").out()).contains("reached its limit"));
-        assertThat(space.count(WORK).ready()).isOne();
-        inShop("queues limit", work, "none");
-        await().atMost(LONG).until(() -> space.count(WORK).total() == 0);
     }
 
     @Test

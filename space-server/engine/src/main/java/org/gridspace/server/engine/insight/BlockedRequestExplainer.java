@@ -84,7 +84,7 @@ final class BlockedRequestExplainer {
     /** Starts to find out why a hypothetical request would be blocked. */
     InspectionTask explainHypothetical(Question.Foresee question, EntryRowFactory rowFactory) {
         QueryPredicates query =
-                QueryPredicates.of(question.filter(), state.types().nodes());
+                QueryPredicates.ofRequest(question.filter(), state.types().nodes());
         var requester = new DiagnosedRequest(0, question.takes(), null);
         var wait = new Answer.Wait(0, 0, question.takes(), false, 1, 0, 0, SpaceTime.NEVER, List.of(query.describe()));
         return new BlockedRequestScan(state, rowFactory, requester, query, () -> baseExplanation(wait, query, 0));

@@ -41,6 +41,18 @@ final class QueryPredicates {
 
     /** Creates the query for a filter. It covers all types of the filter's class that have the tested fields. */
     static QueryPredicates of(Filter filter, List<TypeNode> all) {
+        return of(filter, all, node -> true);
+    }
+
+    /** Like {@link #of(Filter, List)}, but skips bookkeeping entries as a template without a class does. */
+    static QueryPredicates ofRequest(Filter filter, List<TypeNode> all) {
+        return of(
+                filter,
+                all,
+                node -> !node.isBookkeeping() || !filter.className().equals(Filter.ALL.className()));
+    }
+
+    private static QueryPredicates of(Filter filter, List<TypeNode> all, Predicate<TypeNode> counts) {
         String name = filter.className();
         TypeNode first = all.stream()
                 .filter(node -> node.type().className().equals(name))
@@ -50,7 +62,7 @@ final class QueryPredicates {
                 first,
                 name,
                 PredicateEvaluator.byNames(filter.tests()),
-                node -> ClassNameMatcher.isWithin(node, name),
+                node -> ClassNameMatcher.isWithin(node, name) && counts.test(node),
                 (node, fields) -> true);
     }
 
