@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.grid.state.TestControl;
@@ -23,6 +24,7 @@ public final class GridClock extends Clock implements Serializable {
     private static final long serialVersionUID = 1L;
     private static final int MAX_YEARS = 10_000;
     private static final Duration MAX_OFFSET = Duration.ofDays(366L * MAX_YEARS);
+    private static final Duration IDLE_LIMIT = Duration.ofSeconds(30);
     private static final AtomicLong NUMBERS = new AtomicLong();
 
     /** Static, because a task gets a copy of the clock that it has captured. */
@@ -51,7 +53,7 @@ public final class GridClock extends Clock implements Serializable {
 
     /**
      * Moves the clock forward in one step. When this method returns, the entries whose leases have ended are gone, and
-     * those whose delay or backoff has ended are available. Their handlers may not have run yet.
+     * those whose delay or backoff has ended are available. {@link #awaitIdle()} waits for their handlers.
      *
      * <p>Everything else follows real time: sessions, claims, locks, jobs, transactions, event registrations and timeouts.
      *
@@ -71,6 +73,22 @@ public final class GridClock extends Clock implements Serializable {
             state.offsetMillis.addAndGet(millis); // first, so that the handlers of released entries see the new time
             state.grid.ageEntries(millis);
         }
+    }
+
+    /** Like {@link #awaitIdle(Duration)}, for at most 30 seconds. */
+    public void awaitIdle() throws InterruptedException {
+        awaitIdle(IDLE_LIMIT);
+    }
+
+    /**
+     * Waits until the test's consumers and schedules have done all that they can at the current time, including the work that they
+     * give each other. The entries that are left are delayed, wait for a retry, are dead or held back, or match no consumer.
+     * Tasks and plain takes are not awaited.
+     *
+     * @throws IllegalStateException if the consumers are still busy after the timeout, in real time
+     */
+    public void awaitIdle(Duration timeout) throws InterruptedException {
+        state().grid.awaitIdle(TimeUnit.MILLISECONDS.convert(timeout));
     }
 
     @Override

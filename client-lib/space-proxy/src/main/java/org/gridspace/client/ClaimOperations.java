@@ -30,7 +30,7 @@ final class ClaimOperations {
 
     /** Says the same of a space below feature level 7. */
     static final String NEEDS_CONDITIONS =
-            "a host of the space runs a release without Write, remove, count, oneAtATime, limit and pause";
+            "a host of the space runs a release without Write, remove, count, oneAtATime, limit, pause and schedule";
 
     private final RemoteSpace space;
 

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
 import org.gridspace.common.Backoff;
 import org.gridspace.failure.GridException;
@@ -33,6 +34,7 @@ final class ClaimSource<T> {
     private final long outageNanos;
     private volatile SpaceClient client;
     private volatile @Nullable Session current;
+    private volatile @Nullable ClaimCall<T> latest;
     private volatile String obstacle = ""; // why claims fail at present; written under the monitor
 
     @GuardedBy("this")
@@ -56,6 +58,9 @@ final class ClaimSource<T> {
             boolean isGrouped = consumer.query.groupField() != ClaimRequest.Claim.NO_GROUPS;
             if (session.version() >= (isGrouped ? ClaimRequest.CONDITIONS_SINCE : ClaimRequest.SINCE)) {
                 if (session != current) {
+                    if (isOfNewSpace(session)) {
+                        consumer.options.onNewSpace().run();
+                    }
                     watch(session);
                 }
                 return session;
@@ -68,12 +73,16 @@ final class ClaimSource<T> {
         return null;
     }
 
+    private boolean isOfNewSpace(Session session) {
+        Session previous = current;
+        return previous != null
+                && !previous.space().spaceId().equals(session.space().spaceId());
+    }
+
     /** Arranges that the handlers are ended with the session, because other consumers then get their entries. */
     private synchronized void watch(Session session) {
         if (session != current) {
-            Session previous = current;
-            if (previous != null
-                    && !previous.space().spaceId().equals(session.space().spaceId())) {
+            if (isOfNewSpace(session)) {
                 consumer.log.tell(
                         "has found a new space named " + client.address().name()
                                 + ". Unless that was restored from a backup, the entries of the previous one are lost");
@@ -107,8 +116,28 @@ final class ClaimSource<T> {
         if (!obstacle.isEmpty() && session.isConnected()) {
             onReachable();
         }
-        return new ClaimCall<>(
+        var call = new ClaimCall<>(
                 session, space.guards(), consumer.query, consumer.options.retry(), timeoutMillis, count, ahead);
+        latest = call;
+        return call;
+    }
+
+    /** Implements {@link TestHooks.RunningConsumer#idleMark}. The space answers the count after every earlier request. */
+    @Nullable
+    Object idleMark() {
+        ClaimCall<T> call = latest;
+        if (consumer.ended().isDone()) {
+            return consumer;
+        } else if (consumer.admission.isAside()) {
+            return consumer.openClaims() == 0 ? consumer : null;
+        }
+        boolean isIdle = call != null
+                && call.isWaiting()
+                && space.typed().count(consumer.query).held() == 0
+                && consumer.openClaims() == 0
+                && call == latest
+                && call.isWaiting();
+        return isIdle ? call : null;
     }
 
     private synchronized void onReachable() {

@@ -65,6 +65,17 @@ public final class ConsumeOptions {
         return limited.build();
     }
 
+    Runnable onNewSpace() {
+        return settings.onNewSpace;
+    }
+
+    /** Returns a copy with an action that runs before the first claim in a space that has replaced the consumer's. */
+    ConsumeOptions onNewSpace(Runnable action) {
+        var changed = new Builder(settings);
+        changed.onNewSpace = action;
+        return changed.build();
+    }
+
     /** Builds {@link ConsumeOptions}. Not thread-safe. */
     public static final class Builder {
         private Retry retry = Retry.DEFAULT;
@@ -73,6 +84,7 @@ public final class ConsumeOptions {
         private @Nullable Duration grace;
         private @Nullable Consumer<? super FailedAttempt> onFailure;
         private boolean outlastsOutages = true;
+        private Runnable onNewSpace = () -> {};
 
         private Builder() {}
 
@@ -83,6 +95,7 @@ public final class ConsumeOptions {
             grace = other.grace;
             onFailure = other.onFailure;
             outlastsOutages = other.outlastsOutages;
+            onNewSpace = other.onNewSpace;
         }
 
         /** Sets how often an entry is attempted, and with which delays. The default is {@link Retry#DEFAULT}. */

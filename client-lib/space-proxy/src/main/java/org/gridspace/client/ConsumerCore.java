@@ -97,7 +97,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         List<Thread> all = List.copyOf(threads);
         all.forEach(Thread::start);
         if (hooks != null) {
-            hooks.onConsumer(all, () -> stop(null));
+            hooks.onConsumer(new TestHooks.RunningConsumer(className(), all, () -> stop(null), source::idleMark));
         }
         return this;
     }

@@ -1,11 +1,13 @@
 package org.gridspace.client;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import net.jini.space.JavaSpace;
 import org.gridspace.annotation.PublicApi;
@@ -330,6 +332,34 @@ public interface TypedSpace {
     /** Ends the {@linkplain #pause pause} of a class. Its limit stays. */
     default void resume(Class<?> type) {
         new ClaimOperations(this).throttle(ClaimOperations.nameOf(type), ClaimRequest.Throttle.Kind.RESUME, 0, 0);
+    }
+
+    /**
+     * Declares a schedule, and starts to write one entry for each of its due times. Any number of programs may do so with the same
+     * name; the latest different declaration decides the times. If none of them was running, one entry is written for the latest
+     * missed time. The schedule stays in the space until {@link #unschedule}.
+     *
+     * <pre>{@code
+     * space.schedule("nightly", Schedule.cron("0 2 * * *", zone), due -> new Report(due));
+     * }</pre>
+     *
+     * @param name 1 to {@value Schedule#MAX_NAME_LENGTH} characters
+     * @param entry returns the entry or the {@link Write} for a due time; it may run more than once, and is retried if it throws
+     * @return the consumer that writes the entries; closing it ends only this program's part
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default EntryConsumer schedule(String name, Schedule schedule, Function<? super Instant, ?> entry) {
+        return new NamedSchedule(this, name).start(schedule, entry);
+    }
+
+    /**
+     * Removes a {@linkplain #schedule schedule} for all programs. Waits while one of them is writing its entry.
+     *
+     * @return false if the space has no such schedule
+     * @throws IllegalStateException if this view belongs to a transaction
+     */
+    default boolean unschedule(String name) {
+        return new NamedSchedule(this, name).remove();
     }
 
     /**

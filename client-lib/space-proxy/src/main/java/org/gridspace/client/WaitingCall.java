@@ -96,6 +96,11 @@ abstract class WaitingCall<T> implements ReplySink {
         }
     }
 
+    /** Returns whether the request has been sent, and not yet been answered. */
+    final synchronized boolean isWaiting() {
+        return sequence != 0 && !future.isDone();
+    }
+
     private synchronized boolean isWithdrawn() {
         return withdrawn;
     }

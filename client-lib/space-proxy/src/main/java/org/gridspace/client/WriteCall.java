@@ -67,8 +67,7 @@ final class WriteCall {
         if (session.version() < ClaimRequest.CONDITIONS_SINCE) {
             return CompletableFuture.failedFuture(ClaimOperations.needsConditions());
         }
-        TestHooks hooks = TestHooks.of(session.space().spaceId());
-        long nowMillis = hooks == null ? System.currentTimeMillis() : hooks.currentTimeMillis();
+        long nowMillis = TestHooks.timeOfDayMillis(session.space().spaceId());
         session.typeIds()
                 .withAll(
                         types,

@@ -62,8 +62,8 @@ abstract class ConsumerRig {
         }
 
         @Override
-        public void onConsumer(List<Thread> threads, Runnable stop) {
-            opened.add(stop::run);
+        public void onConsumer(RunningConsumer consumer) {
+            opened.add(consumer.stop()::run);
         }
     };
 

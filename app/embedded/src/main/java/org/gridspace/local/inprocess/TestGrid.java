@@ -1,5 +1,6 @@
 package org.gridspace.local.inprocess;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -8,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.consumer.TestHooks.RunningConsumer;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.grid.ForwardingGrid;
 import org.gridspace.grid.state.TestControl;
@@ -25,8 +27,7 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
     private final InProcessGrid grid;
     private final @Nullable FaultPlan plan;
     private final TestHooks hooks;
-    private final Queue<Runnable> consumerStops = new ConcurrentLinkedQueue<>();
-    private final Queue<Thread> consumerThreads = new ConcurrentLinkedQueue<>();
+    private final Queue<RunningConsumer> consumers = new ConcurrentLinkedQueue<>();
     private final AtomicLong agedMillis = new AtomicLong();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -46,9 +47,8 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
             }
 
             @Override
-            public void onConsumer(List<Thread> threads, Runnable stop) {
-                consumerThreads.addAll(threads);
-                consumerStops.add(stop);
+            public void onConsumer(RunningConsumer consumer) {
+                consumers.add(consumer);
             }
         };
     }
@@ -73,6 +73,30 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
         grid.embeddedSpace().ageEntries(millis);
     }
 
+    /** One consumer can give another work, so all must have been idle from one round to the next. */
+    @Override
+    public void awaitIdle(long millis) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        for (List<@Nullable Object> before = null; ; Thread.sleep(1)) {
+            List<@Nullable Object> marks = new ArrayList<>();
+            List<String> busy = new ArrayList<>();
+            for (RunningConsumer consumer : consumers) {
+                Object mark = consumer.idleMark().get();
+                marks.add(mark);
+                if (mark == null) {
+                    busy.add(consumer.className());
+                }
+            }
+            if (busy.isEmpty() && marks.equals(before)) {
+                return;
+            } else if (!busy.isEmpty() && TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos) > millis) {
+                throw new IllegalStateException("the consumers of " + String.join(", ", busy) + " are not idle after "
+                        + millis + " ms. A handler is still running or keeps making work, or the test holds an entry");
+            }
+            before = marks;
+        }
+    }
+
     @Override
     public List<String> faults() {
         return plan == null ? List.of() : plan.describe();
@@ -90,11 +114,11 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
             return;
         }
         hooks.uninstall();
-        consumerStops.forEach(Runnable::run);
+        consumers.forEach(consumer -> consumer.stop().run());
         boolean wasInterrupted = Thread.interrupted(); // as after a timeout of the test
         try {
             if (!awaitConsumers(FINISH_MILLIS)) {
-                consumerThreads.forEach(Thread::interrupt);
+                consumerThreads().forEach(Thread::interrupt);
             }
             boolean haveEnded = awaitConsumers(INTERRUPTED_MILLIS);
             closeGrid();
@@ -110,6 +134,10 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
         }
     }
 
+    private List<Thread> consumerThreads() {
+        return consumers.stream().flatMap(each -> each.threads().stream()).toList();
+    }
+
     private void closeGrid() {
         grid.close();
         SpaceClients.forget(grid.embeddedSpace().address().spaceId());
@@ -117,9 +145,9 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
 
     private boolean awaitConsumers(long millis) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-        for (Thread thread : consumerThreads) {
+        for (Thread thread : consumerThreads()) {
             TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
         }
-        return consumerThreads.stream().noneMatch(Thread::isAlive);
+        return consumerThreads().stream().noneMatch(Thread::isAlive);
     }
 }

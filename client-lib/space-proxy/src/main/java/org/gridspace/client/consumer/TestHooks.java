@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.gridspace.entry.PackedEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,15 @@ public abstract class TestHooks {
         BEFORE_COMMIT
     }
 
+    /**
+     * A consumer as a test sees it.
+     *
+     * @param stop makes it end without waiting
+     * @param idleMark returns null if it has work, and otherwise an object that stays the same until it gets some
+     */
+    public record RunningConsumer(
+            String className, List<Thread> threads, Runnable stop, Supplier<@Nullable Object> idleMark) {}
+
     private final UUID spaceId;
 
     protected TestHooks(UUID spaceId) {
@@ -29,6 +39,12 @@ public abstract class TestHooks {
     /** Returns the hooks of a space, or null if it belongs to no test. */
     public static @Nullable TestHooks of(UUID spaceId) {
         return BY_SPACE.get(spaceId);
+    }
+
+    /** Returns the time of day for the clients of a space, which is the system's unless the space belongs to a test. */
+    public static long timeOfDayMillis(UUID spaceId) {
+        TestHooks hooks = of(spaceId);
+        return hooks == null ? System.currentTimeMillis() : hooks.currentTimeMillis();
     }
 
     /** Starts to receive calls. */
@@ -54,6 +70,6 @@ public abstract class TestHooks {
     /** Returns whether the caller must return a claimed entry to the space, instead of going on. */
     public abstract boolean losesClaim(Point point, long entryId, PackedEntry content, Object entry);
 
-    /** Receives the threads of a new consumer, and the action that makes it end without waiting. */
-    public abstract void onConsumer(List<Thread> threads, Runnable stop);
+    /** Receives each new consumer. */
+    public abstract void onConsumer(RunningConsumer consumer);
 }

@@ -104,13 +104,7 @@ class ConsumerFailoverIT extends SecuredShop {
         List<Integer> results = new ArrayList<>();
         takeResults(results, 1_000);
         workers.get(0).kill();
-        String leader = replicas()
-                .lines()
-                .filter(line -> line.contains("leads"))
-                .findFirst()
-                .orElseThrow()
-                .split(" ")[0];
-        hosts.get(leader).kill();
+        hosts.get(leader()).kill();
         takeResults(results, 4_000);
         consumers.get(0).kill();
         takeResults(results, healthy.size());

@@ -3,6 +3,7 @@ package org.gridspace.cli.system.consumers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.Counts;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;
+import org.gridspace.client.Schedule;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.TypedTransaction;
 import org.gridspace.discovery.GridNetwork;
@@ -100,6 +102,23 @@ class QueueCommandsIT extends ShopWithCommands {
                 assertThat(seen.poll(2, TimeUnit.MINUTES)).isOne();
                 assertThat(consumer.state()).asString().isEqualTo("RUNNING");
             }
+        }
+    }
+
+    @Test
+    void schedule_whoseSpaceIsReplacedByAnEmptyOne_isDeclaredThere() throws Exception {
+        try (Grid grid = Grid.connect(GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), "shop");
+                EntryConsumer schedule = grid.typedSpace()
+                        .schedule("often", Schedule.every(Duration.ofMillis(100)), due -> new Work(1, ""))) {
+            assertThat(space.read(WORK, LONG)).isPresent();
+            host.close();
+            startSpace();
+
+            assertThat(space.read(WORK, LONG)).isPresent();
+            assertThat(schedule.state()).asString().isEqualTo("RUNNING");
+            assertThat(inShop("count", "org.gridspace.bookkeeping.ScheduledTime", "name=often")
+                            .exitCode())
+                    .isZero();
         }
     }
 }

@@ -93,6 +93,15 @@ abstract class SecuredShop {
         return String.join("\n", asked.out());
     }
 
+    String leader() throws InterruptedException {
+        return replicas()
+                .lines()
+                .filter(line -> line.contains("leads"))
+                .findFirst()
+                .orElseThrow()
+                .split(" ")[0];
+    }
+
     /** Starts the space "shop" on three hosts, and returns them by name once all follow. */
     Map<String, Launched> startReplicas() throws Exception {
         Map<String, Launched> hosts = new HashMap<>();

@@ -1,0 +1,126 @@
+package org.gridspace.local.inprocess;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.gridspace.client.ConsumeOptions;
+import org.gridspace.client.Counts;
+import org.gridspace.client.Query;
+import org.gridspace.client.Retry;
+import org.gridspace.client.Schedule;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.client.Write;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
+import org.gridspace.junit.GridClock;
+import org.gridspace.junit.GridTest;
+
+/**
+ * Runs the recipes of the guides with faults. Those for batches, groups and schedules are in {@link WriteTest},
+ * {@link OneAtATimeTest} and {@link ScheduledEntriesTest}.
+ */
+class RecipesTest {
+    private static final Query<Order> ORDERS = Query.of(Order.class);
+    private static final Query<Done> DONE = Query.of(Done.class);
+
+    record Order(String id) {}
+
+    record Survey(String order) {}
+
+    record Reindex(String product) {}
+
+    record Flush() {}
+
+    record Done(String id) {}
+
+    @GridTest(faultRuns = 5)
+    void order_writtenOnce_getsOneSurveyUnlessItIsReturned(Grid grid, GridClock clock) throws Exception {
+        TypedSpace typed = grid.typedSpace();
+        try (GridExecutor pool = grid.executor("shop")) {
+            pool.consume(
+                    ORDERS, order -> List.of(Write.of(new Survey(order.id())).after(ofDays(3))));
+            pool.consume(Query.of(Survey.class), survey -> List.of(new Done(survey.order())));
+            for (String id : List.of("A-6", "A-7", "A-6", "A-8", "A-7")) {
+                typed.write(Write.of(new Order(id)).once(id, ofDays(7)));
+                clock.awaitIdle();
+            }
+
+            assertThat(typed.remove(Query.of(Survey.class).where("order").is("A-7")))
+                    .isOne();
+            assertThat(typed.count(Query.of(Survey.class))).isEqualTo(new Counts(0, 0, 2, 0));
+            clock.advance(ofDays(3));
+            clock.awaitIdle();
+            assertThat(typed.contents(DONE)).containsExactlyInAnyOrder(new Done("A-6"), new Done("A-8"));
+        }
+    }
+
+    @GridTest(faultRuns = 5)
+    void frequentRequests_areMergedPerProduct(TypedSpace typed, GridClock clock) throws Exception {
+        typed.consume(Query.of(Reindex.class), 2, request -> List.of(new Done(request.product())));
+
+        for (int round = 1; round <= 2; round++) {
+            for (String product : List.of("tea", "tea", "rice", "tea")) {
+                Query<Reindex> same = Query.of(Reindex.class).where("product").is(product);
+                typed.write(Write.of(new Reindex(product)).after(ofDays(1)).unlessWaiting(same));
+            }
+            clock.advance(ofDays(1));
+            clock.awaitIdle();
+            assertThat(typed.takeAll(DONE, 9, ofSeconds(0)))
+                    .containsExactlyInAnyOrder(new Done("tea"), new Done("rice"));
+        }
+    }
+
+    @GridTest(faultRuns = 5)
+    void limit_countsLostClaimsToo_andLosesNoEntry(TypedSpace typed, GridClock clock) throws Exception {
+        typed.limit(Order.class, 3, ofDays(1));
+        typed.consume(ORDERS, 2, order -> List.of(new Done(order.id())));
+        typed.writeAll(IntStream.range(0, 9).mapToObj(i -> new Order("A-" + i)).toList(), TypedSpace.FOREVER);
+        clock.awaitIdle();
+        assertThat(typed.count(DONE).ready()).isLessThanOrEqualTo(3);
+
+        typed.unlimit(Order.class);
+        clock.awaitIdle();
+        assertThat(typed.count(DONE).ready()).isEqualTo(9);
+    }
+
+    @GridTest(faultRuns = 5)
+    void outbox_whoseDeletionsFail_givesEachRowOnceAndInOrder(TypedSpace typed, GridClock clock) throws Exception {
+        List<Order> all =
+                IntStream.range(0, 35).mapToObj(i -> new Order("A-" + i)).toList();
+        Queue<Order> table = new ConcurrentLinkedQueue<>(all);
+        var deletions = new AtomicInteger();
+        Query<Flush> flushes = Query.of(Flush.class);
+        Retry forever = Retry.attempts(Integer.MAX_VALUE).backoff(ofSeconds(1), ofSeconds(30));
+        for (int program = 0; program < 2; program++) {
+            typed.schedule(
+                    "outbox",
+                    Schedule.every(ofSeconds(1)),
+                    due -> Write.of(new Flush()).unless(flushes));
+            typed.consume(flushes, ConsumeOptions.builder().retry(forever).build(), flush -> {
+                List<Order> rows = table.stream().limit(10).toList();
+                typed.writeAll(rows.stream()
+                        .map(row -> Write.of(row).once(row.id(), ofDays(7)))
+                        .toList());
+                if (deletions.incrementAndGet() == 2) {
+                    throw new IllegalStateException("the database is away");
+                }
+                table.removeAll(rows);
+                return rows.size() < 10 ? List.of() : List.of(flush);
+            });
+        }
+
+        for (int i = 0; i < 2; i++) {
+            clock.advance(ofSeconds(60));
+            clock.awaitIdle();
+        }
+
+        assertThat(table).isEmpty();
+        assertThat(typed.contents(ORDERS)).containsExactlyElementsOf(all);
+    }
+}

@@ -1,0 +1,166 @@
+package org.gridspace.client;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.zone.ZoneOffsetTransition;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A cron expression with five fields, as described at {@link Schedule#cron}. Immutable. */
+final class CronExpression {
+    private static final int MAX_LENGTH = 1024;
+
+    /** The longest time between two equal dates on the same day of the week, which is that of February 29. */
+    private static final int CYCLE_YEARS = 40;
+
+    /** Stands for {@code L} among the days of the month. */
+    private static final int LAST_DAY = 0;
+
+    private static final int SUNDAY = 7;
+    private static final Pattern ITEM = Pattern.compile("(?:[*?]|(\\w{1,9})(?:-(\\w{1,9}))?)(?:/(\\d{1,9}))?");
+    private static final Map<String, String> MACROS = Map.of(
+            "@HOURLY", "0 * * * *",
+            "@DAILY", "0 0 * * *",
+            "@WEEKLY", "0 0 * * 0",
+            "@MONTHLY", "0 0 1 * *",
+            "@YEARLY", "0 0 1 1 *");
+
+    private static final Field MINUTE = new Field("minute", 0, 59, "");
+    private static final Field HOUR = new Field("hour", 0, 23, "");
+    private static final Field DAY = new Field("day of the month", 1, 31, "");
+    private static final Field MONTH = new Field("month", 1, 12, "JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC");
+    private static final Field WEEKDAY = new Field("day of the week", 0, SUNDAY, "SUN MON TUE WED THU FRI SAT");
+
+    private final String text;
+    private final int[] minutes;
+    private final int[] hours;
+    private final BitSet days;
+    private final BitSet months;
+    private final BitSet weekdays;
+    private final boolean needsBothDays;
+
+    /** @param names the names of the values from {@code first} on, separated by spaces */
+    private record Field(String title, int first, int last, String names) {}
+
+    /** @throws IllegalArgumentException if the expression is invalid, or matches no date */
+    CronExpression(String expression) {
+        if (expression.length() > MAX_LENGTH) {
+            throw new IllegalArgumentException("a cron expression can have at most " + MAX_LENGTH + " characters");
+        }
+        String plain = expression.strip().replaceAll("\\s+", " ").toUpperCase(Locale.ROOT);
+        text = MACROS.getOrDefault(plain, plain);
+        String[] fields = text.split(" ", -1);
+        if (fields.length != 5) {
+            throw invalid("it needs five fields: minute, hour, day of the month, month and day of the week"
+                    + (fields.length > 5 ? ". There is no field for seconds or years; see Schedule.every" : ""));
+        }
+        minutes = parse(fields[0], MINUTE).stream().toArray();
+        hours = parse(fields[1], HOUR).stream().toArray();
+        days = parse(fields[2], DAY);
+        months = parse(fields[3], MONTH);
+        weekdays = parse(fields[4], WEEKDAY);
+        weekdays.set(SUNDAY, weekdays.get(SUNDAY) || weekdays.get(0));
+        needsBothDays = isAny(fields[2]) || isAny(fields[4]);
+        if (LocalDate.EPOCH.datesUntil(LocalDate.EPOCH.plusYears(CYCLE_YEARS)).noneMatch(this::matches)) {
+            throw invalid("none of its months has such a day");
+        }
+    }
+
+    private static boolean isAny(String field) {
+        return field.startsWith("*") || field.startsWith("?");
+    }
+
+    private BitSet parse(String list, Field field) {
+        var values = new BitSet();
+        for (String item : list.split(",", -1)) {
+            if (field.equals(DAY) && item.equals("L")) {
+                values.set(LAST_DAY);
+            } else {
+                addRange(item, field, values);
+            }
+        }
+        return values;
+    }
+
+    private void addRange(String item, Field field, BitSet values) {
+        Matcher parts = ITEM.matcher(item);
+        if (!parts.matches()) {
+            throw invalid("the " + field.title() + " '" + item + "' has none of the forms *, 5, 1-5 and */5");
+        }
+        String from = parts.group(1);
+        String to = parts.group(2);
+        String stride = parts.group(3);
+        int first = from == null ? field.first() : value(from, field);
+        int last = to != null ? value(to, field) : from == null || stride != null ? field.last() : first;
+        int step = stride == null ? 1 : Integer.parseInt(stride);
+        if (field.equals(WEEKDAY) && last == 0 && first > 0) {
+            last = SUNDAY;
+        }
+        if (first > last) {
+            throw invalid("the range " + item + " ends before it starts; write two ranges with a comma");
+        } else if (step == 0 || step > field.last() - field.first() + 1) {
+            throw invalid("the step of " + item + " does not fit into the " + field.title() + "; see Schedule.every");
+        }
+        for (int value = first; value <= last; value += step) {
+            values.set(value);
+        }
+    }
+
+    private int value(String word, Field field) {
+        int index = List.of(field.names().split(" ", -1)).indexOf(word);
+        int value = index >= 0 ? field.first() + index : word.matches("\\d+") ? Integer.parseInt(word) : -1;
+        if (value < field.first() || value > field.last()) {
+            throw invalid("the " + field.title() + " must be from " + field.first() + " to " + field.last()
+                    + (field.names().isEmpty() ? "" : " or one of " + field.names()) + ", but is " + word);
+        }
+        return value;
+    }
+
+    private IllegalArgumentException invalid(String cause) {
+        return new IllegalArgumentException("the cron expression '" + text + "' is invalid: " + cause);
+    }
+
+    private boolean matches(LocalDate date) {
+        boolean isDay =
+                days.get(date.getDayOfMonth()) || (days.get(LAST_DAY) && date.getDayOfMonth() == date.lengthOfMonth());
+        boolean isWeekday = weekdays.get(date.getDayOfWeek().getValue());
+        return months.get(date.getMonthValue()) && (needsBothDays ? isDay && isWeekday : isDay || isWeekday);
+    }
+
+    /** Returns the first matching time after the given one. */
+    Instant next(Instant after, ZoneId zone) {
+        for (LocalDate date = LocalDate.ofInstant(after, zone); ; date = date.plusDays(1)) {
+            if (!matches(date)) {
+                continue;
+            }
+            for (int hour : hours) {
+                for (int minute : minutes) {
+                    Instant time = resolve(date.atTime(hour, minute), zone);
+                    if (time.isAfter(after)) {
+                        return time;
+                    }
+                }
+            }
+        }
+    }
+
+    /** A skipped time becomes the moment of the change, and a repeated time its first occurrence. */
+    private static Instant resolve(LocalDateTime time, ZoneId zone) {
+        ZoneOffsetTransition change = zone.getRules().getTransition(time);
+        return change != null && change.isGap()
+                ? change.getInstant()
+                : time.atZone(zone).toInstant();
+    }
+
+    /** Returns the five fields in upper case, separated by single spaces. */
+    @Override
+    public String toString() {
+        return text;
+    }
+}

@@ -1,0 +1,112 @@
+package org.gridspace.client;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.gridspace.bookkeeping.ScheduledTime;
+import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.common.StackTraces;
+import org.gridspace.failure.GridUnavailable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Declares, runs and removes the schedule with one name. It is a single delayed entry, which its consumer replaces by the program's
+ * entry and the next delayed one. Immutable.
+ */
+final class NamedSchedule {
+    private static final Retry WITHOUT_END =
+            Retry.attempts(Integer.MAX_VALUE).backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+    private static final long HELD_PAUSE_MILLIS = 50;
+
+    /** The schedule whose function this thread is running. */
+    private static final ThreadLocal<@Nullable String> RUNNING = new ThreadLocal<>();
+
+    private final TypedSpace space;
+    private final String name;
+    private final Query<ScheduledTime> entry;
+
+    NamedSchedule(TypedSpace space, String name) {
+        if (Objects.requireNonNull(name, "the name of a schedule must not be null")
+                        .isEmpty()
+                || name.length() > Schedule.MAX_NAME_LENGTH) {
+            throw new IllegalArgumentException("the name of a schedule must have 1 to " + Schedule.MAX_NAME_LENGTH
+                    + " characters, but has " + name.length());
+        } else if (name.equals(RUNNING.get())) { // it would wait for itself
+            throw new IllegalStateException("the function of the schedule " + name
+                    + " cannot change that schedule; do so in the handler of the entry that it returns");
+        }
+        this.space = space;
+        this.name = name;
+        this.entry = Query.of(ScheduledTime.class).where("name").is(name);
+    }
+
+    EntryConsumer start(Schedule schedule, Function<? super Instant, ?> function) {
+        Objects.requireNonNull(function, "the function of a schedule must not be null");
+        String text = schedule.toString();
+        while (!writeUnlessDeclared(schedule) && !exists(entry.where("schedule").is(text))) {
+            removeOrPause(entry.where("schedule").isNot(text));
+        }
+        ConsumeOptions options = ConsumeOptions.builder().retry(WITHOUT_END).build();
+        return space.consume(entry, options.onNewSpace(() -> writeUnlessDeclared(schedule)), due -> run(due, function));
+    }
+
+    boolean remove() {
+        while (exists(entry)) {
+            if (removeOrPause(entry)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean writeUnlessDeclared(Schedule schedule) {
+        return space.write(next(schedule, nowMillis()).unless(entry));
+    }
+
+    private boolean exists(Query<ScheduledTime> query) {
+        return space.count(query).total() > 0;
+    }
+
+    /** Removes the entry and returns true, or pauses because a consumer has it. */
+    private boolean removeOrPause(Query<ScheduledTime> query) {
+        if (space.remove(query) + space.removeDead(query) > 0) {
+            return true;
+        }
+        try {
+            Thread.sleep(HELD_PAUSE_MILLIS);
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new GridUnavailable("interrupted while a program was running the schedule " + name, e);
+        }
+    }
+
+    /** Follows the stored schedule, because another program may have declared it later than this one. */
+    private List<Object> run(ScheduledTime stored, Function<? super Instant, ?> function) {
+        Schedule schedule = Schedule.parse(Objects.requireNonNull(stored.schedule));
+        long dueMillis = schedule.latestMillis(Objects.requireNonNull(stored.dueMillis), nowMillis());
+        RUNNING.set(name);
+        try {
+            Object result = function.apply(Instant.ofEpochMilli(dueMillis));
+            return List.of(
+                    Objects.requireNonNull(result, "the function of a schedule must return an entry"),
+                    next(schedule, dueMillis));
+        } catch (RuntimeException e) {
+            boolean isRejected = StackTraces.causes(e).stream().anyMatch(Reject.class::isInstance);
+            throw isRejected ? new IllegalStateException("a schedule cannot be rejected: " + e.getMessage()) : e;
+        } finally {
+            RUNNING.remove();
+        }
+    }
+
+    private Write next(Schedule schedule, long afterMillis) {
+        long dueMillis = schedule.nextMillis(afterMillis);
+        return Write.of(new ScheduledTime(name, schedule.toString(), dueMillis)).at(Instant.ofEpochMilli(dueMillis));
+    }
+
+    private long nowMillis() {
+        return TestHooks.timeOfDayMillis(space.standard().address().spaceId());
+    }
+}
