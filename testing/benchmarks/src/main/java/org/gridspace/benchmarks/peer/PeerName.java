@@ -14,6 +14,8 @@ public enum PeerName {
     TRANSACTIONS("transactions"),
     /** Gridspace without the entries whose cost is measured. */
     EMPTY_SPACE("empty space"),
+    /** Gridspace without the condition or the groups whose cost is measured. */
+    PLAIN("plain"),
     /** Outrigger and Mahalo, started by River's service starter under a security manager. */
     OUTRIGGER("outrigger"),
     /** Outrigger and Mahalo, started directly and without a security manager. */

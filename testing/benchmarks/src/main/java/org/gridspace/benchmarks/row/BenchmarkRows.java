@@ -37,6 +37,7 @@ public final class BenchmarkRows {
                 new TwoFieldLookupRow(),
                 new FullSpaceWriteRow(),
                 new DelayedEntriesRow(),
+                new ConditionsRow(),
                 new SandboxRow(),
                 new ReplicatedRow(),
                 new DurableLatencyRow(),

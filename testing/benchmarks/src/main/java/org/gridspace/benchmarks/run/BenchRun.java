@@ -39,6 +39,7 @@ public final class BenchRun {
             PeerName.NO_HISTORY,
             PeerName.TRANSACTIONS,
             PeerName.EMPTY_SPACE,
+            PeerName.PLAIN,
             PeerName.LOCAL,
             PeerName.WATCHED);
 

@@ -113,6 +113,14 @@ class BenchRunIT {
     }
 
     @Test
+    void run_conditions_comparesEachWithItsPlainForm() throws Exception {
+        String table = run("conditions", Set.of(), 1);
+        for (String work : List.of("once among 100", "unless among 100", "10 groups", "groups beside 100 blocked")) {
+            assertThat(table).containsPattern(work + ", entries/s .*\\R  speed-up of gridspace +[0-9.]+ ×");
+        }
+    }
+
+    @Test
     void run_delayed_comparesEachCallWithAnEmptySpace() throws Exception {
         String table = run("delayed", Set.of(), 1);
         for (String call : List.of("take", "takeIfExists", "claim")) {
