@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class NamedSchedule {
     private static final Retry WITHOUT_END =
             Retry.attempts(Integer.MAX_VALUE).backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
-    private static final long HELD_PAUSE_MILLIS = 50;
+
+    /** Short, because {@code readIfExists} also waits for an entry that has failed meanwhile, and could be removed. */
+    private static final Duration HELD_WAIT = Duration.ofMillis(500);
 
     /** The schedule whose function this thread is running. */
     private static final ThreadLocal<@Nullable String> RUNNING = new ThreadLocal<>();
@@ -46,7 +48,7 @@ final class NamedSchedule {
         Objects.requireNonNull(function, "the function of a schedule must not be null");
         String text = schedule.toString();
         while (!writeUnlessDeclared(schedule) && !exists(entry.where("schedule").is(text))) {
-            removeOrPause(entry.where("schedule").isNot(text));
+            removeOrWait(entry.where("schedule").isNot(text));
         }
         ConsumeOptions options = ConsumeOptions.builder().retry(WITHOUT_END).build();
         return space.consume(entry, options.onNewSpace(() -> writeUnlessDeclared(schedule)), due -> run(due, function));
@@ -54,7 +56,7 @@ final class NamedSchedule {
 
     boolean remove() {
         while (exists(entry)) {
-            if (removeOrPause(entry)) {
+            if (removeOrWait(entry)) {
                 return true;
             }
         }
@@ -69,13 +71,13 @@ final class NamedSchedule {
         return space.count(query).total() > 0;
     }
 
-    /** Removes the entry and returns true, or pauses because a consumer has it. */
-    private boolean removeOrPause(Query<ScheduledTime> query) {
+    /** Removes the entry and returns true, or waits a little while a consumer has it. */
+    private boolean removeOrWait(Query<ScheduledTime> query) {
         if (space.remove(query) + space.removeDead(query) > 0) {
             return true;
         }
         try {
-            Thread.sleep(HELD_PAUSE_MILLIS);
+            space.readIfExists(query, HELD_WAIT);
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

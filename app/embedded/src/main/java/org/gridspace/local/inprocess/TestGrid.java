@@ -75,6 +75,7 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
 
     /** One consumer can give another work, so all must have been idle from one round to the next. */
     @Override
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // polls, because no single event makes all consumers idle
     public void awaitIdle(long millis) throws InterruptedException {
         long startNanos = System.nanoTime();
         for (List<@Nullable Object> before = null; ; Thread.sleep(1)) {

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -109,7 +110,8 @@ class ScheduledEntriesTest {
         var removed = new CompletableFuture<Boolean>();
         var remover = new Thread(() -> removed.complete(space.unschedule("daily")));
         remover.start();
-        await().atMost(LONG).until(() -> remover.getState() == Thread.State.TIMED_WAITING);
+        await().atMost(LONG)
+                .until(() -> Arrays.toString(remover.getStackTrace()).contains("readIfExists"));
         proceed.complete(null);
 
         assertThat(removed).succeedsWithin(LONG).isEqualTo(true);
