@@ -34,7 +34,8 @@ import picocli.CommandLine.Option;
                     + " deposed leaders that still believe they lead, commands with unknown outcomes, killed"
                     + " replicas and clock jumps. The command then checks what the clients observed: every"
                     + " entry is taken once and none is lost, no lock has two owners, claimed entries keep their"
-                    + " attempts and due times and end with one result or as dead entries, the operations are"
+                    + " attempts and due times and end with one result or as dead entries, conditions, groups and limits hold,"
+                    + " the operations are"
                     + " linearizable, and programs see shared objects as threads would, in a"
                     + " consistent state that includes all changes made in a monitor before they"
                     + " entered it. The same seed always produces the same history.",

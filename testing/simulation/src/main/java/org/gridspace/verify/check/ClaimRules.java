@@ -119,7 +119,7 @@ final class ClaimRules {
         }
         for (Operation commit : commits) {
             entry.states.stream()
-                    .filter(state -> precedes(commit, state.operation))
+                    .filter(state -> commit.precedes(state.operation))
                     .findFirst()
                     .ifPresent(state -> add(entry, "was found after its commit", commit, state.operation));
         }
@@ -145,7 +145,7 @@ final class ClaimRules {
         long unknown = unknownClaims.stream()
                 .filter(claim -> mayHaveExpired(entry, claim, finder))
                 .count();
-        if (entry.requests(Kind.WRITE).allMatch(write -> precedes(finder, write))) {
+        if (entry.requests(Kind.WRITE).allMatch(write -> finder.precedes(write))) {
             add(entry, "was found although it had not been written", finder);
         } else if (state.failures >= (state.isDead() ? ATTEMPTS + 1 : ATTEMPTS)) {
             add(entry, "had more than its " + ATTEMPTS + " attempts", finder);
@@ -167,9 +167,9 @@ final class ClaimRules {
         // A claim that waits can start before the operation that makes its entry available.
         boolean isLaterClaim = step(other).kind() == Kind.CLAIM && second.failures >= first.failures;
         long delay = step(one).delayMillis();
-        if (first.isDead() && step(other).kind() == Kind.CLAIM && (isLaterClaim || precedes(one, other))) {
+        if (first.isDead() && step(other).kind() == Kind.CLAIM && (isLaterClaim || one.precedes(other))) {
             add(entry, "was dead, and was claimed without being revived", one, other);
-        } else if (precedes(one, other) && second.failures < first.failures) {
+        } else if (one.precedes(other) && second.failures < first.failures) {
             add(entry, "went back from " + first.failures + " to " + second.failures + " failed attempts", one, other);
         } else if (isLaterClaim
                 && delay > 0
@@ -186,7 +186,7 @@ final class ClaimRules {
 
     private void checkListed(Entry entry, Operation death) {
         listings.stream()
-                .filter(listing -> precedes(death, listing) && !mayBeRevived(entry, death, listing))
+                .filter(listing -> death.precedes(listing) && !mayBeRevived(entry, death, listing))
                 .filter(listing -> !isListed(entry, listing))
                 .findFirst()
                 .ifPresent(listing -> add(entry, "was dead, and vanished without being revived", death, listing));
@@ -244,23 +244,19 @@ final class ClaimRules {
     /** Returns whether a cause can have happened before the finder, and after the latest revival that preceded it. */
     private static boolean mayCount(Entry entry, Operation cause, Operation finder) {
         return !cause.equals(finder)
-                && !precedes(finder, cause)
-                && entry.requests(Kind.REVIVE).noneMatch(revive -> precedes(cause, revive) && precedes(revive, finder));
+                && !finder.precedes(cause)
+                && entry.requests(Kind.REVIVE).noneMatch(revive -> cause.precedes(revive) && revive.precedes(finder));
     }
 
     /** Returns whether the entry can have been revived between two operations, in either order. */
     private static boolean mayBeRevived(Entry entry, Operation one, Operation other) {
         return entry.requests(Kind.REVIVE)
-                .anyMatch(revive -> !(precedes(revive, one) && precedes(revive, other))
-                        && !(precedes(one, revive) && precedes(other, revive)));
+                .anyMatch(revive -> !(revive.precedes(one) && revive.precedes(other))
+                        && !(one.precedes(revive) && other.precedes(revive)));
     }
 
     private static boolean isListed(Entry entry, Operation listing) {
         return entry.states.stream().anyMatch(state -> state.operation.number() == listing.number());
-    }
-
-    private static boolean precedes(Operation one, Operation other) {
-        return one.responded().order() < other.invoked().order();
     }
 
     private static ClaimStep step(Operation operation) {

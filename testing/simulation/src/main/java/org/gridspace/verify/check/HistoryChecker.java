@@ -42,6 +42,7 @@ public final class HistoryChecker {
         violations.addAll(new ScopedSessionRules(history).violations());
         violations.addAll(new GarbageCollectionRules(history).violations());
         violations.addAll(new ClaimRules(history).violations());
+        violations.addAll(new QueueRules(history).violations());
         var heap = new SharedHeapHistory(history);
         if (!heap.steps.isEmpty()) {
             violations.addAll(new SharedHeapRules(history, heap).violations());

@@ -30,6 +30,8 @@ public record Violation(Kind kind, String explanation, List<Integer> operations)
         GARBAGE("garbage"),
         /** A claimed entry keeps its attempts and its due time, and ends with exactly one result or as a dead entry. */
         CLAIMS("claims"),
+        /** Conditions of writes hold, a group's entries are claimed in order, and claims respect limits and pauses. */
+        QUEUES("queues"),
         /** The product does not throw unexpected exceptions or stop serving clients. */
         FAILURE("failure");
 

@@ -2,7 +2,6 @@ package org.gridspace.verify.claim;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import org.gridspace.client.Claim;
@@ -29,7 +28,7 @@ public final class ClaimWorkload {
             Retry.attempts(ClaimStep.ATTEMPTS).backoff(Duration.ofMillis(50), Duration.ofMillis(MAX_DELAY_MILLIS));
 
     private final TypedSpace space;
-    private final Client client;
+    private final WorkloadClient client;
     private final int key;
     private final RandomGenerator random;
     private final Query<Work> work;
@@ -40,20 +39,8 @@ public final class ClaimWorkload {
     /** The entry that replaces the {@link Work} with the same number. */
     public record Result(int key, long id) {}
 
-    /** The simulated or real process in which the workload runs. */
-    public interface Client {
-        /** Makes a call, records it in the history and returns its result, also if the call throws. */
-        OperationResult execute(ClaimStep step, Callable<OperationResult> call);
-
-        /** Returns a positive number that is unique in the history. */
-        long newNumber();
-
-        /** Works on a claimed entry for a moment. Returns false to leave the claim open until the session ends. */
-        boolean handle();
-    }
-
     /** @param key separates the entries of this history from others in the same space */
-    public ClaimWorkload(TypedSpace space, Client client, int key, RandomGenerator random) {
+    public ClaimWorkload(TypedSpace space, WorkloadClient client, int key, RandomGenerator random) {
         this.space = space;
         this.client = client;
         this.key = key;
@@ -96,7 +83,7 @@ public final class ClaimWorkload {
         }));
     }
 
-    private static OperationResult required(OperationResult result) {
+    static OperationResult required(OperationResult result) {
         if (!result.isSuccess()) {
             throw new IllegalStateException(
                     "a request for claimed entries failed after all faults had ended: " + result);

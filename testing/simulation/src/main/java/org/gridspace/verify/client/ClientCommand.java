@@ -10,9 +10,9 @@ public sealed interface ClientCommand extends Serializable {
      *
      * @param keys the keys to use
      * @param seed the random seed of the workload
-     * @param claims whether the workload includes claims, which the library lacks up to feature level 5
+     * @param level the feature level of the client's library, which decides whether the workload includes claims
      */
-    record Work(EntryKeyRange keys, long seed, boolean claims) implements ClientCommand {}
+    record Work(EntryKeyRange keys, long seed, int level) implements ClientCommand {}
 
     /** Executes one action concurrently with the workload. */
     record Ask(RecordedRequest action) implements ClientCommand {}
@@ -23,6 +23,6 @@ public sealed interface ClientCommand extends Serializable {
     /** Takes all remaining entries with these keys and reports {@link ClientEvent.Idle}. */
     record Sweep(EntryKeyRange keys) implements ClientCommand {}
 
-    /** Finishes the claim workload of the latest {@link Work}, and reports {@link ClientEvent.Idle}. */
+    /** Finishes the claims of the latest {@link Work}, and reports {@link ClientEvent.Idle}. */
     record FinishClaims() implements ClientCommand {}
 }

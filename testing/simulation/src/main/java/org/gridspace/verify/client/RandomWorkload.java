@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.verify.claim.ClaimWorkload;
+import org.gridspace.verify.claim.QueueWorkload;
 import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedEntry;
 import org.gridspace.verify.history.RecordedRequest;
@@ -25,22 +27,27 @@ final class RandomWorkload implements Runnable {
     private final EntryKeyRange keys;
     private final Random random;
     private final @Nullable ClaimWorkload claims;
+    private final @Nullable QueueWorkload queues;
     private volatile boolean halted;
 
     RandomWorkload(RecordingCaller caller, ClientCommand.Work work) {
         this.caller = caller;
         this.keys = work.keys();
         this.random = new Random(work.seed());
-        this.claims = work.claims() ? caller.claims(keys, random) : null;
+        this.claims = work.level() >= FeatureLevel.CONSUMERS ? caller.claims(keys, random) : null;
+        this.queues = work.level() >= FeatureLevel.CONDITIONS ? caller.queues(keys, random) : null;
     }
 
     void halt() {
         halted = true;
     }
 
-    /** Finishes the claim workload, after all clients have halted. */
+    /** Finishes the workloads with claims, after all clients have halted. */
     void finishClaims() {
         Objects.requireNonNull(claims).finish();
+        if (queues != null) {
+            queues.finish();
+        }
     }
 
     @Override
@@ -49,6 +56,8 @@ final class RandomWorkload implements Runnable {
             int pair = keys.anyPair(random);
             if (claims != null && random.nextInt(100) < 30) {
                 claims.step(MAX_WAIT_MILLIS);
+            } else if (queues != null && random.nextInt(100) < 30) {
+                queues.step(MAX_WAIT_MILLIS);
             } else if (random.nextInt(100) < 25) {
                 transaction(pair);
             } else {

@@ -7,11 +7,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.gridspace.verify.claim.ClaimWorkload;
+import org.gridspace.verify.claim.QueueWorkload;
+import org.gridspace.verify.claim.WorkloadClient;
 import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedRequest;
 
 /** Executes actions on the space and reports each invocation and result with a timestamp. Thread-safe. */
-final class RecordingCaller implements ClaimWorkload.Client {
+final class RecordingCaller implements WorkloadClient {
     private static final long HANDLER_NANOS = 2_000_000;
 
     private final ActionExecutor calls;
@@ -33,6 +35,11 @@ final class RecordingCaller implements ClaimWorkload.Client {
         return new ClaimWorkload(calls.typed(), this, keys.first(), random);
     }
 
+    /** Like {@link #claims}, for conditions, groups and limits. */
+    QueueWorkload queues(EntryKeyRange keys, Random random) {
+        return new QueueWorkload(calls.typed(), this, keys.first(), random);
+    }
+
     @Override
     public boolean handle() {
         LockSupport.parkNanos(HANDLER_NANOS);
@@ -49,7 +56,7 @@ final class RecordingCaller implements ClaimWorkload.Client {
     }
 
     @Override
-    public OperationResult execute(RecordedRequest.ClaimStep step, Callable<OperationResult> call) {
+    public OperationResult execute(RecordedRequest step, Callable<OperationResult> call) {
         return recorded(step, () -> calls.perform(call));
     }
 

@@ -24,6 +24,11 @@ public record Operation(
         return !(result instanceof OperationResult.Unknown);
     }
 
+    /** Returns whether this operation had responded before the other one was invoked. */
+    public boolean precedes(Operation other) {
+        return responded.order() < other.invoked.order();
+    }
+
     @Override
     public String toString() {
         return "op " + number + " of client " + client + " at " + invoked.millis() + " ms: " + action + " → " + result;

@@ -306,6 +306,58 @@ public sealed interface RecordedRequest extends Serializable {
         }
     }
 
+    /**
+     * A request that concerns conditions, groups or limits. No other kind of request uses its entries. Components that a kind
+     * does not use are 0.
+     *
+     * @param entry the entry's number
+     * @param group the entry's group
+     * @param key the key of {@link Kind#ONCE}
+     */
+    record QueueStep(Kind kind, long entry, int group, int key) implements RecordedRequest {
+        /** The number of claims that the limit allows per period. */
+        public static final int CLAIMS = 2;
+
+        /** The period of the limit. */
+        public static final int PERIOD_MILLIS = 400;
+
+        /** The kind of request. A skipped write has the result {@link OperationResult.Nothing}. */
+        public enum Kind {
+            /** Writes an entry. */
+            WRITE,
+            /** Writes an entry unless its key has been written. */
+            ONCE,
+            /** Writes an entry unless its group has one. */
+            UNLESS,
+            /** Claims the oldest entry of any free group. */
+            CLAIM,
+            /** Like {@link #CLAIM}, but waits for retries, and nothing is dead, paused or limited. */
+            FINAL_CLAIM,
+            /** Removes the claimed entry. */
+            COMMIT,
+            /** Releases, retries or rejects the claimed entry. */
+            RETURN,
+            /** Revives all dead entries. */
+            REVIVE,
+            LIMIT,
+            UNLIMIT,
+            PAUSE,
+            RESUME
+        }
+
+        /** Returns whether the request claims an entry. */
+        public boolean isClaim() {
+            return kind == Kind.CLAIM || kind == Kind.FINAL_CLAIM;
+        }
+
+        @Override
+        public String toString() {
+            return "queue " + kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                    + (entry == 0 ? "" : " #" + entry + " g" + group)
+                    + (key == 0 ? "" : ", key " + key);
+        }
+    }
+
     private static String formatKeys(List<Integer> keys) {
         return keys.stream().map(key -> "k" + key).collect(Collectors.joining(",", "(", ")"));
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.util.List;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.verify.client.ClientCommand;
 import org.gridspace.verify.client.ClientEvent;
 import org.gridspace.verify.client.ClientProgram;
@@ -17,7 +16,7 @@ final class ClientProcessHandle {
     private static final long NUMBERS_PER_CLIENT = 1_000_000_000L;
 
     private final int number;
-    private final boolean hasClaims;
+    private final int level;
     private final ManagedProcess program;
     private final ObjectOutputStream commands;
 
@@ -25,7 +24,7 @@ final class ClientProcessHandle {
             throws IOException {
         this.number = number;
         ProductRelease release = number % 2 == 0 ? context.release() : context.initialRelease();
-        hasClaims = release.level() >= FeatureLevel.CONSUMERS;
+        level = release.level();
         List<String> arguments = List.of(
                 ClientProgram.class.getName(),
                 tracker,
@@ -56,9 +55,9 @@ final class ClientProcessHandle {
         return number;
     }
 
-    /** Returns whether the client's release has claims. */
-    boolean hasClaims() {
-        return hasClaims;
+    /** Returns the feature level of the client's release. */
+    int level() {
+        return level;
     }
 
     ManagedProcess program() {

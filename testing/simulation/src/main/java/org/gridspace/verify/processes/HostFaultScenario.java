@@ -2,9 +2,12 @@ package org.gridspace.verify.processes;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.verify.client.ClientCommand;
 import org.gridspace.verify.client.EntryKeyRange;
 import org.gridspace.verify.history.RecordedEntry;
@@ -77,7 +80,7 @@ final class HostFaultScenario implements FaultScenario {
     private void work(List<ClientProcessHandle> some) throws IOException, InterruptedException {
         for (ClientProcessHandle client : some) {
             var keys = new EntryKeyRange(number * KEYS_PER_ROUND, PAIRS);
-            client.order(new ClientCommand.Work(keys, random.nextLong(), client.hasClaims()));
+            client.order(new ClientCommand.Work(keys, random.nextLong(), client.level()));
         }
         letWorkloadRun();
     }
@@ -146,13 +149,11 @@ final class HostFaultScenario implements FaultScenario {
     }
 
     private void finishClaims(List<ClientProcessHandle> all) throws IOException, InterruptedException {
-        for (ClientProcessHandle client : all) {
-            if (client.hasClaims()) {
-                int idle = timeline.idle();
-                client.order(new ClientCommand.FinishClaims());
-                timeline.require("the remaining entries have not been claimed", () -> timeline.idle() > idle);
-                return;
-            }
+        ClientProcessHandle newest = Collections.max(all, Comparator.comparingInt(ClientProcessHandle::level));
+        if (newest.level() >= FeatureLevel.CONSUMERS) {
+            int idle = timeline.idle();
+            newest.order(new ClientCommand.FinishClaims());
+            timeline.require("the remaining entries have not been claimed", () -> timeline.idle() > idle);
         }
     }
 

@@ -44,6 +44,7 @@ public record RoundReport(
                 .filter(operation -> !operation.responded().equals(HistoryTime.NEVER))
                 .filter(operation -> !(operation.action() instanceof RecordedRequest.ClaimStep step
                         && step.kind() == RecordedRequest.ClaimStep.Kind.CLAIM))
+                .filter(operation -> !(operation.action() instanceof RecordedRequest.QueueStep step && step.isClaim()))
                 .mapToLong(operation -> operation.responded().millis()
                         - operation.invoked().millis()
                         - (operation.action() instanceof RecordedRequest.Match match ? match.timeoutMillis() : 0))

@@ -27,7 +27,7 @@ final class ClientWorkloadLoop implements Runnable {
         think();
         while (context.counters().takeStep()) {
             if (profile.wantsToClaim()) {
-                SimulatedConsumer.workload(client, context).step(MAX_CLAIM_WAIT_MILLIS);
+                claim();
             } else if (profile.wantsToListen()) {
                 new EventWorkload(this, client, context).run();
             } else if (client.hasHeaps() && profile.wantsToShare()) {
@@ -49,6 +49,14 @@ final class ClientWorkloadLoop implements Runnable {
             machine.sleep(1000 * context.unsettledMillis());
         }
         client.threadFinished();
+    }
+
+    private void claim() {
+        if (context.kernel().percent(50)) {
+            SimulatedConsumer.workload(client, context).step(MAX_CLAIM_WAIT_MILLIS);
+        } else {
+            SimulatedConsumer.queues(client, context).step(MAX_CLAIM_WAIT_MILLIS);
+        }
     }
 
     void think() {

@@ -150,9 +150,9 @@ final class SimulatedClient {
         return client != null && client.version() >= 3;
     }
 
-    /** Returns whether the space supports claims. Requires feature level 6. */
+    /** Returns whether the space supports claims, also with groups and limits. Requires feature level 7. */
     boolean hasClaims() {
-        return client != null && client.version() >= 6;
+        return client != null && client.version() >= 7;
     }
 
     /** Returns the number of the client's latest session. */

@@ -270,6 +270,7 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
             }
             if (profile.claims() && sweeper.hasClaims()) {
                 SimulatedConsumer.workload(sweeper, this).finish();
+                SimulatedConsumer.queues(sweeper, this).finish();
             }
             over = true;
         });

@@ -118,6 +118,20 @@ class MutantsTest {
                 seed -> Simulation.usesClaims(seed) ? violation(seed, hooks, Violation.Kind.CLAIMS) : Optional.empty());
     }
 
+    static Stream<String> queueMutants() {
+        return ClaimMutants.ofQueues().keySet().stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("queueMutants")
+    void queueMutant_isFoundByTheRulesOfQueues(String mutant, TestReporter reporter) {
+        DefectInjectionHooks hooks = ClaimMutants.ofQueues().get(mutant);
+        requireFound(
+                mutant,
+                reporter,
+                seed -> Simulation.usesClaims(seed) ? violation(seed, hooks, Violation.Kind.QUEUES) : Optional.empty());
+    }
+
     private static Optional<String> violation(long seed, DefectInjectionHooks hooks, Violation.Kind kind) {
         Simulation.Outcome outcome = Simulation.run(seed, SimulationSettings.DEFAULT, hooks);
         return new HistoryChecker(50_000)

@@ -1,0 +1,137 @@
+package org.gridspace.verify.claim;
+
+import static org.gridspace.verify.claim.ClaimWorkload.required;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.random.RandomGenerator;
+import org.gridspace.client.Claim;
+import org.gridspace.client.Query;
+import org.gridspace.client.Retry;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.client.Write;
+import org.gridspace.verify.history.OperationResult;
+import org.gridspace.verify.history.RecordedRequest.QueueStep;
+import org.gridspace.verify.history.RecordedRequest.QueueStep.Kind;
+
+/**
+ * Writes entries with conditions, claims them one at a time per group, and limits and pauses their class, all at random. A
+ * space below feature level 7 refuses everything but the plain writes. Confined to one thread.
+ */
+public final class QueueWorkload {
+    private static final int GROUPS = 4;
+    private static final int KEYS = 12;
+
+    /** Outlasts every history. */
+    private static final Duration WINDOW = Duration.ofDays(1);
+
+    private static final int MAX_BACKOFF_MILLIS = 100;
+    private static final Retry RETRY =
+            Retry.attempts(Integer.MAX_VALUE).backoff(Duration.ofMillis(20), Duration.ofMillis(MAX_BACKOFF_MILLIS));
+
+    private final TypedSpace space;
+    private final WorkloadClient client;
+    private final int key;
+    private final RandomGenerator random;
+    private final Query<Order> orders;
+
+    /** An entry of a group. */
+    public record Order(int key, int group, long id) {}
+
+    /** @param key separates the entries of this history from others in the same space */
+    public QueueWorkload(TypedSpace space, WorkloadClient client, int key, RandomGenerator random) {
+        this.space = space;
+        this.client = client;
+        this.key = key;
+        this.random = random;
+        this.orders = Query.of(Order.class).where("key").is(key);
+    }
+
+    /** Performs one random activity, in which a claim waits for less than the given time. */
+    public void step(int maxWaitMillis) {
+        int dice = random.nextInt(100);
+        if (dice < 40) {
+            write(dice < 12 ? Kind.WRITE : dice < 26 ? Kind.ONCE : Kind.UNLESS);
+        } else if (dice < 86) {
+            claim(Kind.CLAIM, random.nextBoolean() ? 0 : random.nextInt(maxWaitMillis));
+        } else if (dice < 90) {
+            control(Kind.PAUSE);
+            claim(Kind.CLAIM, 0);
+            control(Kind.RESUME);
+        } else {
+            control(dice < 93 ? Kind.LIMIT : dice < 96 ? Kind.RESUME : Kind.REVIVE);
+        }
+    }
+
+    /** Removes all obstacles and commits the remaining entries. All faults and all other steps must have ended. */
+    public void finish() {
+        List.of(Kind.UNLIMIT, Kind.RESUME, Kind.REVIVE).forEach(kind -> required(control(kind)));
+        OperationResult claimed;
+        do {
+            claimed = required(claim(Kind.FINAL_CLAIM, 5 * MAX_BACKOFF_MILLIS));
+        } while (claimed instanceof OperationResult.Found);
+    }
+
+    private void write(Kind kind) {
+        var order = new Order(key, random.nextInt(GROUPS), client.newNumber());
+        int once = kind == Kind.ONCE ? 1 + random.nextInt(KEYS) : 0;
+        client.execute(new QueueStep(kind, order.id(), order.group(), once), () -> {
+            if (kind == Kind.WRITE) {
+                space.write(order, TypedSpace.FOREVER);
+                return new OperationResult.Done();
+            }
+            Write write = kind == Kind.ONCE
+                    ? Write.of(order).once(key + "/" + once, WINDOW)
+                    : Write.of(order).unless(orders.where("group").is(order.group()));
+            return space.write(write) ? new OperationResult.Done() : new OperationResult.Nothing();
+        });
+    }
+
+    private OperationResult claim(Kind kind, long waitMillis) {
+        var made = new AtomicReference<Claim<Order>>();
+        OperationResult result = client.execute(new QueueStep(kind, 0, 0, 0), () -> {
+            space.claim(orders.oneAtATime("group"), RETRY, Duration.ofMillis(waitMillis))
+                    .ifPresent(made::set);
+            Claim<Order> claim = made.get();
+            return claim == null
+                    ? new OperationResult.Nothing()
+                    : new OperationResult.Found(List.of(claim.entry().id()));
+        });
+        Claim<Order> claim = made.get();
+        if (claim != null && (kind == Kind.FINAL_CLAIM || client.handle())) {
+            decide(claim, kind == Kind.FINAL_CLAIM ? 0 : random.nextInt(100));
+        }
+        return result;
+    }
+
+    private void decide(Claim<Order> claim, int dice) {
+        Order order = claim.entry();
+        Kind kind = dice < 60 ? Kind.COMMIT : Kind.RETURN;
+        client.execute(new QueueStep(kind, order.id(), order.group(), 0), () -> {
+            if (kind == Kind.COMMIT) {
+                claim.commit(List.of());
+            } else if (dice < 80) {
+                claim.retryIn(Duration.ofMillis(MAX_BACKOFF_MILLIS), "failed");
+            } else if (dice < 88) {
+                claim.reject("rejected");
+            } else {
+                claim.release();
+            }
+            return new OperationResult.Done();
+        });
+    }
+
+    private OperationResult control(Kind kind) {
+        return client.execute(new QueueStep(kind, 0, 0, 0), () -> {
+            switch (kind) {
+                case LIMIT -> space.limit(Order.class, QueueStep.CLAIMS, Duration.ofMillis(QueueStep.PERIOD_MILLIS));
+                case UNLIMIT -> space.unlimit(Order.class);
+                case PAUSE -> space.pause(Order.class);
+                case RESUME -> space.resume(Order.class);
+                default -> space.revive(orders);
+            }
+            return new OperationResult.Done();
+        });
+    }
+}
