@@ -140,9 +140,16 @@ public final class ClassPathResolver {
                 .map(place -> allLoaded.contains(place) ? place : OpenJars.canonical(place))
                 .toList();
         return IntStream.range(0, listed.size())
-                .mapToObj(i -> allLoaded.contains(current.get(i)) || current.contains(loaded.get(i))
+                .mapToObj(i -> allLoaded.contains(current.get(i))
+                                || current.contains(loaded.get(i))
+                                || existsWithoutLink(listed.get(i))
                         ? listed.get(i)
                         : loaded.get(i));
+    }
+
+    private static boolean existsWithoutLink(Path place) {
+        return Files.exists(place)
+                && OpenJars.canonical(place).equals(place.toAbsolutePath().normalize());
     }
 
     private static Stream<String> split(String property) {
