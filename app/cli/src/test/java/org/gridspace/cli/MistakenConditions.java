@@ -71,6 +71,11 @@ public final class MistakenConditions {
                 List.of("int", "short", "double", "string", "decimal").get(random.nextInt(5));
         return List.of(
                 new Mistake("state!=" + misspelled(state, random), otherState),
+                new Mistake("note!=", otherNote),
+                new Mistake("note!=" + spared.note() + ",note9", otherNote),
+                new Mistake(
+                        "note>'" + spared.note() + "'", order -> order.note().compareTo(spared.note()) > 0),
+                new Mistake("note<strng:" + spared.note(), order -> order.note().compareTo(spared.note()) < 0),
                 new Mistake("state!=enum:" + misspelled(state, random), otherState),
                 new Mistake("state!=string:" + state, otherState),
                 new Mistake("state>" + state, order -> order.state().compareTo(spared.state()) > 0),

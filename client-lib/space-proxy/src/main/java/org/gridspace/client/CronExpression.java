@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gridspace.failure.DeathCertificate;
 
 /** A cron expression with five fields, as described at {@link Schedule#cron}. Immutable. */
 final class CronExpression {
@@ -27,9 +28,11 @@ final class CronExpression {
     private static final Map<String, String> MACROS = Map.of(
             "@HOURLY", "0 * * * *",
             "@DAILY", "0 0 * * *",
+            "@MIDNIGHT", "0 0 * * *",
             "@WEEKLY", "0 0 * * 0",
             "@MONTHLY", "0 0 1 * *",
-            "@YEARLY", "0 0 1 1 *");
+            "@YEARLY", "0 0 1 1 *",
+            "@ANNUALLY", "0 0 1 1 *");
 
     private static final Field MINUTE = new Field("minute", 0, 59, "");
     private static final Field HOUR = new Field("hour", 0, 23, "");
@@ -123,7 +126,8 @@ final class CronExpression {
     }
 
     private IllegalArgumentException invalid(String cause) {
-        return new IllegalArgumentException("the cron expression '" + text + "' is invalid: " + cause);
+        String message = "the cron expression '" + text + "' is invalid: " + cause;
+        return new IllegalArgumentException(DeathCertificate.cleaned(message, message.length()));
     }
 
     private boolean matches(LocalDate date) {

@@ -2,8 +2,11 @@ package org.gridspace.client;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.client.consumer.TestHooks;
@@ -46,12 +49,34 @@ final class NamedSchedule {
 
     EntryConsumer start(Schedule schedule, Function<? super Instant, ?> function) {
         Objects.requireNonNull(function, "the function of a schedule must not be null");
+        requireRightToClaim();
+        declare(schedule);
+        var latest = new AtomicReference<>(schedule); // a restored space may have an earlier one, or none
+        ConsumeOptions options = ConsumeOptions.builder().retry(WITHOUT_END).build();
+        return space.consume(entry, options.onNewSpace(() -> declare(Objects.requireNonNull(latest.get()))), due -> {
+            Schedule stored = Schedule.parse(Objects.requireNonNull(due.schedule));
+            latest.set(stored);
+            return run(stored, Objects.requireNonNull(due.dueMillis), function);
+        });
+    }
+
+    private void declare(Schedule schedule) {
         String text = schedule.toString();
-        while (!writeUnlessDeclared(schedule) && !exists(entry.where("schedule").is(text))) {
+        while (!space.write(next(schedule, nowMillis()).unless(entry))
+                && !exists(entry.where("schedule").is(text))) {
             removeOrWait(entry.where("schedule").isNot(text));
         }
-        ConsumeOptions options = ConsumeOptions.builder().retry(WITHOUT_END).build();
-        return space.consume(entry, options.onNewSpace(() -> writeUnlessDeclared(schedule)), due -> run(due, function));
+    }
+
+    /** Makes a claim that nothing matches, so that a member without the rights stores no schedule that it cannot run. */
+    private void requireRightToClaim() {
+        try {
+            space.claim(entry.where("schedule").is(""), WITHOUT_END, Duration.ZERO)
+                    .ifPresent(Claim::release);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new GridUnavailable("interrupted while declaring the schedule " + name, e);
+        }
     }
 
     boolean remove() {
@@ -61,10 +86,6 @@ final class NamedSchedule {
             }
         }
         return false;
-    }
-
-    private boolean writeUnlessDeclared(Schedule schedule) {
-        return space.write(next(schedule, nowMillis()).unless(entry));
     }
 
     private boolean exists(Query<ScheduledTime> query) {
@@ -86,18 +107,20 @@ final class NamedSchedule {
     }
 
     /** Follows the stored schedule, because another program may have declared it later than this one. */
-    private List<Object> run(ScheduledTime stored, Function<? super Instant, ?> function) {
-        Schedule schedule = Schedule.parse(Objects.requireNonNull(stored.schedule));
-        long dueMillis = schedule.latestMillis(Objects.requireNonNull(stored.dueMillis), nowMillis());
+    private List<Object> run(Schedule schedule, long storedMillis, Function<? super Instant, ?> function) {
+        long dueMillis = schedule.latestMillis(storedMillis, nowMillis());
         RUNNING.set(name);
         try {
             Object result = function.apply(Instant.ofEpochMilli(dueMillis));
-            return List.of(
-                    Objects.requireNonNull(result, "the function of a schedule must return an entry"),
-                    next(schedule, dueMillis));
+            Objects.requireNonNull(result, "the function of a schedule must return an entry");
+            var results = new ArrayList<Object>(result instanceof Collection<?> several ? several : List.of(result));
+            results.add(next(schedule, dueMillis));
+            return results;
         } catch (RuntimeException e) {
             boolean isRejected = StackTraces.causes(e).stream().anyMatch(Reject.class::isInstance);
-            throw isRejected ? new IllegalStateException("a schedule cannot be rejected: " + e.getMessage()) : e;
+            throw isRejected
+                    ? new IllegalStateException("the schedule " + name + " cannot be rejected: " + e.getMessage())
+                    : new IllegalStateException("the function of the schedule " + name + " has failed", e);
         } finally {
             RUNNING.remove();
         }

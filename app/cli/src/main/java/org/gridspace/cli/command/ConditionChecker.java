@@ -32,8 +32,10 @@ final class ConditionChecker {
     /** The types in which one moment can be written with different offsets. */
     private static final Set<String> WITH_OFFSET = Set.of("offsetdatetime", "zoneddatetime");
 
-    /** Text that starts like a misspelled type, or with a quote or space that was probably not meant as part of it. */
-    private static final Pattern ODD_TEXT = Pattern.compile("[A-Za-z]+:|[\"'\\s]");
+    /** Text that is empty, looks like a list, or starts like a misspelled type or with a stray quote or space. */
+    private static final Pattern ODD_TEXT = Pattern.compile("^$|,|^[A-Za-z]+:|^[\"'\\s]");
+
+    private static final String AS_TEXT = "put string: before the value if all of it is text";
 
     private final SpaceClient space;
     private final KnownEntryTypes known;
@@ -140,23 +142,24 @@ final class ConditionChecker {
         return first;
     }
 
-    /** Checks the values after {@code !=}. With any other operator, a value that no entry has selects nothing else. */
+    /** Checks the values of all conditions but {@code =}, with which a value that no entry has selects nothing else. */
     private void checkValues(TypedConditions encoded) throws Exception {
         List<String> classes = TypedConditions.fieldClasses(encoded.type(), wanted.fields());
         for (int i = 0; i < classes.size(); i++) {
             Filter.Test test = encoded.tests().get(i);
-            if (test.comparison() != Filter.Comparison.IS_NOT) {
-                continue;
-            }
             FieldCondition given = wanted.conditions().get(i);
             String pair = given.field() + "=" + (given.type().isEmpty() ? "" : given.type() + ":") + given.value();
+            if (test.comparison() != Filter.Comparison.IS_NOT) {
+                if (test.comparison() != Filter.Comparison.IS && isOdd(given, test.value()) && !isStored(test)) {
+                    doubt("no stored entry has " + pair + ", so the range may include all entries; " + AS_TEXT);
+                }
+                continue;
+            }
             Optional<String> advice = adviceIfUnverifiable(given, classes.get(i), test.value());
             if (hasOtherScale(test)) {
                 doubt("a stored entry has " + pair + " with another number of decimal places, and != would match it;"
                         + " write the number as it is stored");
-            } else if (advice.isPresent()
-                    && stored(List.of(with(test, Filter.Comparison.IS, test.value())))
-                            .isEmpty()) {
+            } else if (advice.isPresent() && !isStored(test)) {
                 requireEnum(test, classes.get(i));
                 doubt("no stored entry has " + pair + ", so != excludes nothing; " + advice.get());
             }
@@ -173,10 +176,17 @@ final class ConditionChecker {
         } else if (type.equals("decimal") || WITH_OFFSET.contains(type)) {
             return Optional.of("check its " + (type.equals("decimal") ? "decimal places" : "offset"));
         }
-        boolean isOdd = type.equals("string")
+        return isOdd(given, value) ? Optional.of(AS_TEXT) : Optional.empty();
+    }
+
+    private static boolean isOdd(FieldCondition given, byte[] value) {
+        return FieldValueTextConverter.typeName(value).equals(Optional.of("string"))
                 && given.type().isEmpty()
-                && ODD_TEXT.matcher(given.value()).lookingAt();
-        return isOdd ? Optional.of("put string: before the value if all of it is text") : Optional.empty();
+                && ODD_TEXT.matcher(given.value()).find();
+    }
+
+    private boolean isStored(Filter.Test test) throws Exception {
+        return !stored(List.of(with(test, Filter.Comparison.IS, test.value()))).isEmpty();
     }
 
     private boolean hasOtherScale(Filter.Test test) throws Exception {

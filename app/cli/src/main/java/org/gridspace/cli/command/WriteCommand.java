@@ -91,7 +91,8 @@ public final class WriteCommand extends BaseCommand {
             names = "--once-for",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Duration for which the space remembers a key, such as 7d. Default: 1d.")
+            description =
+                    "Duration for which the space remembers a key, such as 7d. Default: until 1d after the entry is due.")
     private @Nullable Duration window;
 
     @Option(names = "--stdin", description = "Read the entries as JSON Lines from standard input. Default: off.")
@@ -115,7 +116,7 @@ public final class WriteCommand extends BaseCommand {
                 after,
                 at == null ? null : WriteTerms.instant(at),
                 key,
-                Objects.requireNonNullElse(window, WriteTerms.DEFAULT_WINDOW),
+                window,
                 Duration.ofMillis(leaseMillis == null ? Lease.FOREVER : leaseMillis)));
         return readsJson ? load(terms) : write(Objects.requireNonNull(named), terms);
     }

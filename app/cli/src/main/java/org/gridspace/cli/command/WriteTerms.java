@@ -17,18 +17,18 @@ import org.jspecify.annotations.Nullable;
  * The delay, key and lease with which a command writes an entry, from its options or from the entry's JSON form. The methods
  * throw {@link IllegalArgumentException}. Immutable.
  *
- * @param window the time for which the space remembers the key
+ * @param window the time for which the space remembers the key; null for a day beyond the delay
  */
 record WriteTerms(
         @Nullable Duration after,
         @Nullable Instant at,
         @Nullable String key,
-        Duration window,
+        @Nullable Duration window,
         Duration lease) {
     /** The members of an entry in JSON that replace these terms. */
     static final List<String> MEMBERS = List.of("after", "at", "once", "onceFor", "lease");
 
-    static final Duration DEFAULT_WINDOW = Duration.ofDays(1);
+    private static final Duration DEFAULT_WINDOW = Duration.ofDays(1);
 
     WriteTerms {
         if (after != null && at != null) {
@@ -38,7 +38,7 @@ record WriteTerms(
 
     /** Returns the terms of an entry that appears at once and has no key. */
     static WriteTerms plain(long leaseMillis) {
-        return new WriteTerms(null, null, null, DEFAULT_WINDOW, Duration.ofMillis(leaseMillis));
+        return new WriteTerms(null, null, null, null, Duration.ofMillis(leaseMillis));
     }
 
     static Instant instant(String text) {
@@ -61,7 +61,7 @@ record WriteTerms(
                 hasOwnTime ? member(members, "after", DurationParser::parse) : after,
                 hasOwnTime ? member(members, "at", WriteTerms::instant) : at,
                 members.get("once") == null ? key : member(members, "once", text -> text),
-                Objects.requireNonNullElse(member(members, "onceFor", DurationParser::parse), window),
+                members.get("onceFor") == null ? window : member(members, "onceFor", DurationParser::parse),
                 Objects.requireNonNullElse(member(members, "lease", DurationParser::parse), lease));
         boolean isPlain = terms.after == null && terms.at == null && terms.key == null && terms.lease.equals(lease);
         return isPlain ? entry : terms.writeOf(entry);
@@ -71,7 +71,12 @@ record WriteTerms(
         Write write = Write.of(entry).lease(lease);
         write = after == null ? write : write.after(after);
         write = at == null ? write : write.at(at);
-        return key == null ? write : write.once(key, window);
+        return key == null ? write : write.once(key, window == null ? defaultWindow() : window);
+    }
+
+    private Duration defaultWindow() {
+        Duration delay = at == null ? after : Duration.between(Instant.now(), at);
+        return delay == null || delay.isNegative() ? DEFAULT_WINDOW : DEFAULT_WINDOW.plus(delay);
     }
 
     private static <T> @Nullable T member(Map<?, ?> members, String name, Function<String, T> parser) {

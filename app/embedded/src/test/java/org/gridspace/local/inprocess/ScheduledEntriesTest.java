@@ -141,6 +141,14 @@ class ScheduledEntriesTest {
     }
 
     @GridTest
+    void function_returningACollection_writesItsEntries() throws Exception {
+        space.schedule("daily", DAILY, due -> List.of(new Report(due)));
+        clock.advance(DAY);
+
+        assertOnlyReport(1);
+    }
+
+    @GridTest
     void function_returningASkippedWrite_keepsTheScheduleGoing() throws Exception {
         space.write(new Report(start), TypedSpace.FOREVER);
         space.schedule("daily", DAILY, due -> Write.of(new Report(due)).unless(REPORTS));
