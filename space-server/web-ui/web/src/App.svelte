@@ -6,7 +6,7 @@
   import { Live } from './lib/live.svelte';
   import { address, adjust, go, KEY, place } from './lib/place.svelte';
   import { Poll } from './lib/poll.svelte';
-  import { choose, paint, theme } from './lib/theme';
+  import { choose, onSystemTheme, paint, theme } from './lib/theme';
   import { short, time } from './lib/words';
   import Dead from './pages/Dead.svelte';
   import Entries from './pages/Entries.svelte';
@@ -54,9 +54,12 @@
   let poll = $derived(onJobs ? (here.detail ? job : jobs) : grid);
 
   let known: string[] = $derived(names.value?.spaces ?? []);
+  let busiest: string | undefined = $derived(
+    grid.value?.spaces.find((each) => each.queues.length > 0 || each.openJobs > 0)?.name,
+  );
   /** The space to which the links of the navigation lead. */
   let space: string = $derived(
-    here.space || job.value?.space || (known.includes(lastSpace) ? lastSpace : (known[0] ?? '')),
+    here.space || job.value?.space || (known.includes(lastSpace) ? lastSpace : (busiest ?? known[0] ?? '')),
   );
   /** Includes the selected space even if no tracker currently knows it. */
   let spaces = $derived(space === '' || known.includes(space) ? known : [space, ...known]);
@@ -119,6 +122,7 @@
   }
 
   paint(theme());
+  onSystemTheme((): void => paint(theme()));
   void logIn();
   async function logIn(): Promise<void> {
     const key: string | undefined = KEY.exec(location.hash)?.[1];
@@ -259,7 +263,7 @@
       {:else if here.page === 'workers'}
         <Workers grid={grid.value} />
       {:else}
-        <GridPage grid={grid.value} current={grid.isCurrent} />
+        <GridPage grid={grid.value} current={grid.isCurrent} {unlocked} />
       {/if}
     </main>
   </div>

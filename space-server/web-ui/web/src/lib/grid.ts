@@ -1,6 +1,6 @@
 // The jobs and workers of the whole grid, as the console's API reports them. Unknown numbers are -1.
 
-import type { Alert, Level } from './types';
+import type { Alert, Level, Queue, Schedule } from './types';
 import { count, counted, duration, time } from './words';
 
 /** A statement about a job or about the grid. */
@@ -68,10 +68,21 @@ export interface GridWorker {
   goneMillis: number;
 }
 
+export interface GridSpace {
+  name: string;
+  awayMillis: number;
+  entries: number;
+  openJobs: number;
+  loading: boolean;
+  doubts: Alert[];
+  queues: Queue[];
+  schedules: Schedule[];
+}
+
 export interface Grid {
   now: number;
   problems: (Alert & { space: string })[];
-  spaces: { name: string; awayMillis: number; entries: number; openJobs: number; loading: boolean; doubts: Alert[] }[];
+  spaces: GridSpace[];
   jobs: Job[];
   moreJobs: number;
   workers: GridWorker[];
@@ -108,11 +119,19 @@ export function workOf(
   return { ...work, computed: work.returned - reused, reused };
 }
 
+/** Returns whether a job runs the handler of a consumer, and so has neither a total nor an end. */
+export function isConsumer(job: Job): boolean {
+  return job.notes.some(({ cause }) => cause === 'consumer');
+}
+
 /** Returns how much has ended: "7,418 of 10,000 tasks". Cancelled elements do not count, as most were never sent. */
 export function progressOf(job: Job): string {
   const work: Work = workOf(job);
   const ended: number = total([work.returned, work.failed, job.elements ? 0 : work.cancelled], (each) => each);
   const all: string = `${work.totalKnown ? '' : 'at least '}${counted(work.total, work.unit.slice(0, -1))}`;
+  if (isConsumer(job)) {
+    return `Consumer, ${counted(ended, 'attempt')} so far`;
+  }
   return work.total < 0 ? 'Unknown number of tasks' : `${count(ended)} of ${all}`;
 }
 

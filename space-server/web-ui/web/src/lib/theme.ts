@@ -8,6 +8,11 @@ function kept(): string | null {
   }
 }
 
+/** Calls a function when the system changes between light and dark. */
+export function onSystemTheme(changed: () => void): void {
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', changed);
+}
+
 export function theme(): string {
   return kept() ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
 }

@@ -70,8 +70,27 @@ export interface Queue {
   oldestAtLeast: boolean;
   in: number;
   out: number;
+  failures: number;
   leftMillis: number;
   consumers: Holder[] | null;
+  /** The kind of the class's alert, or empty. */
+  finding: string;
+  /** Whether nobody has ever taken or asked for an entry of the class. */
+  data: boolean;
+  /** The class or superclass that is paused, or empty. */
+  pausedClass: string;
+  limit: string;
+  limitedClass: string;
+  blockedGroups: number;
+  chart: number[];
+  /** The classes whose commits write the entries, and the programs that write them otherwise. */
+  sources: { name: string; program: boolean; rate: number }[];
+}
+
+export interface Schedule {
+  name: string;
+  times: string;
+  dueMillis: number;
 }
 
 export interface Transaction {
@@ -106,11 +125,12 @@ export interface Overview {
   now: number;
   last: number;
   alerts: Alert[];
-  /** Findings that may be harmless, but rule out "All is well". */
+  /** Findings that may be harmless. */
   doubts: Alert[];
   figures: Figures;
   classes: ClassFigures[];
   queues: Queue[];
+  schedules: Schedule[];
   shared: Shared[];
   hosts: Host[];
   transactions: Transaction[];

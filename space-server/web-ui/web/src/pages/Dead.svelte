@@ -2,13 +2,13 @@
   import { untrack } from 'svelte';
   import { get, of } from '../lib/api';
   import { command, quoted } from '../lib/commands.svelte';
-  import { address } from '../lib/place.svelte';
   import type { ClassFigures, Overview } from '../lib/types';
   import { count } from '../lib/words';
   import Copy from '../parts/Copy.svelte';
+  import DeadEntry from '../parts/DeadEntry.svelte';
   import Revive from '../parts/Revive.svelte';
 
-  /** Groups the dead entries of a class, or of all classes, by reason. It counts them once, and then on request. */
+  /** Groups the dead entries of a class, or of all classes, by cause. It counts them once, and then on request. */
   interface Props {
     space: string;
     className: string;
@@ -17,10 +17,11 @@
   }
   let { space, className, frame, unlocked }: Props = $props();
 
-  /** Dead entries with one reason, which is empty if they have various reasons. */
+  /** Dead entries with one cause, which is empty if they have various causes. */
   interface Group {
-    reason: string;
+    cause: string;
     entries: number[];
+    diedMillis: number[];
   }
   interface Page {
     spaceId: string;
@@ -31,7 +32,12 @@
 
   const MOST_KEPT: number = 5000;
   const MOST_SHOWN: number = 50;
-  const MOST_LINKS: number = 8;
+  /** The number of groups whose entries are loaded at once. */
+  const MOST_OPEN: number = 10;
+  const FIRST_ENTRIES: number = 3;
+  const MORE_ENTRIES: number = 10;
+  /** The number of further entries that the user has asked for, by the position of their group. */
+  let more: Record<number, number> = $state({});
   let groups: Group[] | null = $state.raw(null);
   let counted: number = $state(0);
   let problem: string = $state('');
@@ -55,28 +61,35 @@
   });
 
   async function load(signal: AbortSignal): Promise<void> {
-    [groups, counted, problem, spaceId] = [null, 0, '', ''];
-    const rest: number[] = [];
+    [groups, counted, problem, spaceId, more] = [null, 0, '', '', {}];
+    const rest: Group = { cause: '', entries: [], diedMillis: [] };
     // eslint-disable-next-line svelte/prefer-svelte-reactivity -- the page never shows this map
-    const byReason: Map<string, number[]> = new Map();
+    const byCause: Map<string, Group> = new Map();
     for (const { type } of types) {
       for (let page: Page = { spaceId, groups: [], reached: 0, end: false }; !page.end;) {
-        page = await get<Page>(of(space, `/dead/${type}?after=${page.reached}`), signal);
+        page = await get<Page>(of(space, `/dead/${type}?by=cause&after=${page.reached}`), signal);
         spaceId ||= page.spaceId;
-        for (const { reason, entries } of page.groups) {
-          if (reason !== '' && !byReason.has(reason) && byReason.size < MOST_KEPT) {
-            byReason.set(reason, []);
+        for (const { cause, entries, diedMillis } of page.groups) {
+          if (cause !== '' && !byCause.has(cause) && byCause.size < MOST_KEPT) {
+            byCause.set(cause, { cause, entries: [], diedMillis: [] });
           }
-          (byReason.get(reason) ?? rest).push(...entries);
+          const group: Group = byCause.get(cause) ?? rest;
+          group.entries.push(...entries);
+          group.diedMillis.push(...diedMillis);
           counted += entries.length;
         }
       }
     }
-    const sorted: Group[] = [...byReason]
-      .map(([reason, entries]): Group => ({ reason, entries }))
-      .sort((a, b) => b.entries.length - a.entries.length);
-    const others: number[] = rest.concat(sorted.splice(MOST_SHOWN).flatMap((group) => group.entries));
-    groups = others.length > 0 ? [...sorted, { reason: '', entries: others }] : sorted;
+    const sorted: Group[] = [...byCause.values()].sort((a, b) => b.entries.length - a.entries.length);
+    const others: Group[] = [rest, ...sorted.splice(MOST_SHOWN)];
+    const entries: number[] = others.flatMap((group) => group.entries);
+    const diedMillis: number[] = others.flatMap((group) => group.diedMillis);
+    groups = entries.length > 0 ? [...sorted, { cause: '', entries, diedMillis }] : sorted;
+  }
+
+  /** Returns the positions of the last entries of a group, newest first. */
+  function newest(group: Group, most: number): number[] {
+    return Array.from({ length: Math.min(most, group.entries.length) }, (_, at) => group.entries.length - 1 - at);
   }
 
   function done(result: string): void {
@@ -112,21 +125,28 @@
         {/if}
       </header>
       <p class="note">An entry is dead after its last failed attempt, or if a program has rejected it.</p>
-      {#each groups as group (group.reason)}
+      {#each groups as group, at (group.cause)}
+        {@const shown = (at < MOST_OPEN ? FIRST_ENTRIES : 0) + (more[at] ?? 0)}
         <div class="group actions">
           <b class="num">{count(group.entries.length)}</b>
           <div class="grow">
             <p>
-              {#if group.reason}<bdi>{group.reason}</bdi>{:else}<i>Too many different reasons to group</i>{/if}
+              {#if group.cause}<b><bdi>{group.cause}</bdi></b>{:else}<i>Too many different causes to group</i>{/if}
             </p>
-            <p class="links">
-              {#each group.entries.slice(0, MOST_LINKS) as entry (entry)}
-                <a class="link" href={address(space, 'entries', className, { entry })}>#{entry}</a>
-              {/each}
-              {#if group.entries.length > MOST_LINKS}
-                <span class="faint">and {count(group.entries.length - MOST_LINKS)} more</span>
-              {/if}
-            </p>
+            {#each newest(group, shown) as index (index)}
+              <DeadEntry
+                {space}
+                {className}
+                entry={group.entries[index] ?? 0}
+                diedMillis={group.diedMillis[index] ?? 0}
+                cause={group.cause}
+              />
+            {/each}
+            {#if group.entries.length > shown}
+              <button class="link more" onclick={() => (more[at] = (more[at] ?? 0) + MORE_ENTRIES)}>
+                Show {count(Math.min(MORE_ENTRIES, group.entries.length - shown))} more
+              </button>
+            {/if}
           </div>
           {#if unlocked}
             <Revive {space} groups={[group]} {className} {spaceId} what={described(group.entries.length)} {done} />
@@ -138,8 +158,10 @@
 </div>
 
 <style>
-  .actions,
-  .links {
+  .more {
+    margin-top: 6px;
+  }
+  .actions {
     display: flex;
     flex-wrap: wrap;
     align-items: baseline;

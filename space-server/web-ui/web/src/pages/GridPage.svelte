@@ -1,14 +1,15 @@
 <script lang="ts">
-  import { type Grid, type Statement, presentWorkers, slotsInUse, total } from '../lib/grid';
+  import { type Grid, type GridSpace, type Statement, presentWorkers, slotsInUse, total } from '../lib/grid';
   import { address, addressOfAlert } from '../lib/place.svelte';
   import { count, counted, time } from '../lib/words';
   import Alert from '../parts/Alert.svelte';
   import Headline from '../parts/Headline.svelte';
   import JobTable from '../parts/JobTable.svelte';
+  import Queues from '../parts/Queues.svelte';
   import Slots from '../parts/Slots.svelte';
 
   /** The first page. If the data is not current, the page makes no statement about the grid. */
-  let { grid, current }: { grid: Grid; current: boolean } = $props();
+  let { grid, current, unlocked }: { grid: Grid; current: boolean; unlocked: boolean } = $props();
 
   const MOST_PROBLEMS: number = 8;
   const MOST_JOBS: number = 10;
@@ -17,6 +18,10 @@
   let doubts = $derived(grid.spaces.flatMap(({ name, doubts: its }) => its.map((each) => ({ ...each, space: name }))));
   /** A user who has only spaces sees nothing about jobs and workers. */
   let computes: boolean = $derived(grid.jobs.length + grid.workers.length > 0);
+  /** In a grid that runs jobs, classes that nobody takes are their data. */
+  let queued: GridSpace[] = $derived(
+    grid.spaces.filter((space) => space.schedules.length > 0 || space.queues.some((each) => !each.data || !computes)),
+  );
   let hiddenJobs: number = $derived(Math.max(0, grid.jobs.length - MOST_JOBS) + grid.moreJobs);
   let verdict: Statement = $derived.by((): Statement => {
     if (!current) {
@@ -42,10 +47,8 @@
     const parts: string = `${counted(presentWorkers(grid).length, 'worker')} and ${counted(grid.spaces.length, 'space')}`;
     const unwatched: number = grid.spaces.filter((space) => space.entries < 0).length;
     const more: string = unwatched > 0 ? ` The console does not watch ${count(unwatched)} of the spaces.` : '';
-    const summary: string = doubts.length > 0 || unwatched > 0 ? 'No alerts' : 'All is well';
-    return computes
-      ? { level: 'ok', says: `${summary}: ${jobs} in progress.`, evidence: `The grid has ${parts}.${more}` }
-      : { level: 'ok', says: `${summary}.`, evidence: `The grid has ${counted(grid.spaces.length, 'space')}.${more}` };
+    const has: string = computes ? `${parts}, and ${jobs} in progress` : counted(grid.spaces.length, 'space');
+    return { level: 'ok', says: 'No problem found.', evidence: `The grid has ${has}.${more}` };
   });
 
   function linkOf(problem: Grid['problems'][number] | undefined): string {
@@ -66,6 +69,9 @@
       {#each doubts.slice(0, MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
     {/if}
   </Headline>
+  {#each queued as { name, queues, schedules } (name)}
+    <Queues space={name} title="Queues of {name}" {queues} {schedules} now={grid.now} {unlocked} />
+  {/each}
   {#if computes}<section class="card">
       <header>
         <h2 class="grow">Jobs</h2>

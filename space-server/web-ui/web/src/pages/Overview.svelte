@@ -1,12 +1,14 @@
 <script lang="ts">
   import { get, of } from '../lib/api';
-  import { addressOfAlert } from '../lib/place.svelte';
+  import { rowsOf } from '../lib/classes';
+  import { command } from '../lib/commands.svelte';
+  import { address, addressOfAlert } from '../lib/place.svelte';
   import type { Overview, Point } from '../lib/types';
   import { bytes, count, counted, lagOf, rate, time } from '../lib/words';
   import Alert from '../parts/Alert.svelte';
   import Chart from '../parts/Chart.svelte';
   import Previews from '../parts/Previews.svelte';
-  import QueueTable from '../parts/QueueTable.svelte';
+  import Queues from '../parts/Queues.svelte';
   import Shares from '../parts/Shares.svelte';
   import Transactions from '../parts/Transactions.svelte';
 
@@ -46,6 +48,7 @@
   });
 
   let figures = $derived(frame?.figures);
+  let internal = $derived(frame ? rowsOf(frame).filter((row) => row.isInternal && row.version === '') : []);
   let grown = $derived.by((): number => {
     const then: Point | undefined = points.find((point) => point.at >= (frame?.now ?? 0) - 60_000);
     return then && figures ? figures.entries - then.entries : 0;
@@ -62,13 +65,10 @@
         {:else}
           <div class="alert">
             <i class="dot"></i>
-            {#if frame.doubts.length === 0}
-              <p>
-                <b>All is well.</b> <span class="dim">No entry or request is stuck, and there is free capacity.</span>
-              </p>
-            {:else}
-              <p><b>No alerts.</b> <span class="dim">The following may be harmless.</span></p>
-            {/if}
+            <p>
+              <b>No problem found.</b>
+              {#if frame.doubts.length > 0}<span class="dim">The following may be harmless.</span>{/if}
+            </p>
           </div>
         {/each}
         {#each frame.doubts as alert, i (i)}
@@ -108,7 +108,28 @@
         </section>
       {/if}
     </div>
-    <QueueTable {space} {frame} />
+    <Queues
+      {space}
+      title="Entries by class"
+      queues={frame.queues}
+      schedules={frame.schedules}
+      now={frame.now}
+      {unlocked}
+    >
+      {#if frame.queues.length === 0}
+        <p class="empty">
+          No entries of your own classes yet.
+          <code class="mono">{command('write', space, 'Message text=string:hello')}</code> writes one.
+        </p>
+      {/if}
+      {#if internal[0]}
+        <p class="note internal">
+          <a class="link" href={address(space, 'entries', internal[0].className)}>Internal to the grid</a>:
+          {count(internal.reduce((sum, row) => sum + row.entries, 0))} entries,
+          {bytes(internal.reduce((sum, row) => sum + row.bytes, 0))}
+        </p>
+      {/if}
+    </Queues>
     <section class="card">
       <header><h2>Operations per second</h2></header>
       <Chart {points} lag={lagOf(frame.now + frame.awayMillis)} />
@@ -163,6 +184,10 @@
 </div>
 
 <style>
+  .internal {
+    padding-top: 10px;
+    border-top: 1px solid var(--line);
+  }
   .hosts {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(190px, 1fr));

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { ofJob, post } from '../lib/api';
-  import { type Job, progressOf, timeLeftOf, workOf } from '../lib/grid';
+  import { isConsumer, type Job, progressOf, timeLeftOf, workOf } from '../lib/grid';
   import { address } from '../lib/place.svelte';
   import { count, counted } from '../lib/words';
   import Ask from './Ask.svelte';
@@ -49,7 +49,7 @@
       {/if}
     </span>
   </div>
-  <ProgressBar {job} {reused} />
+  {#if !isConsumer(job)}<ProgressBar {job} {reused} />{/if}
   <div class="row head">
     <div class="legend num">
       {#each STATES.filter(({ name }) => work[name] > 0) as { name, label, color } (name)}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { type Job, originOf, progressOf, timeLeftOf, workOf } from '../lib/grid';
+  import { isConsumer, type Job, originOf, progressOf, timeLeftOf, workOf } from '../lib/grid';
   import { address } from '../lib/place.svelte';
   import { count } from '../lib/words';
   import ProgressBar from './ProgressBar.svelte';
@@ -15,7 +15,7 @@
       <p class="small cut">{[job.space, originOf(job)].filter(Boolean).join(' · ')}</p>
     </div>
     <div class="tasks">
-      <ProgressBar {job} />
+      {#if !isConsumer(job)}<ProgressBar {job} />{/if}
       <p class="small row num">
         <span class="grow cut">
           {progressOf(job)}

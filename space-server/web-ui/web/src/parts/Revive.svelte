@@ -6,8 +6,8 @@
   /** Buttons that retry or remove the given dead entries after confirmation. */
   interface Props {
     space: string;
-    /** The entries by the reason that the user has seen. An empty reason is not compared. */
-    groups: { reason: string; entries: number[] }[];
+    /** The entries by the reason or the cause that the user has seen. An empty one is not compared. */
+    groups: { reason?: string; cause?: string; entries: number[] }[];
     /** The class of the entries, or empty for any. */
     className: string;
     spaceId?: string;
@@ -22,7 +22,7 @@
   const BATCH: number = 256;
   let asking: 'Retry' | 'Remove' | null = $state(null);
   /** The requests that remain, as they were when the dialog opened. */
-  let batches: { spaceId: string; class: string; reason: string; entries: number[] }[] = [];
+  let batches: { spaceId: string; class: string; reason: string; cause: string; entries: number[] }[] = [];
   let total: number = $state(0);
   let sent: number = $state(0);
   let changed: number = 0;
@@ -50,10 +50,10 @@
 
   function ask(verb: 'Retry' | 'Remove'): void {
     [batches, total, sent, changed] = [[], 0, 0, 0];
-    for (const { reason, entries } of groups) {
+    for (const { reason = '', cause = '', entries } of groups) {
       total += entries.length;
       for (let i: number = 0; i < entries.length; i += BATCH) {
-        batches.push({ spaceId, class: className, reason, entries: entries.slice(i, i + BATCH) });
+        batches.push({ spaceId, class: className, reason, cause, entries: entries.slice(i, i + BATCH) });
       }
     }
     asking = verb;
@@ -71,8 +71,9 @@
         ? 'A removed entry is gone for all clients. This cannot be undone.'
         : 'A retried entry is ready again, with no failed attempts.'}
       {#if total > 1}Only the counted entries are affected.{/if}
+      {#if total > 1 && groups.some((group) => group.cause)}Entries with one cause can have different messages.{/if}
       An entry is skipped if it is no longer dead, or is found dead for another reason.
-      {#if groups.some((group) => group.reason === '')}The reasons of ungrouped entries are not checked.{/if}
+      {#if groups.some((group) => !group.reason && !group.cause)}The reasons of ungrouped entries are not checked.{/if}
     </p>
     {#if sent > 0 && sent < total}<p role="status">{count(sent)} of {count(total)} are done.</p>{/if}
   </Ask>

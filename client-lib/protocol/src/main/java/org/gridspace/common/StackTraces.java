@@ -5,6 +5,7 @@ import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Examines exceptions that others may have influenced, whose causes can be circular or endless. Stateless. */
@@ -16,6 +17,12 @@ public final class StackTraces {
     private static final Pattern TERMINAL_CONTROL =
             Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\r\\n\\t]]|\\r(?!\\n)");
 
+    private static final Pattern JDK = Pattern.compile("(javax?|jdk|sun)\\.");
+
+    /** The length at which a summary's text is cut, so that its frames fit into the reason for a failed attempt. */
+    private static final int MAX_SUMMARY = 1_004;
+
+    private static final int MAX_FRAMES = 4;
     private static final int MAX_CAUSES = 32;
     /**
      * The limit on the causes of an exception that is safe to print, including the causes of its suppressed exceptions. Printing is
@@ -64,21 +71,60 @@ public final class StackTraces {
      * Describes an exception in one line: its text, that of its root cause if the first does not contain it, and the first frame of the
      * root cause that is outside the JDK.
      */
-    @SuppressWarnings("checkstyle:IllegalCatch") // a program's exception may override its methods
     public static String summary(Throwable thrown) {
+        return summary(thrown, null);
+    }
+
+    /**
+     * Like {@link #summary(Throwable)}, but adds the next frames of the code that the given class has called. That code shares
+     * the first two parts of its package name with the called method, so libraries are left out.
+     */
+    @SuppressWarnings("checkstyle:IllegalCatch") // a program's exception may override its methods
+    public static String summary(Throwable thrown, @Nullable Class<?> caller) {
         try {
             List<Throwable> chain = causes(thrown);
             Throwable root = chain.get(chain.size() - 1);
             String text = String.valueOf(thrown.toString());
-            text = text.contains(root.toString()) ? text : text + ", caused by " + root;
-            for (StackTraceElement frame : root.getStackTrace()) {
-                if (frame.getFileName() != null && !frame.getClassName().matches("(javax?|jdk|sun)\\..*")) {
-                    return text + ", at " + frame.getFileName() + ":" + frame.getLineNumber();
-                }
-            }
-            return text;
+            String place = placeOf(root, caller);
+            int room = place.isEmpty() ? Integer.MAX_VALUE : Math.max(MAX_SUMMARY / 2, MAX_SUMMARY - place.length());
+            String cause = shortened(root.toString(), room / 2);
+            text = chain.size() == 1 || shortened(text, room).contains(root.toString())
+                    ? shortened(text, room)
+                    : shortened(text, room - cause.length()) + ", caused by " + cause;
+            return text + place;
         } catch (RuntimeException | StackOverflowError e) {
             return thrown.getClass().getName();
         }
+    }
+
+    private static String shortened(String text, int length) {
+        return text.length() <= length ? text : text.substring(0, text.offsetByCodePoints(length, -1)) + "…";
+    }
+
+    private static String placeOf(Throwable root, @Nullable Class<?> caller) {
+        List<StackTraceElement> frames = Stream.of(root.getStackTrace())
+                .filter(frame -> frame.getFileName() != null
+                        && !JDK.matcher(frame.getClassName()).lookingAt())
+                .toList();
+        int called = 0;
+        while (caller != null
+                && called + 1 < frames.size()
+                && !frames.get(called + 1).getClassName().startsWith(caller.getName())) {
+            called++;
+        }
+        var place = new StringBuilder();
+        for (int i = 0, shown = 0; i <= called && i < frames.size() && shown < MAX_FRAMES; i++) {
+            StackTraceElement frame = frames.get(i);
+            if (i == 0 || originOf(frame).equals(originOf(frames.get(called)))) {
+                place.append(shown++ == 0 ? ", at " : ", from ");
+                place.append(frame.getFileName()).append(':').append(frame.getLineNumber());
+            }
+        }
+        return place.toString();
+    }
+
+    private static List<String> originOf(StackTraceElement frame) {
+        List<String> parts = List.of(frame.getClassName().split("\\.", -1));
+        return parts.subList(0, Math.min(2, parts.size() - 1));
     }
 }

@@ -161,6 +161,35 @@ public sealed interface Answer {
     }
 
     /**
+     * The flow of entries through the user's types, and the settings that restrict it.
+     *
+     * @param sinceMillis the time since which the answering host knows when entries were written
+     * @param types the figures of the types with the most entries
+     */
+    record Flows(long sinceMillis, List<FlowFigures> types, List<Throttle> throttles) implements Answer {
+        /** Copies the lists. */
+        public Flows {
+            types = List.copyOf(types);
+            throttles = List.copyOf(throttles);
+        }
+    }
+
+    /** The pause and the limit of a class name and its subclasses. Without a limit, {@code claims} is 0. */
+    record Throttle(String className, boolean isPaused, int claims, long periodMillis) {}
+
+    /**
+     * One page of dead entries by cause. The reason of each group is that of its newest entry.
+     *
+     * @param diedMillis the time of each entry's death, in the order of the groups and their entries
+     */
+    record Deaths(Dead page, List<Long> diedMillis) implements Answer {
+        /** Copies the list. */
+        public Deaths {
+            diedMillis = List.copyOf(diedMillis);
+        }
+    }
+
+    /**
      * One page of dead entries.
      *
      * @param reached the highest entry ID on this page, from which the next page continues

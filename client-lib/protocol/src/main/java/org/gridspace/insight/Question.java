@@ -56,14 +56,27 @@ public sealed interface Question {
     /** Asks how the entries of each type are being consumed. Result: {@link Answer.Queues}. */
     record Queues() implements Question {}
 
-    /** Asks who else consumes the class of a type, in any version. Needs the right {@code take}. Result: {@link Answer.Consumption}. */
-    record Consumption(int type) implements Question {
+    /** Asks where the entries of each type come from and how they end. Result: {@link Answer.Flows}. */
+    record Flows() implements Question {
+        /** The first protocol version with this query. */
+        public static final int SINCE_VERSION = 7;
+    }
+
+    /**
+     * Asks who else consumes the class of a type, in any version. Needs the right {@code take}. Result: {@link Answer.Consumption}.
+     *
+     * @param slots the number of handlers that the asking consumer can run at once, or 0; {@link Flows} reports it
+     */
+    record Consumption(int type, int slots) implements Question {
         /** The first protocol version with this query. */
         public static final int SINCE_VERSION = 7;
     }
 
     /** Groups the next dead entries of exactly one type by reason. Result: {@link Answer.Dead}. */
     record Dead(int type, long after) implements Question {}
+
+    /** Like {@link Dead}, but groups by {@link FailureCause}, and needs the version of {@link Flows}. Result: {@link Answer.Deaths}. */
+    record Deaths(int type, long after) implements Question {}
 
     /**
      * Requests the histories of the newest matching entries, including removed ones. Result: {@link Answer.History}.

@@ -46,6 +46,8 @@ final class InspectionCodec {
             return ClaimRequest.SINCE;
         } else if (question instanceof Question.Consumption) {
             return Question.Consumption.SINCE_VERSION;
+        } else if (question instanceof Question.Flows || question instanceof Question.Deaths) {
+            return Question.Flows.SINCE_VERSION;
         }
         return question instanceof Question.Time ? Question.Time.SINCE_VERSION : 2;
     }
@@ -86,15 +88,6 @@ final class InspectionCodec {
         } else if (question instanceof Question.Locks locks) {
             out.u8(10);
             out.string(locks.after());
-        } else if (question instanceof Question.Queues) {
-            out.u8(20);
-        } else if (question instanceof Question.Dead dead) {
-            out.u8(21);
-            out.number(dead.type());
-            out.number(dead.after());
-        } else if (question instanceof Question.Consumption consumption) {
-            out.u8(22);
-            out.number(consumption.type());
         } else if (question instanceof Question.Heaps) {
             out.u8(11);
         } else if (question instanceof Question.History history) {
@@ -105,6 +98,8 @@ final class InspectionCodec {
             flag(history.showsRemoved(), out);
         } else if (question instanceof Question.Time) {
             out.u8(12);
+        } else {
+            QueueCodec.write(question, out);
         }
     }
 
@@ -127,7 +122,9 @@ final class InspectionCodec {
             case 10 -> new Question.Locks(in.string(RequestLimits.LOCK_NAME, "lock name"));
             case 20 -> new Question.Queues();
             case 21 -> new Question.Dead(count(in), in.number());
-            case 22 -> new Question.Consumption(count(in));
+            case 22 -> new Question.Consumption(count(in), count(in));
+            case 23 -> new Question.Flows();
+            case 24 -> new Question.Deaths(count(in), in.number());
             case 11 -> new Question.Heaps();
             case 12 -> new Question.Time();
             case 13 -> new Question.History(filter(in), in.number(), in.number(), flag(in));
@@ -172,15 +169,6 @@ final class InspectionCodec {
             out.u8(encoding + 9);
             list(locks.locks(), InspectionCodec::lock, out);
             flag(locks.end(), out);
-        } else if (answer instanceof Answer.Queues queues) {
-            out.u8(encoding + 20);
-            QueueCodec.write(queues, out);
-        } else if (answer instanceof Answer.Dead dead) {
-            out.u8(encoding + 21);
-            QueueCodec.write(dead, out);
-        } else if (answer instanceof Answer.Consumption consumption) {
-            out.u8(encoding + 22);
-            QueueCodec.write(consumption, out);
         } else if (answer instanceof Answer.Heaps heaps) {
             out.u8(encoding + 10);
             out.number(heaps.count());
@@ -192,6 +180,8 @@ final class InspectionCodec {
         } else if (answer instanceof Answer.Time time) {
             out.u8(encoding + 11);
             out.number(time.nowMillis());
+        } else {
+            QueueCodec.write(answer, encoding, out);
         }
     }
 
@@ -215,6 +205,8 @@ final class InspectionCodec {
             case 20 -> QueueCodec.readQueues(in);
             case 21 -> QueueCodec.readDead(in);
             case 22 -> QueueCodec.readConsumption(in);
+            case 23 -> FlowCodec.read(in);
+            case 24 -> QueueCodec.readDeaths(in);
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
             case 11 -> new Answer.Time(in.number());
             case 12 -> StoryCodec.read(in);

@@ -1,14 +1,55 @@
 package org.gridspace.wire;
 
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.vocabulary.RequestLimits;
 
-/** Encodes and decodes the results of the inspection queries about queues. Stateless. */
+/** Encodes the inspection queries about queues, and encodes and decodes their results. Stateless. */
 final class QueueCodec {
     private QueueCodec() {}
 
-    static void write(Answer.Queues queues, WireWriter out) {
+    static void write(Question question, WireWriter out) {
+        if (question instanceof Question.Queues) {
+            out.u8(20);
+        } else if (question instanceof Question.Dead dead) {
+            out.u8(21);
+            out.number(dead.type());
+            out.number(dead.after());
+        } else if (question instanceof Question.Consumption consumption) {
+            out.u8(22);
+            out.number(consumption.type());
+            out.number(consumption.slots());
+        } else if (question instanceof Question.Flows) {
+            out.u8(23);
+        } else if (question instanceof Question.Deaths deaths) {
+            out.u8(24);
+            out.number(deaths.type());
+            out.number(deaths.after());
+        }
+    }
+
+    /** @param encoding is added to the kind of the result */
+    static void write(Answer answer, int encoding, WireWriter out) {
+        if (answer instanceof Answer.Queues queues) {
+            out.u8(encoding + 20);
+            write(queues, out);
+        } else if (answer instanceof Answer.Dead dead) {
+            out.u8(encoding + 21);
+            write(dead, out);
+        } else if (answer instanceof Answer.Consumption consumption) {
+            out.u8(encoding + 22);
+            write(consumption, out);
+        } else if (answer instanceof Answer.Flows flows) {
+            out.u8(encoding + 23);
+            FlowCodec.write(flows, out);
+        } else if (answer instanceof Answer.Deaths deaths) {
+            out.u8(encoding + 24);
+            write(deaths, out);
+        }
+    }
+
+    private static void write(Answer.Queues queues, WireWriter out) {
         out.number(queues.sinceMillis());
         InspectionCodec.list(queues.types(), QueueCodec::queue, out);
     }
@@ -17,7 +58,7 @@ final class QueueCodec {
         return new Answer.Queues(in.number(), InspectionCodec.list(in, QueueCodec::queue));
     }
 
-    static void write(Answer.Dead dead, WireWriter out) {
+    private static void write(Answer.Dead dead, WireWriter out) {
         InspectionCodec.list(dead.groups(), QueueCodec::group, out);
         out.number(dead.reached());
         out.flag(dead.end());
@@ -27,7 +68,16 @@ final class QueueCodec {
         return new Answer.Dead(InspectionCodec.list(in, QueueCodec::group), in.number(), in.flag());
     }
 
-    static void write(Answer.Consumption consumption, WireWriter out) {
+    private static void write(Answer.Deaths deaths, WireWriter out) {
+        write(deaths.page(), out);
+        InspectionCodec.list(deaths.diedMillis(), (millis, to) -> to.number(millis), out);
+    }
+
+    static Answer.Deaths readDeaths(WireReader in) throws WireFormatException {
+        return new Answer.Deaths(readDead(in), InspectionCodec.list(in, WireReader::number));
+    }
+
+    private static void write(Answer.Consumption consumption, WireWriter out) {
         out.number(consumption.commitAgeMillis());
         out.number(consumption.retryCommitAgeMillis());
         out.number(consumption.secondFailerAgeMillis());

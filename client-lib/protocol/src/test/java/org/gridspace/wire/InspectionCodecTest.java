@@ -7,6 +7,7 @@ import java.util.List;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
+import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.insight.Row;
@@ -52,8 +53,28 @@ class InspectionCodecTest {
                 new Question.Dead(2, 77),
                 new Question.Heaps(),
                 new Question.History(OPEN, 3, Long.MAX_VALUE, true),
-                new Question.Consumption(3),
+                new Question.Consumption(3, 8),
+                new Question.Flows(),
+                new Question.Deaths(2, 77),
                 new Question.Time());
+    }
+
+    private static Answer flows() {
+        return new Answer.Flows(
+                5,
+                List.of(new FlowFigures(
+                        2,
+                        90,
+                        9,
+                        3,
+                        List.of(new FlowFigures.Inflow(1, 4, "till 1 elm", 70)),
+                        8,
+                        true,
+                        new FlowFigures.Failures(20, 12, 11, "no stock"),
+                        new FlowFigures.Failures(3, 3, 2, "no street"),
+                        new FlowFigures.BlockedGroups(2, 9, 77, 6, 1, CELL, "no tax"),
+                        List.of(new FlowFigures.Sample(80_000, 5, 1, 9, 99)))),
+                List.of(new Answer.Throttle("shop.Order", true, 5, 1_000)));
     }
 
     static List<Answer> answers() {
@@ -64,6 +85,10 @@ class InspectionCodecTest {
                 new Answer.Waiting(List.of(WAIT), true),
                 new Answer.Queues(5, List.of(new QueueFigures(2, 77, 6, 7, 8, List.of(4L), FAILURE, FAILURE))),
                 new Answer.Dead(List.of(new Answer.DeadGroup("no stock", List.of(7L, 77L))), 77, true),
+                new Answer.Deaths(
+                        new Answer.Dead(List.of(new Answer.DeadGroup("no stock", List.of(7L))), 7, true),
+                        List.of(80_000L)),
+                flows(),
                 new Answer.Gone(),
                 new Answer.Time(90_000),
                 new Answer.Consumption(40, Long.MAX_VALUE, 70, 2, 900, 4),

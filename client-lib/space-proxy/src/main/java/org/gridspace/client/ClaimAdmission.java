@@ -16,12 +16,9 @@ import org.gridspace.client.consumer.HandlerRunner.Verdict;
 import org.gridspace.client.consumer.SoloGate;
 import org.gridspace.client.consumer.StepAsideRule;
 import org.gridspace.client.consumer.TestHooks;
-import org.gridspace.client.session.Session;
 import org.gridspace.common.LruMap;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
-import org.gridspace.wire.Reply;
-import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,16 +184,11 @@ final class ClaimAdmission<T> {
 
     /** Without an answer, the consumer behaves as if it were the only one. */
     private Answer.Consumption ask() throws InterruptedException {
-        Session session = consumer.source.current();
-        if (session == null || !session.isConnected() || session.version() < Question.Consumption.SINCE_VERSION) {
-            return NO_OTHERS;
-        }
-        var question = new Question.Consumption(failedType);
         try {
-            return new SimpleCall<>(
-                            Reply.Told.class, (Reply.Told told, long sent) -> (Answer.Consumption) told.answer())
-                    .send(session, 0, sequence -> new Request.Ask(sequence, question))
-                    .get(ANSWER_NANOS, TimeUnit.NANOSECONDS);
+            return consumer.source
+                    .ask(new Question.Consumption(failedType, 0))
+                    .get(ANSWER_NANOS, TimeUnit.NANOSECONDS)
+                    .orElse(NO_OTHERS);
         } catch (ExecutionException | TimeoutException e) {
             return NO_OTHERS;
         }

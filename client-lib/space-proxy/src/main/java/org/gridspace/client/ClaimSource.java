@@ -2,8 +2,10 @@ package org.gridspace.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.consumer.TestHooks;
@@ -13,9 +15,13 @@ import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.vocabulary.Timeout;
 import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.Reply;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the session in which a consumer claims, prepares its requests, and waits through outages. Thread-safe. */
@@ -103,6 +109,18 @@ final class ClaimSource<T> {
     @Nullable
     Session current() {
         return current;
+    }
+
+    /** Sends a query in the session of the latest claims. The result is empty if that session cannot be asked. */
+    CompletableFuture<Optional<Answer.Consumption>> ask(Question.Consumption question) {
+        Session session = current;
+        if (session == null || !session.isConnected() || session.version() < Question.Consumption.SINCE_VERSION) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return new SimpleCall<>(
+                        Reply.Told.class,
+                        (Reply.Told told, long sent) -> Optional.of((Answer.Consumption) told.answer()))
+                .send(session, 0, sequence -> new Request.Ask(sequence, question));
     }
 
     /** Returns whether the space cannot be used at present. */

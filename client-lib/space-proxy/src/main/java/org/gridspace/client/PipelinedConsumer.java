@@ -16,6 +16,7 @@ import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.HandlerRunner.Verdict;
 import org.gridspace.client.consumer.SoloGate;
 import org.gridspace.client.session.Session;
+import org.gridspace.insight.Question;
 import org.gridspace.vocabulary.RequestLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,9 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
 
     /** The interval in which a stopping consumer looks for its last replies. */
     private static final long LAST_REPLIES_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** The interval in which a busy consumer tells the space its slots, which its number of claims does not show. */
+    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final int IDLE_TICKS = 10;
 
@@ -63,6 +67,7 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
     private boolean isSlow;
     private int finished; // since the last tick
     private long tickedAtNanos = clock.getAsLong();
+    private long reportedAtNanos = tickedAtNanos;
 
     PipelinedConsumer(TypedSpace space, Query<T> query, ConsumeOptions options, HandlerRunner<T> runner) {
         super(space, query, options);
@@ -273,6 +278,11 @@ final class PipelinedConsumer<T> extends ConsumerCore<T> {
         if (!running.isEmpty()) {
             chooseRecalls(tickedAtNanos);
             runner.tick();
+        }
+        if (!running.isEmpty() && tickedAtNanos - reportedAtNanos >= REPORT_NANOS) {
+            reportedAtNanos = tickedAtNanos;
+            var unused = source.ask(
+                    new Question.Consumption(running.iterator().next().claim.typeId(), runner.slots()));
         }
     }
 

@@ -105,7 +105,7 @@ final class Settlement<T> {
         } else if (decision != null) {
             return release(Release.Kind.REJECTED, String.valueOf(decision.getMessage()), thrown);
         }
-        return fail(StackTraces.summary(thrown) + place, thrown);
+        return fail(StackTraces.summary(thrown, ThreadConsumer.class) + place, thrown);
     }
 
     /** Returns the outermost {@link Reject} or {@link Postpone} among an exception and its causes, or null. */

@@ -341,24 +341,24 @@ class JobPagesIT {
         SpaceServer brief = startSpace("brief");
         try (ConsoleServer viewer = startConsole(new ServedSpace(brief))) {
             browser.open(viewer.uri() + "/");
-            browser.await(".verdict h2", "All is well");
+            browser.await(".verdict h2", "No problem found");
             brief.close();
             browser.await(".verdict[data-level=bad] h2", "brief");
         }
         for (String route : List.of("", "#/jobs")) {
             try (ConsoleServer viewer = startConsole(new ServedSpace(space))) {
                 browser.open(viewer.uri() + "/" + route);
-                browser.await("main", "All is well");
+                browser.await("main", "No problem found");
             }
             browser.await("[role=alert]", "The console is not responding");
-            assertThat(browser.await("main.stale", "").getText()).doesNotContain("All is well");
+            assertThat(browser.await("main.stale", "").getText()).doesNotContain("No problem found");
         }
     }
 
     @Test
     void hiddenTab_requestsNothing() {
         open("");
-        browser.await(".verdict h2", "All is well");
+        browser.await(".verdict h2", "No problem found");
         run("""
                 window.hide = hidden => {
                     Object.defineProperty(document, 'hidden', {value: hidden, configurable: true});

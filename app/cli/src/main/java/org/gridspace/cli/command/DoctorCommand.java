@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         header = "Check this machine and its way to the grid.",
         description = {
-            "Check Java, the disks, the address, the node, the sandbox, the trackers, the clock, and the ports in both"
-                    + " directions, and print the remedy for each problem. To check incoming connections, a tracker or"
+            "Check Java, the disks, the address, the node, the sandbox, the trackers, the clock, the ports in both"
+                    + " directions, and whether a space is full, and print the remedy for each problem. To check incoming connections, a tracker or"
                     + " node on another machine connects back to this one. The command also works without a node or a"
                     + " grid. It exits with code 1 if it finds a problem; warnings do not change the exit code."
         })

@@ -1,38 +1,58 @@
 package org.gridspace.cli.command;
 
-import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
-import org.gridspace.common.DurationParser;
 import org.gridspace.entry.EntryType;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
+import org.gridspace.webui.model.ClaimLimit;
+import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.wire.ClaimRequest.Throttle;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
-/** Implements {@code gridspace queues}, whose subcommands change how the entries of a class are claimed. */
+/** Implements {@code gridspace queues}, which lists queues, and whose subcommands change how their entries are claimed. */
 @Command(
         name = "queues",
         mixinStandardHelpOptions = true,
-        header = "Pause, resume or limit the consumers of a class.",
-        description = "The setting binds all consumers of the class and its subclasses, and stays in the space.",
+        header = "List, pause, resume or limit the queues of a space.",
+        description = {
+            "Sample SPACE, or all registered spaces, for one second. Print any problems, each class as a queue, and the"
+                    + " schedules. A pause or a limit binds all consumers of the class and its subclasses, and stays in the space."
+        },
         subcommands = {QueuesCommand.Pause.class, QueuesCommand.Resume.class, QueuesCommand.Limit.class})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
-public final class QueuesCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec;
+public final class QueuesCommand extends BaseCommand {
+    @Mixin
+    private LookupOptions network;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "SPACE",
+            description = "Name of the space. Default: all spaces.")
+    private @Nullable String space;
 
     @Override
-    public Integer call() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: pause, resume or limit");
+    public Integer call() throws Exception {
+        try (GridLookup grid = network.lookup(space, this)) {
+            List<SpaceOverview> spaces = SpaceSample.of(grid, space);
+            if (output.json()) {
+                QueuePrinter.printJson(spaces, out());
+            } else {
+                QueuePrinter.print(spaces, out());
+            }
+        }
+        return ExitCode.DONE.number();
     }
 
     /** Base class of the subcommands. */
@@ -51,12 +71,16 @@ public final class QueuesCommand implements Callable<Integer> {
 
         /** @param state the words that describe the class afterwards */
         final int apply(Throttle.Kind kind, int claims, long periodMillis, String state) throws Exception {
+            var parent = spec().commandLine().getParent().getParseResult();
+            if (!parent.matchedArgs().isEmpty()) { // they would be ignored, and the change might reach another grid
+                throw UsageErrors.of("put the space and all options after " + spec().name());
+            }
             try (GridLookup grid = network.lookup(space, this);
                     SpaceClient client = grid.connect(space)) {
                 KnownEntryTypes types = KnownEntryTypes.awaitNamed(client, className, 0);
                 if (types.named(className).contains(EntryType.ANY)) {
                     throw UsageErrors.of(className + " is not an entry class; name one such as com.acme.Order");
-                } else if (types.named(className).isEmpty()) {
+                } else if (types.named(className).isEmpty() && !isThrottled(client)) {
                     throw new CommandFailedException(
                             ExitCode.FAILED, "the space has no class " + className + types.hint(className));
                 }
@@ -68,6 +92,13 @@ public final class QueuesCommand implements Callable<Integer> {
                                     : className + " is " + state);
             out().flush();
             return ExitCode.DONE.number();
+        }
+
+        /** A program can pause or limit a class before the space knows it. */
+        private boolean isThrottled(SpaceClient client) throws Exception {
+            return client.version() >= Question.Flows.SINCE_VERSION
+                    && client.onlooker().look(new Question.Flows(), Answer.Flows.class).get().throttles().stream()
+                            .anyMatch(each -> each.className().equals(className));
         }
     }
 
@@ -93,7 +124,7 @@ public final class QueuesCommand implements Callable<Integer> {
     public static final class Resume extends Change {
         @Override
         public Integer call() throws Exception {
-            return apply(Throttle.Kind.RESUME, 0, 0, "resumed");
+            return apply(Throttle.Kind.RESUME, 0, 0, "not paused");
         }
     }
 
@@ -104,29 +135,15 @@ public final class QueuesCommand implements Callable<Integer> {
             header = "Limit the claims of a class per time.",
             description = "The limit holds for all consumers together. Each attempt is a claim.")
     public static final class Limit extends Change {
-        private static final Pattern RATE = Pattern.compile("(\\d{1,9}) */ *(\\d?)(.+)");
-
         @Parameters(index = "2", paramLabel = "RATE", description = "Claims per time, such as 5/s or 100/1m, or none.")
         private String rate;
 
         @Override
         public Integer call() throws Exception {
-            if (rate.equalsIgnoreCase("none")) {
-                return apply(Throttle.Kind.LIMIT, 0, 0, "not limited");
-            }
-            Matcher parts = RATE.matcher(rate.strip());
-            if (!parts.matches()) {
-                throw UsageErrors.of("'" + rate + "' is no rate; write it as 5/s, 100/1m or none");
-            }
-            int claims = Integer.parseInt(parts.group(1));
-            String period = (parts.group(2).isEmpty() ? "1" : parts.group(2)) + parts.group(3);
-            long periodMillis =
-                    UsageErrors.validate(() -> DurationParser.parse(period)).toMillis();
-            if (claims == 0 || !Throttle.isValid(claims, periodMillis)) {
-                throw UsageErrors.of("a limit must allow 1 to " + Throttle.MAX_CLAIMS
-                        + " claims in a period of 1ms to 366d; `queues pause` allows none");
-            }
-            return apply(Throttle.Kind.LIMIT, claims, periodMillis, "limited to " + claims + " per " + period);
+            ClaimLimit limit = UsageErrors.validate(() -> ClaimLimit.parse(rate));
+            String state =
+                    limit.claims() == 0 ? "not limited" : "limited to " + limit.claims() + " per " + limit.period();
+            return apply(Throttle.Kind.LIMIT, limit.claims(), limit.periodMillis(), state);
         }
     }
 }

@@ -1,24 +1,13 @@
 package org.gridspace.cli.command;
 
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
-import org.gridspace.failure.DeathCertificate;
-import org.gridspace.failure.PolicyDenied;
 import org.gridspace.webui.diagnosis.QuantityFormat;
-import org.gridspace.webui.model.HoldingClient;
 import org.gridspace.webui.model.QueueSummary;
-import org.gridspace.webui.model.SpaceDirectory;
 import org.gridspace.webui.model.SpaceOverview;
-import org.gridspace.webui.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,8 +24,6 @@ import picocli.CommandLine.Parameters;
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class StatsCommand extends BaseCommand {
-    private static final long SAMPLE_MILLIS = 1000;
-
     @Mixin
     private LookupOptions network;
 
@@ -53,49 +40,18 @@ public final class StatsCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         try (GridLookup grid = network.lookup(space, this)) {
-            SpaceDirectory spaces = grid.consoleSpaces();
-            List<String> names = space == null
-                    ? grid.spaces().stream()
-                            .map(found -> found.address().name())
-                            .sorted()
-                            .toList()
-                    : List.of(grid.awaitSpace(space).address().name());
-            if (names.isEmpty()) {
-                throw new CommandFailedException(
-                        ExitCode.FAILED, "no space is registered; start one with `gridspace space NAME`");
-            }
-            var sights = new ArrayList<SpacePoller>();
-            try {
-                names.forEach(name -> sights.add(new SpacePoller(name, spaces)));
-                sights.forEach(SpacePoller::refresh);
-                CompletableFuture.runAsync(
-                                () -> sights.forEach(SpacePoller::refresh),
-                                CompletableFuture.delayedExecutor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS))
-                        .get();
-                sights.forEach(SpacePoller::allWaits);
-                PolicyDenied denial = sights.get(0).denial();
-                if (denial != null && sights.size() == 1) {
-                    throw denial;
-                }
-                print(sights.stream().map(SpacePoller::overview).toList());
-            } finally {
-                sights.forEach(SpacePoller::close);
-            }
+            print(SpaceSample.of(grid, space));
         }
         return ExitCode.DONE.number();
     }
 
-    private void print(List<@Nullable SpaceOverview> seen) {
+    private void print(List<SpaceOverview> seen) {
         PrintWriter out = out();
         if (output.json()) {
             Json.print(out, Json.object("spaces", seen));
             return;
         }
-        for (SpaceOverview overview : seen) {
-            if (overview != null) {
-                print(overview, out);
-            }
-        }
+        seen.forEach(overview -> print(overview, out));
         out.flush();
     }
 
@@ -105,20 +61,14 @@ public final class StatsCommand extends BaseCommand {
         }
         var table = new Table("QUEUE", "READY", "HELD", "OLDEST", "OUT/S", "EMPTY IN", "CONSUMERS");
         for (QueueSummary queue : queues) {
-            List<HoldingClient> consumers = Objects.requireNonNullElse(queue.consumers(), List.of());
             table.add(
                     queue.className(),
                     Long.toString(queue.ready()),
                     Long.toString(queue.held()),
-                    queue.oldestMillis() <= 0
-                            ? "-"
-                            : (queue.oldestAtLeast() ? "at least " : "") + QuantityFormat.time(queue.oldestMillis()),
+                    SpaceSample.oldest(queue),
                     queue.out() < 0 ? "-" : Long.toString(Math.round(queue.out())),
-                    queue.leftMillis() <= 0 ? "-" : QuantityFormat.time(queue.leftMillis()),
-                    consumers.isEmpty()
-                            ? "-"
-                            : QuantityFormat.names(
-                                    consumers.stream().map(HoldingClient::name).toList()));
+                    SpaceSample.left(queue),
+                    SpaceSample.consumers(queue));
         }
         table.print(out);
         out.println();
@@ -133,10 +83,7 @@ public final class StatsCommand extends BaseCommand {
         if (overview.alerts().isEmpty()) {
             out.println("No alerts.");
         }
-        Stream.concat(overview.alerts().stream(), overview.doubts().stream()).forEach(alert -> {
-            String line = (alert.says() + " " + alert.more()).strip();
-            out.println(DeathCertificate.cleaned(line, line.length()));
-        });
+        SpaceSample.printFindings(SpaceSample.findingsOf(overview).toList(), out);
         out.println();
         var table = new Table("CLASS", "ENTRIES", "SIZE", "WRITTEN/S", "TAKEN/S", "DELAYED", "DEAD");
         overview.classes()

@@ -13,6 +13,7 @@ import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.gridspace.webui.model.BlockedRequestSummary;
 import org.gridspace.webui.model.EntryBrowser;
+import org.gridspace.webui.model.QueueSummary;
 import org.gridspace.webui.model.SpacePoller;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -60,6 +61,11 @@ public final class WhyCommand extends EntriesCommand {
             } else {
                 Filter filter = filter(sight, className);
                 printVerdict(FutureAwaiter.await(sight.diagnose(filter, !read)));
+            }
+            if (!output.json() && !read) {
+                sight.seen().queues().stream()
+                        .filter(queue -> className == null || queue.className().equals(className))
+                        .forEach(this::printObstacles);
             }
         }
         return ExitCode.DONE.number();
@@ -119,6 +125,24 @@ public final class WhyCommand extends EntriesCommand {
             table.print(out);
         }
         out.flush();
+    }
+
+    /** Prints what holds up consumers but no take. A request under a limit is often too new to be analyzed. */
+    private void printObstacles(QueueSummary queue) {
+        String start = "Consumers of " + queue.name();
+        if (!queue.pausedClass().isEmpty()) {
+            printCleaned(out(), start + " get no entry, because the class is paused.");
+        }
+        if (!queue.limit().isEmpty() && queue.ready() > 0) {
+            printCleaned(out(), start + " are limited to " + queue.limit() + ", so ready entries wait for their turn.");
+        }
+        if (queue.blockedGroups() > 0) {
+            printCleaned(
+                    out(),
+                    start + " skip " + QuantityFormat.count(queue.blockedGroups(), "group", "groups")
+                            + " whose entries wait behind a dead one; `gridspace dead` lists the dead entries.");
+        }
+        out().flush();
     }
 
     private static String explanation(BlockedRequestSummary wait) {

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.DefaultAddress;
 import org.gridspace.discovery.FoundMember;
@@ -33,7 +34,7 @@ import org.gridspace.discovery.WaitLimit;
 import org.gridspace.keys.ServicePort;
 import org.gridspace.vocabulary.HostPort;
 
-/** Checks the way between this machine and its grid: trackers, the clock, and the ports. Confined to one thread. */
+/** Checks the way between this machine and its grid: trackers, the clock, the ports, and full spaces. Confined to one thread. */
 public final class GridChecks {
     private static final String GRID = "grid";
     private static final String JOIN = "to join a grid, run `gridspace join HOST TOKEN`";
@@ -69,6 +70,7 @@ public final class GridChecks {
     public void run(GridNetwork network) throws InterruptedException {
         List<TrackerListing> listings;
         List<MemberInfo> members;
+        List<SpaceAddress> spaces;
         try (GridDiscovery discovery = GridDiscovery.open(network)) {
             Duration brief = timeout.compareTo(SHORT_WAIT) < 0 ? timeout : SHORT_WAIT;
             discovery.awaitTracker(new WaitLimit(timeout, network.trackers().isEmpty() ? brief : timeout, brief));
@@ -79,6 +81,10 @@ public final class GridChecks {
                     .map(FoundMember::info)
                     .distinct()
                     .sorted(Comparator.comparing(member -> !member.kind().equals(MemberInfo.TRACKER)))
+                    .toList();
+            spaces = discovery.spaces().stream()
+                    .map(FoundSpace::address)
+                    .filter(space -> network.mayCall(space.host()))
                     .toList();
             checkTrackers(network, listings, members.size(), discovery.isAnythingThere());
         }
@@ -103,6 +109,7 @@ public final class GridChecks {
         if (members.isEmpty() && network.trackers().isEmpty()) {
             report.accept(freePorts());
         }
+        FullSpaceCheck.of(spaces, network.identity(), timeout).forEach(report);
         checkFromOutside(
                 network, members, ports.stream().filter(MemberPort::isHere).toList());
     }

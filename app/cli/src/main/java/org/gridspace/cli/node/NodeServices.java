@@ -39,6 +39,7 @@ import org.gridspace.tracker.authority.CertificateAuthority;
 import org.gridspace.tracker.relay.Relay;
 import org.gridspace.tracker.relay.RelayClient;
 import org.gridspace.vocabulary.HostPort;
+import org.gridspace.webui.diagnosis.SpaceMemory;
 import org.gridspace.webui.http.MetricsServer;
 import org.gridspace.webui.metrics.HostMetrics;
 import org.gridspace.webui.metrics.Metric;
@@ -474,6 +475,20 @@ final class NodeServices implements AutoCloseable {
             keys.renewal().overdue().ifPresent(what -> status.add("problems", what + "; " + CertificateRenewer.REMEDY));
         }
         serviceProblems().forEach(problem -> status.add("problems", problem));
+        if (verifies) {
+            localReplicas().forEach(replica -> status.add("problems", shortageOf(replica)));
+        }
+    }
+
+    /** Returns an empty text unless this node leads a space that is full or almost full. */
+    private static String shortageOf(LocalReplica replica) {
+        return replica.figures()
+                .orTimeout(2, TimeUnit.SECONDS)
+                .exceptionally(closedOrBusy -> Optional.empty())
+                .join()
+                .flatMap(SpaceMemory::shortageOf)
+                .map(memory -> "the space " + replica.name() + " " + memory)
+                .orElse("");
     }
 
     /** Says where others reach the space, and whether a relay has confirmed that. */

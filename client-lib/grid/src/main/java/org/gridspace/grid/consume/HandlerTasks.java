@@ -298,7 +298,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         private Verdict verdictOn(TaskFuture<?> future, Throwable failure, boolean isTrusted) {
             if (future.hasTaskThrown()) {
                 String place = future.machine().isEmpty() ? "" : " (on machine " + future.machine() + ")";
-                return new Failed(StackTraces.summary(failure) + place, isTrusted ? failure : null);
+                return new Failed(StackTraces.summary(failure, HandlerTask.class) + place, isTrusted ? failure : null);
             } else if (context.lifecycle().abortCause() != null) {
                 return new Returned();
             }

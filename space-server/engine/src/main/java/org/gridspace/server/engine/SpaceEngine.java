@@ -19,6 +19,7 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
+import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.insight.SpaceInspector;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.OutOfScopeException;
@@ -145,6 +146,19 @@ public final class SpaceEngine {
      */
     public InspectionTask inspect(Question question, InspectionMetadata metadata) {
         return inspector.begin(question, metadata);
+    }
+
+    /** Lets inspection clients see how the queues develop, which changes no outcome. Call it about once a second. */
+    public void sampleQueues(long nowMillis) {
+        inspector.sample(nowMillis);
+    }
+
+    /** Records how many handlers a session can run at once for a type, which changes no outcome. */
+    public void reportSlots(long session, int type, int slots) {
+        TypeNode node = state.types().node(type);
+        if (node != null) {
+            node.statistics().flow().reportSlots(session, slots);
+        }
     }
 
     /**

@@ -69,6 +69,11 @@ public final class SpaceAccessControl {
         return true;
     }
 
+    /** Returns the name of the space. */
+    public String space() {
+        return space;
+    }
+
     /** Returns the text of the rules in effect. */
     public String text() {
         return rules.text();

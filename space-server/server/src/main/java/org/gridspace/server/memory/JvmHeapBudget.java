@@ -51,6 +51,7 @@ public final class JvmHeapBudget {
     private long bytesSinceCheck;
     private long collectedNanos;
     private long pauseNanos;
+    private long lastGrowth;
 
     /** Creates a budget for the given heap, which may be a fake in tests. */
     public JvmHeapBudget(HeapProbe heap) {
@@ -97,6 +98,7 @@ public final class JvmHeapBudget {
 
     private void remeasure(long kept, long growth, LongSupplier tables, long more) {
         long bound = bound(growth);
+        lastGrowth = growth;
         bytesSinceCheck = 0;
         if (heap.collections() != collections) {
             measured(
@@ -159,6 +161,11 @@ public final class JvmHeapBudget {
     /** Returns the live bytes in the heap at the last measurement. */
     public long liveBytes() {
         return live;
+    }
+
+    /** Like {@link #boundBytes}, but lower while the tables of many small entries need room to grow. */
+    public long currentBoundBytes() {
+        return Math.max(1, bound(lastGrowth));
     }
 
     /** Returns the number of live bytes above which writes are refused. */

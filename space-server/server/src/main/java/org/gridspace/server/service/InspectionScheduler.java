@@ -103,15 +103,19 @@ final class InspectionScheduler implements InspectionMetadata {
         if (timeline.isDue(nowMillis)) {
             timeline.sample(nowMillis, engine.idCounters());
             engine.trimHistory();
+            engine.sampleQueues(nowMillis);
         }
     }
 
     /** Answers a query, immediately or later. Returns false if too many queries are pending. */
-    boolean ask(Question question, SpaceEngine engine, Consumer<Answer> receiver) {
+    boolean ask(long session, Question question, SpaceEngine engine, Consumer<Answer> receiver) {
         if (pendingQueries() >= MAX_PENDING_QUERIES) {
             return false;
         }
         long begun = System.nanoTime();
+        if (question instanceof Question.Consumption consumption && consumption.slots() > 0) {
+            engine.reportSlots(session, consumption.type(), consumption.slots());
+        }
         InspectionTask inquiry = engine.inspect(question, this);
         Answer ready = inquiry.immediateAnswer();
         if (ready != null) {
@@ -232,6 +236,6 @@ final class InspectionScheduler implements InspectionMetadata {
     @Override
     public Capacity capacity() {
         CommandLog.Disk disk = log == null ? CommandLog.Disk.NONE : log.disk();
-        return new Capacity(heap.maxLiveBytes(), heap.boundBytes(), disk.free(), disk.size());
+        return new Capacity(heap.maxLiveBytes(), heap.currentBoundBytes(), disk.free(), disk.size());
     }
 }

@@ -2,6 +2,7 @@ package org.gridspace.server.service;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.TimeUnit;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.memory.JvmHeapBudget;
@@ -28,15 +29,19 @@ final class MemoryAdmissionControl {
     private static final int SHORT_REASON_CHARS = 100;
     private static final String NO_REASON = "the space had too little memory to keep the reason";
 
+    private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long MEBIBYTE = 1 << 20;
 
+    private final String name;
     private final JvmHeapBudget heapBudget;
     private final MemoryEstimator weights = new MemoryEstimator();
     private final MemoryEstimate weight = new MemoryEstimate();
     private long inFlightBytes;
     private boolean warned;
+    private long nextWarningNanos = System.nanoTime();
 
-    MemoryAdmissionControl(JvmHeapBudget heapBudget) {
+    MemoryAdmissionControl(String space, JvmHeapBudget heapBudget) {
+        this.name = space;
         this.heapBudget = heapBudget;
     }
 
@@ -58,7 +63,19 @@ final class MemoryAdmissionControl {
                 || space.isKnown(request.origin())) {
             return null;
         }
+        warnOfRefusal();
         return full("full");
+    }
+
+    private void warnOfRefusal() {
+        if (System.nanoTime() - nextWarningNanos >= 0) {
+            nextWarningNanos = System.nanoTime() + WARNING_NANOS;
+            LOG.log(
+                    Level.WARNING,
+                    "the space " + name + " is full, and refuses writes: this host uses "
+                            + mebibytes(heapBudget.liveBytes())
+                            + " MB of heap. Take or remove entries, or restart the host with a larger -Xmx");
+        }
     }
 
     /**
@@ -152,7 +169,7 @@ final class MemoryAdmissionControl {
 
     private String full(String how) {
         return "the space is " + how + ": its host uses " + mebibytes(heapBudget.liveBytes())
-                + " MB of heap, and the limit for writes is " + mebibytes(heapBudget.boundBytes())
+                + " MB of heap, and the limit for writes is " + mebibytes(heapBudget.currentBoundBytes())
                 + " MB. The request had no effect and can safely be retried after entries have"
                 + " been taken or the host has been restarted with a larger -Xmx";
     }

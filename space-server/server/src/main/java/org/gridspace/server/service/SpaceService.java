@@ -125,7 +125,7 @@ public final class SpaceService {
             SpaceAccessControl permits,
             JvmHeapBudget room) {
         this.permits = permits;
-        this.admission = new MemoryAdmissionControl(room);
+        this.admission = new MemoryAdmissionControl(permits.space(), room);
         this.inspections = new InspectionScheduler(timer, this::nowMillis, room);
         this.engineFactory = engineFactory;
         this.engine = engineFactory.empty();
@@ -318,7 +318,7 @@ public final class SpaceService {
      * pending.
      */
     boolean inspect(long session, Question question, Consumer<Answer> receiver) {
-        return !engine.isScoped(session) && inspections.ask(question, engine, receiver);
+        return !engine.isScoped(session) && inspections.ask(session, question, engine, receiver);
     }
 
     /** Returns the statistics of the space, or an empty result if this replica does not serve clients. */

@@ -1,5 +1,7 @@
 package org.gridspace.webui.diagnosis;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 
@@ -37,6 +39,16 @@ public final class QuantityFormat {
         }
         String digits = size < 9.95 ? "%.1f " : "%.0f ";
         return String.format(Locale.ROOT, digits, size) + "kMGTPE".charAt(unit - 1) + "B";
+    }
+
+    /** Formats a rate or a factor. Below ten it has two significant digits, so that a low rate does not appear as zero. */
+    public static String rate(double value) {
+        return value >= 9.95
+                ? count(Math.round(value))
+                : new BigDecimal(value)
+                        .round(new MathContext(2))
+                        .stripTrailingZeros()
+                        .toPlainString();
     }
 
     /** Formats a duration with at most two units, such as {@code 2 min 14 s}. */

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -16,6 +18,7 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.server.access.Right;
+import org.gridspace.webui.model.ClaimLimit;
 import org.gridspace.webui.model.ConsolePermissions;
 import org.gridspace.webui.model.EntryBrowser;
 import org.gridspace.webui.model.EntryForm;
@@ -26,6 +29,7 @@ import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.webui.model.SpacePoller;
 import org.gridspace.webui.model.StoryTeller;
 import org.gridspace.webui.timeline.JobTimelines;
+import org.gridspace.wire.ClaimRequest.Throttle;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the routes under {@code /api}, which {@code openapi.json} describes. Called on threads that may block. */
@@ -134,7 +138,8 @@ final class ConsoleApi {
         return GridApi.isCancellation(path)
                 || DeadEntryApi.handles(path)
                 || path.size() == 5
-                || path.size() == 3 && path.get(2).equals("write");
+                || path.size() == 3
+                        && Set.of("write", "pause", "resume", "limit").contains(path.get(2));
     }
 
     /** Handles a POST request that modifies the space. */
@@ -152,9 +157,14 @@ final class ConsoleApi {
         SpaceEditor editor = anywhere.onlyIn(DeadEntryApi.text(body, "spaceId"));
         long lease = body.path("leaseMillis").asLong(-1);
         long leaseMillis = lease < 0 ? Long.MAX_VALUE : lease;
-        if (path.size() == 3) {
-            String className = body.path("class").asText();
+        String className = body.path("class").asText();
+        if (path.size() == 3 && path.get(2).equals("write")) {
             return written(() -> editor.write(className, body.path("type").asInt(0), values(body), leaseMillis));
+        } else if (path.size() == 3) {
+            var kind = Throttle.Kind.valueOf(path.get(2).toUpperCase(Locale.ROOT));
+            ClaimLimit limit =
+                    kind == Throttle.Kind.LIMIT ? ClaimLimit.parse(DeadEntryApi.text(body, "rate")) : ClaimLimit.NONE;
+            return SpaceEditor.execute(() -> editor.throttle(className, kind, limit));
         }
         long number = number(path.get(3));
         return switch (path.get(2) + "/" + path.get(4)) {

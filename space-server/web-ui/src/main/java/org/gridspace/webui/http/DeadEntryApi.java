@@ -4,11 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.FailureCause;
 import org.gridspace.insight.Question;
 import org.gridspace.webui.model.SpaceEditor;
 import org.gridspace.webui.model.SpacePoller;
@@ -28,19 +31,43 @@ final class DeadEntryApi {
     }
 
     /** One page of dead entries, with the ID of the space in which their numbers are valid. */
-    record Page(String spaceId, List<Answer.DeadGroup> groups, long reached, boolean end) {}
+    record Page(String spaceId, List<Group> groups, long reached, boolean end) {}
+
+    /**
+     * The dead entries with one reason, or with one cause and the reason of the newest. Both are empty for the remaining entries.
+     *
+     * @param diedMillis the time of each entry's death; 0 if unknown
+     */
+    record Group(String reason, String cause, List<Long> entries, List<Long> diedMillis) {}
 
     static CompletableFuture<Page> list(SpacePoller sight, long type, Map<String, List<String>> query)
             throws IOException {
         long after = ConsoleApi.number(query.getOrDefault("after", List.of("0")).get(0));
-        var question = new Question.Dead((int) Math.min(Integer.MAX_VALUE, type), after);
+        int typeId = (int) Math.min(Integer.MAX_VALUE, type);
         SpaceClient space = sight.space();
         String spaceId = space.address().spaceId().toString();
-        return space.version() < ClaimRequest.SINCE
-                ? CompletableFuture.completedFuture(new Page(spaceId, List.of(), after, true))
-                : space.onlooker()
-                        .look(question, Answer.Dead.class)
-                        .thenApply(dead -> new Page(spaceId, dead.groups(), dead.reached(), dead.end()));
+        if (space.version() < ClaimRequest.SINCE) {
+            return CompletableFuture.completedFuture(new Page(spaceId, List.of(), after, true));
+        } else if (space.version() >= Question.Flows.SINCE_VERSION
+                && List.of("cause").equals(query.get("by"))) {
+            return space.onlooker()
+                    .look(new Question.Deaths(typeId, after), Answer.Deaths.class)
+                    .thenApply(deaths ->
+                            page(spaceId, deaths.page(), deaths.diedMillis().iterator()));
+        }
+        return space.onlooker()
+                .look(new Question.Dead(typeId, after), Answer.Dead.class)
+                .thenApply(dead -> page(spaceId, dead, Collections.emptyIterator()));
+    }
+
+    private static Page page(String spaceId, Answer.Dead dead, Iterator<Long> diedMillis) {
+        var groups = new ArrayList<Group>();
+        for (Answer.DeadGroup group : dead.groups()) {
+            var times = new ArrayList<Long>();
+            group.entries().forEach(entry -> times.add(diedMillis.hasNext() ? diedMillis.next() : 0));
+            groups.add(new Group(group.reason(), FailureCause.of(group.reason()), group.entries(), times));
+        }
+        return new Page(spaceId, groups, dead.reached(), dead.end());
     }
 
     static CompletableFuture<?> change(SpaceEditor editor, String action, JsonNode body) {
@@ -56,7 +83,7 @@ final class DeadEntryApi {
             throw new HttpStatusException(
                     HttpResponseStatus.BAD_REQUEST, "\"entries\" must list at most " + MAX_ENTRIES + " entry numbers");
         }
-        var seen = new SpaceEditor.Seen(text(body, "class"), text(body, "reason"));
+        var seen = new SpaceEditor.Seen(text(body, "class"), text(body, "reason"), text(body, "cause"));
         SpaceEditor inSeenSpace = editor.onlyIn(text(body, "spaceId"));
         return SpaceEditor.call(() -> Map.of("changed", inSeenSpace.revive(entries, seen, action.equals("remove"))));
     }

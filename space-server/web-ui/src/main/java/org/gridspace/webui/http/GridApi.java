@@ -190,6 +190,7 @@ final class GridApi {
             return view;
         }
         Set<String> readable = new HashSet<>();
+        Set<String> loading = new HashSet<>();
         List<GridOverview.Problem> unknown = new ArrayList<>();
         for (GridOverview.Space space : view.spaces()) {
             try {
@@ -197,12 +198,16 @@ final class GridApi {
                     readable.add(space.name());
                 }
             } catch (IOException e) {
-                unknown.add(new GridOverview.Problem(
-                        WaitDiagnosis.WARN,
-                        "The console cannot get the access rules of the space " + space.name() + ".",
-                        "The space may be down. Its jobs are not shown.",
-                        "",
-                        ""));
+                if (space.loading()) { // every member can look its name up
+                    loading.add(space.name());
+                } else {
+                    unknown.add(new GridOverview.Problem(
+                            WaitDiagnosis.WARN,
+                            "The console cannot get the access rules of the space " + space.name() + ".",
+                            "The space may be down. Its jobs are not shown.",
+                            "",
+                            ""));
+                }
             }
         }
         Stream<GridOverview.Problem> problems =
@@ -211,7 +216,11 @@ final class GridApi {
                 view.now(),
                 Stream.concat(problems, unknown.stream()).toList(),
                 view.spaces().stream()
-                        .filter(each -> readable.contains(each.name()))
+                        .filter(each -> readable.contains(each.name()) || loading.contains(each.name()))
+                        .map(each -> readable.contains(each.name())
+                                ? each
+                                : new GridOverview.Space(
+                                        each.name(), each.awayMillis(), 0, 0, true, List.of(), List.of(), List.of()))
                         .toList(),
                 view.jobs().stream()
                         .filter(each -> readable.contains(each.space()))

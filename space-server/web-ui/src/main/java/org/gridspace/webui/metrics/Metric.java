@@ -36,7 +36,15 @@ public enum Metric {
 
     CLASS_ENTRIES("Entries of a class.", "space", "class", "state"),
     CLASS_OLDEST_READY_AGE_SECONDS("Time for which the oldest ready entry of a class has waited.", "space", "class"),
-    CLASS_ENTRIES_PER_SECOND("Rate at which entries of a class enter and leave.", "space", "class", "direction"),
+    CLASS_EVENTS_TOTAL(
+            "Entries of a class that were written, were finished, failed or died.", "space", "class", "event"),
+    CLASS_PAUSED("Whether a class is paused.", "space", "class"),
+    CLASS_BLOCKED_GROUPS("Groups of a class in which entries wait behind a dead one.", "space", "class"),
+    CLASS_ENTRIES_PER_SECOND(
+            "Rate at which entries of a class enter and leave. Prefer the counter of events.",
+            "space",
+            "class",
+            "direction"),
     CLASS_CONSUMERS("Processes that take entries of a class.", "space", "class"),
     CLASS_DRAIN_SECONDS("Estimated time until no entry of a class is ready or held.", "space", "class"),
     CLASS_MOST_RETURNS("The most times that one entry of a class has come back after a take.", "space", "class"),

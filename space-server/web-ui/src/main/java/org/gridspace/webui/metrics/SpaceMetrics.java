@@ -48,6 +48,15 @@ final class SpaceMetrics {
             setIfKnown(scrape, Metric.CLASS_CONSUMERS, consumers == null ? -1 : consumers.size(), space, name);
             setIfKnown(scrape, Metric.CLASS_DRAIN_SECONDS, queue.leftMillis() / 1e3, space, name);
             setIfKnown(scrape, Metric.CLASS_MOST_RETURNS, queue.returns(), space, name);
+            QueueSummary.Totals totals = queue.totals();
+            if (totals != null) {
+                scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.written(), space, name, "written");
+                scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.finished(), space, name, "finished");
+                scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.failed(), space, name, "failed");
+                scrape.set(Metric.CLASS_EVENTS_TOTAL, totals.died(), space, name, "died");
+                scrape.set(Metric.CLASS_PAUSED, queue.pausedClass().isEmpty() ? 0 : 1, space, name);
+                scrape.set(Metric.CLASS_BLOCKED_GROUPS, queue.blockedGroups(), space, name);
+            }
         }
     }
 

@@ -62,9 +62,11 @@ final class BlockedRequestMonitor {
         private final String who;
         private final String wanted;
         private final boolean isInternal;
+        private final boolean isConnected;
         private int count;
 
-        Group(Answer.Wait first, String who, String wanted, boolean isInternal) {
+        Group(Answer.Wait first, String who, String wanted, boolean isInternal, boolean isConnected) {
+            this.isConnected = isConnected;
             this.first = first;
             this.who = who;
             this.wanted = wanted;
@@ -75,7 +77,7 @@ final class BlockedRequestMonitor {
          * Returns the key of the group. It includes a hash of the values, because the displayed values are truncated.
          */
         String key() {
-            return who + "\n" + wanted + "\n" + hash(first);
+            return who + "\n" + wanted + "\n" + hash(first) + " " + isConnected;
         }
 
         private static int hash(Answer.Wait wait) {
@@ -204,7 +206,9 @@ final class BlockedRequestMonitor {
                 boolean isInternal = wait.wanted().stream()
                         .allMatch(each ->
                                 types.getOrDefault(each.type(), EntryType.ANY).isJobEntry());
-                var group = new Group(wait, names.of(wait.client()), wanted(wait, types), isInternal);
+                Answer.Client client = names.client(wait.client());
+                boolean isConnected = client == null || client.connected();
+                var group = new Group(wait, names.of(wait.client()), wanted(wait, types), isInternal, isConnected);
                 groups.computeIfAbsent(group.key(), key -> group).count++;
                 after = wait.number();
             }

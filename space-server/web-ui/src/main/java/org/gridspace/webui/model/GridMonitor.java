@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.gridspace.webui.model.MonitoredSpace.State;
 import org.jspecify.annotations.Nullable;
 
@@ -196,23 +195,21 @@ public final class GridMonitor implements AutoCloseable {
                             ? job.inUnreachableSpace()
                             : state.space().advised(job))
                     .toList();
-            int open = (int) its.stream().filter(JobSummary::isOpen).count();
-            String name = state.space().poller().name();
-            places.add(new GridOverview.Space(
-                    name, state.awayMillis(), state.entries(), open, state.isLoading(), state.doubts()));
+            places.add(
+                    state.summary((int) its.stream().filter(JobSummary::isOpen).count()));
             problems.addAll(MonitoredSpace.problems(state, its));
             jobs.addAll(its);
         });
         var unpolled = new TreeSet<>(grid.unwatched);
         places.forEach(space -> unpolled.remove(space.name()));
-        unpolled.forEach(name ->
-                places.add(new GridOverview.Space(name, 0, GridOverview.Space.NOT_POLLED, 0, false, List.of())));
+        unpolled.forEach(name -> places.add(new GridOverview.Space(
+                name, 0, GridOverview.Space.NOT_POLLED, 0, false, List.of(), List.of(), List.of())));
         List<WorkerSummary> workers = roster.summaries(current, current.size() == states.size(), now);
-        problems.addAll(GridProblems.ofWorkers(workers, jobs.stream().anyMatch(JobSummary::isOpen)));
+        problems.addAll(0, GridProblems.ofWorkers(workers, jobs.stream().anyMatch(JobSummary::isOpen)));
         if (!hasTracker) {
             problems.add(GridProblems.NO_TRACKER);
         }
-        problems.sort(Comparator.comparingInt(problem -> WaitDiagnosis.rank(problem.level())));
+        problems.sort(Comparator.comparingInt(problem -> SpaceOverview.Alert.rank(problem.level(), problem.to())));
         jobs.sort(JOB_ORDER);
         return new GridOverview(now, problems, places, jobs, workers);
     }

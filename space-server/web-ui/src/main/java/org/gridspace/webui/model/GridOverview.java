@@ -46,6 +46,8 @@ public record GridOverview(
      * @param openJobs the number of its open jobs
      * @param loading whether its answer is pending and not late yet, although {@code awayMillis} is above 0
      * @param doubts as in {@link SpaceOverview#doubts}
+     * @param queues up to {@value #MAX_QUEUES} of {@link SpaceOverview#queues}; empty unless the space responds
+     * @param schedules as in {@link SpaceOverview#schedules}
      */
     public record Space(
             String name,
@@ -53,7 +55,11 @@ public record GridOverview(
             long entries,
             int openJobs,
             boolean loading,
-            List<SpaceOverview.Alert> doubts) {
+            List<SpaceOverview.Alert> doubts,
+            List<QueueSummary> queues,
+            List<ScheduleSummary> schedules) {
+        static final int MAX_QUEUES = 100;
+
         /** The number of entries of a space about which only its registration is known. */
         public static final long NOT_POLLED = -1;
     }

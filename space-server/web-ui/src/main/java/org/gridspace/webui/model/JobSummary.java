@@ -97,17 +97,20 @@ public record JobSummary(
             return this;
         }
         List<JobVerdict> all = new ArrayList<>(advice);
-        boolean isBlocked = !state.equals(OVER)
-                && verdict.needsAttention()
-                && !verdict.cause().equals(JobVerdict.WAITING);
+        boolean isBlocked = state.equals(LOST)
+                || isOpen() && verdict.needsAttention() && !verdict.cause().equals(JobVerdict.WAITING);
         boolean hasFailed = verdict.cause().equals(JobVerdict.FAILED)
                 && !advice.get(0).cause().equals(Advice.FAILING_MACHINE);
         boolean isReplaced = verdict.cause().equals(JobVerdict.FAILED)
                 && advice.stream().anyMatch(each -> each.cause().equals(Advice.FAILED_ATTEMPTS));
-        if (!isReplaced) {
-            all.add(isBlocked || hasFailed ? 0 : all.size(), verdict);
+        int warnings = (int) advice.stream().filter(JobVerdict::needsAttention).count();
+        boolean isConsumer = advice.stream().anyMatch(each -> each.cause().equals(JobVerdict.CONSUMER));
+        if (isConsumer && verdict.cause().equals(JobVerdict.RUNNING)) {
+            all.add(warnings, new JobVerdict(JobVerdict.RUNNING, verdict.level(), "The consumer is running.", "", ""));
+        } else if (!isReplaced) {
+            all.add(isBlocked || hasFailed ? 0 : warnings, verdict);
         }
-        return with(all.get(0), all.subList(1, all.size()), leftMillis);
+        return with(all.get(0), all.subList(1, all.size()), isConsumer ? -1 : leftMillis);
     }
 
     /** Returns this job as it is shown while its space does not respond. */

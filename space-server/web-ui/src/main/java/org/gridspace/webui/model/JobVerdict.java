@@ -16,6 +16,9 @@ public record JobVerdict(String cause, String level, String says, String evidenc
     /** The job is making progress, or has no task at the moment. */
     public static final String RUNNING = "running";
 
+    /** The job runs a consumer's handler, so it has no end. This statement is never a job's first. */
+    public static final String CONSUMER = "consumer";
+
     /** No worker can run the job's tasks. */
     public static final String NO_WORKER_FITS = "no-worker-fits";
 

@@ -63,16 +63,36 @@ final class MonitoredSpace {
      * @param jobs the last known jobs, or null if there are none or they may not be read
      * @param awayMillis how long the space has not been responding; 0 if it responds
      * @param alerts the problems, except those of jobs
+     * @param last the last poll, or null if it no longer describes the space
      * @param isLoading whether an answer is pending and not late yet, in which case {@code awayMillis} is above 0
      */
     record State(
             MonitoredSpace space,
             @Nullable SpaceJobs jobs,
             long awayMillis,
-            long entries,
             List<SpaceOverview.Alert> alerts,
-            List<SpaceOverview.Alert> doubts,
-            boolean isLoading) {}
+            @Nullable SpaceOverview last,
+            boolean isLoading) {
+        /** Describes the space for the grid's view. */
+        GridOverview.Space summary(int openJobs) {
+            SpaceOverview current = awayMillis == 0 ? last : null;
+            return new GridOverview.Space(
+                    space.poller.name(),
+                    awayMillis,
+                    last == null ? 0 : last.figures().entries(),
+                    openJobs,
+                    isLoading,
+                    current == null ? List.of() : current.doubts(),
+                    current == null
+                            ? List.of()
+                            : current.queues().stream()
+                                    .sorted(Comparator.comparing(
+                                            queue -> queue.finding().isEmpty()))
+                                    .limit(GridOverview.Space.MAX_QUEUES)
+                                    .toList(),
+                    current == null ? List.of() : current.schedules());
+        }
+    }
 
     SpacePoller poller() {
         return poller;
@@ -92,20 +112,13 @@ final class MonitoredSpace {
         boolean isStale = last != null && last.awayMillis() == 0 && poller.ageMillis() > STALE_MILLIS;
         long waited = Math.max(1, polling.runningMillis());
         if (waited < lateMillis && (last == null || isStale || last.loading())) {
-            return new State(this, poller.jobs(), waited, 0, List.of(), List.of(), true);
+            return new State(this, poller.jobs(), waited, List.of(), null, true);
         } else if (last == null || isStale) {
             var late = new SpaceOverview.Alert(
                     WaitDiagnosis.WARN, "The space " + poller.name() + " has not answered yet.", "", "");
-            return new State(this, poller.jobs(), waited, 0, List.of(late), List.of(), false);
+            return new State(this, poller.jobs(), waited, List.of(late), null, false);
         }
-        return new State(
-                this,
-                poller.jobs(),
-                last.awayMillis(),
-                last.figures().entries(),
-                poller.otherAlerts(),
-                last.doubts(),
-                false);
+        return new State(this, poller.jobs(), last.awayMillis(), poller.otherAlerts(), last, false);
     }
 
     /** Starts to update the advice for the open jobs and the latest others. */

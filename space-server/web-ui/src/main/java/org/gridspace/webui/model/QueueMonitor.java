@@ -1,15 +1,17 @@
 package org.gridspace.webui.model;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.Question;
-import org.gridspace.insight.QueueFigures;
 import org.gridspace.wire.ClaimRequest;
 
 /** Follows the user's entry classes from poll to poll. Confined to one thread at a time. */
@@ -20,24 +22,38 @@ final class QueueMonitor {
             "A host of this space runs an earlier release.",
             "");
 
-    /** The period over which rates are averaged, unless the polls are further apart. */
-    private static final long WINDOW_MILLIS = 10_000;
-
-    private static final long MIN_INTERVAL_MILLIS = 500;
+    /** A chart has equal steps, so it leaves out a sample that is too close to the present. */
+    private static final long CHART_GAP_MILLIS = 5_000;
 
     private final ClientNameCache names;
     private final OperationCounter counter;
-    private final List<Sample> samples = new ArrayList<>();
+    private Map<String, QueueHistory> histories = Map.of();
+    private long polledMillis = -1;
+    private long lastEntry;
+    private long termMillis;
+    private long hostMillis;
 
     /** The queues, and their alerts and doubts. */
     record Result(List<QueueSummary> queues, List<SpaceOverview.Alert> findings) {}
 
-    /** @param alive the entries that are not dead */
-    private record Counts(long written, long entries, long alive) {
-        static final Counts NONE = new Counts(0, 0, 0);
+    /** The answers of one poll. Those that the space's release lacks are empty. */
+    record Poll(Answer.Figures figures, Answer.Queues queues, Answer.Flows flows, Map<Integer, EntryType> types) {
+        static Poll of(SpaceClient space, Answer.Figures figures, Map<Integer, EntryType> types) throws Exception {
+            CompletableFuture<Answer.Flows> flows = space.version() >= Question.Flows.SINCE_VERSION
+                    ? space.onlooker().look(new Question.Flows(), Answer.Flows.class)
+                    : null;
+            Answer.Queues queues = space.version() >= ClaimRequest.SINCE
+                    ? SpacePoller.get(space.onlooker().look(new Question.Queues(), Answer.Queues.class))
+                    : new Answer.Queues(0, List.of());
+            return new Poll(
+                    figures,
+                    queues,
+                    flows == null
+                            ? new Answer.Flows(queues.sinceMillis(), List.of(), List.of())
+                            : SpacePoller.get(flows),
+                    types);
+        }
     }
-
-    private record Sample(long atMillis, Map<String, Counts> classes) {}
 
     /** @param counter must have seen the figures of each poll before {@link #update} does */
     QueueMonitor(ClientNameCache names, OperationCounter counter) {
@@ -47,50 +63,48 @@ final class QueueMonitor {
 
     /** Asks the space about its queues. */
     Result update(SpaceClient space, Answer.Figures figures, Map<Integer, EntryType> types) throws Exception {
-        boolean isReported = space.version() >= ClaimRequest.SINCE;
-        Answer.Queues queues = isReported
-                ? SpacePoller.get(space.onlooker().look(new Question.Queues(), Answer.Queues.class))
-                : new Answer.Queues(0, List.of());
-        List<ClassState> classes = ClassState.of(figures, queues.types(), types);
-        boolean isUnknown = !isReported && classes.stream().anyMatch(each -> each.sum(Answer.TypeFigures::entries) > 0);
-        var alerts = new QueueAlerts(space.address().name(), figures.nowMillis(), queues.sinceMillis());
-        return new Result(
-                summaries(classes, figures.nowMillis(), queues.sinceMillis()),
-                isUnknown ? List.of(EARLIER_RELEASE) : alerts.of(classes));
+        Result result = update(space.address().name(), Poll.of(space, figures, types));
+        boolean isUnknown = space.version() < ClaimRequest.SINCE
+                && result.queues.stream().anyMatch(each -> each.ready() + each.held() > 0);
+        return isUnknown ? new Result(result.queues, List.of(EARLIER_RELEASE)) : result;
     }
 
-    /** Records the counts of a poll, and describes the classes. */
-    List<QueueSummary> summaries(List<ClassState> classes, long nowMillis, long sinceMillis) {
-        samples.removeIf(sample -> sample.atMillis > nowMillis); // another space has replaced this one
-        while (samples.size() > 1 && nowMillis - samples.get(1).atMillis >= WINDOW_MILLIS) {
-            samples.remove(0);
+    /** Records a poll, and describes the classes. */
+    Result update(String space, Poll poll) {
+        long nowMillis = poll.figures.nowMillis();
+        if (nowMillis < polledMillis || poll.figures.lastEntry() < lastEntry) { // another space has replaced this one
+            histories = Map.of();
+            polledMillis = -1;
         }
-        if (samples.isEmpty() || nowMillis - samples.get(samples.size() - 1).atMillis >= MIN_INTERVAL_MILLIS) {
-            samples.add(new Sample(
-                    nowMillis, classes.stream().collect(Collectors.toMap(ClassState::className, this::counts))));
+        boolean isComparable =
+                polledMillis >= 0 && termMillis == poll.queues.sinceMillis() && hostMillis == poll.flows.sinceMillis();
+        var alerts = new QueueAlerts(space, nowMillis, poll.queues.sinceMillis(), poll.types);
+        Map<String, QueueHistory> current = new HashMap<>();
+        List<QueueSummary> summaries = new ArrayList<>();
+        List<QueueAlerts.Finding> findings = new ArrayList<>();
+        for (ClassState state : ClassState.of(poll.figures, poll.queues, poll.flows, poll.types)) {
+            QueueHistory history = Optional.ofNullable(histories.get(state.className()))
+                    .orElseGet(() -> new QueueHistory(polledMillis));
+            current.put(state.className(), history);
+            long written = state.sum(type -> counter.of(type.type()).written());
+            history.add(state, written, poll.types, isComparable, nowMillis);
+            history.dateOldest(state, poll.flows.sinceMillis());
+            Optional<QueueAlerts.Finding> finding = alerts.of(state, history);
+            finding.ifPresent(findings::add);
+            summaries.add(summary(
+                    state, history, finding.map(QueueAlerts.Finding::word).orElse(""), nowMillis));
         }
-        return classes.stream()
-                .map(each -> summary(each, nowMillis, sinceMillis))
-                .toList();
+        histories = current;
+        polledMillis = nowMillis;
+        lastEntry = poll.figures.lastEntry();
+        termMillis = poll.queues.sinceMillis();
+        hostMillis = poll.flows.sinceMillis();
+        return new Result(summaries, QueueAlerts.ranked(findings));
     }
 
-    private Counts counts(ClassState state) {
-        return new Counts(
-                state.sum(type -> counter.of(type.type()).written()),
-                state.sum(Answer.TypeFigures::entries),
-                state.sum(type -> type.entries() - type.dead()));
-    }
-
-    private QueueSummary summary(ClassState state, long nowMillis, long sinceMillis) {
-        Counts now = counts(state);
-        Counts before = samples.get(0).classes.getOrDefault(state.className(), Counts.NONE);
-        long millis = nowMillis - samples.get(0).atMillis;
-        boolean hasRates = millis >= MIN_INTERVAL_MILLIS;
-        long written = now.written - before.written;
-        long shrunk = before.alive - now.alive;
-        long backlog = state.ready() + state.held();
+    private QueueSummary summary(ClassState state, QueueHistory history, String finding, long nowMillis) {
         boolean isKnown = !state.queues().isEmpty();
-        long readySince = state.oldest().map(QueueFigures::readySinceMillis).orElse(nowMillis);
+        boolean hasFlows = !state.flows().isEmpty();
         return new QueueSummary(
                 state.name(),
                 state.className(),
@@ -98,13 +112,30 @@ final class QueueMonitor {
                 state.held(),
                 state.sum(Answer.TypeFigures::delayed),
                 state.sum(Answer.TypeFigures::dead),
-                isKnown ? Math.max(0, nowMillis - (readySince == 0 ? sinceMillis : readySince)) : -1,
-                readySince == 0,
-                hasRates ? written * 1e3 / millis : -1,
-                hasRates ? Math.max(0, written + before.entries - now.entries) * 1e3 / millis : -1,
-                backlog == 0 ? 0 : hasRates && shrunk > 0 ? Math.max(1, backlog * millis / shrunk) : -1,
+                isKnown ? history.oldestMillis() : -1,
+                !history.isOldestExact(),
+                history.in(),
+                history.out(),
+                hasFlows ? history.failures() : -1,
+                history.leftMillis(),
                 isKnown ? state.returning().count() : -1,
-                isKnown ? consumers(state, nowMillis) : null);
+                isKnown ? consumers(state, nowMillis) : null,
+                finding,
+                state.isData(),
+                state.pausedClass(),
+                state.limit().claims() == 0 ? "" : state.limit().toString(),
+                state.limitedClass(),
+                state.blockedGroups(),
+                chartOf(state, nowMillis),
+                history.sources(),
+                hasFlows ? history.totals() : null);
+    }
+
+    private static List<Long> chartOf(ClassState state, long nowMillis) {
+        return state.samples(nowMillis, state.ready()).stream()
+                .filter(sample -> sample.atMillis() == nowMillis || nowMillis - sample.atMillis() >= CHART_GAP_MILLIS)
+                .map(FlowFigures.Sample::ready)
+                .toList();
     }
 
     private List<HoldingClient> consumers(ClassState state, long nowMillis) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One of the user's entry classes as a queue, with all its versions. Unknown values are -1. Immutable.
  *
- * @param name the simple class name
+ * @param name the simple class name, or the binary one if another class has the same simple name
  * @param className the binary class name
  * @param ready the number of entries that a take can get
  * @param held the number of entries that open transactions or claims have taken or written
@@ -14,9 +14,20 @@ import org.jspecify.annotations.Nullable;
  * @param oldestAtLeast whether that entry may be older, because it was written before the leader's host started
  * @param in the entries written per second
  * @param out the entries per second that have left the space; an entry that returns has not left
+ * @param failures the failed attempts per second
  * @param leftMillis the time until no entry is ready or held, at the rate at which the backlog is shrinking
  * @param returns the most times that one entry has come back
  * @param consumers the processes that take these entries; null if unknown
+ * @param finding the kind of the class's alert: {@code paused}, {@code failing}, {@code stuck}, {@code growing}, {@code blocked},
+ *     {@code returning} or {@code dead}; empty if it has none
+ * @param data whether nobody has ever taken or asked for an entry of the class
+ * @param pausedClass the name of the class or superclass that is paused, or empty
+ * @param limit the lowest limit of the class and its superclasses, such as {@code 5/s}, or empty
+ * @param limitedClass the name of the class or superclass that has this limit, or empty
+ * @param blockedGroups the number of groups in which entries wait behind a dead one
+ * @param chart the number of ready entries in steps of about ten seconds, for up to five minutes, ending now
+ * @param sources where the entries come from
+ * @param totals null if unknown
  */
 public record QueueSummary(
         String name,
@@ -29,6 +40,33 @@ public record QueueSummary(
         boolean oldestAtLeast,
         double in,
         double out,
+        double failures,
         long leftMillis,
         int returns,
-        @Nullable List<HoldingClient> consumers) {}
+        @Nullable List<HoldingClient> consumers,
+        String finding,
+        boolean data,
+        String pausedClass,
+        String limit,
+        String limitedClass,
+        int blockedGroups,
+        List<Long> chart,
+        List<Source> sources,
+        @Nullable Totals totals) {
+    /**
+     * An arrow of the pipeline.
+     *
+     * @param name the binary name of the class whose commits write the entries, or else the name of the program that does
+     * @param rate the entries per second
+     */
+    public record Source(String name, boolean program, double rate) {}
+
+    /**
+     * The counts since the first poll.
+     *
+     * @param finished the entries that were taken for good
+     * @param failed the failed attempts
+     * @param died the entries that have become dead
+     */
+    public record Totals(long written, long finished, long failed, long died) {}
+}

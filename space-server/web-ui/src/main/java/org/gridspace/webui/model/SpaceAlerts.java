@@ -7,6 +7,7 @@ import org.gridspace.client.session.ClientName;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.webui.diagnosis.QuantityFormat;
+import org.gridspace.webui.diagnosis.SpaceMemory;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 
 /** Builds the alerts that describe the current problems of a space. Replicas with the same problem share one alert. */
@@ -14,9 +15,6 @@ final class SpaceAlerts {
     private static final long SILENT_MILLIS = 5_000;
     private static final long LONG_WAIT_MILLIS = 5_000;
     private static final double ALMOST_FULL_RATIO = 0.9;
-    /** The heap usage that counts as full. It is below 1 because a host measures its heap in steps of about 2%. */
-    private static final double HEAP_FULL_RATIO = 0.97;
-
     private static final long DISK_FULL_BYTES = 1 << 20;
     private static final long AMPLE_DISK_BYTES = 10L << 30;
     private static final int MAX_WAIT_ALERTS = 5;
@@ -85,7 +83,7 @@ final class SpaceAlerts {
             String says = QuantityFormat.count(more, "more job needs", "more jobs need") + " attention.";
             alerts.add(new SpaceOverview.Alert(WaitDiagnosis.WARN, says, "See the list of jobs.", ""));
         }
-        alerts.sort(Comparator.comparingInt(alert -> WaitDiagnosis.rank(alert.level())));
+        alerts.sort(Comparator.comparingInt(alert -> SpaceOverview.Alert.rank(alert.level(), alert.to())));
         return alerts;
     }
 
@@ -226,18 +224,12 @@ final class SpaceAlerts {
     }
 
     private static void addHeap(String space, Answer.Figures figures, List<SpaceOverview.Alert> alerts) {
-        if (figures.heapMost() == 0 || figures.heapUsed() < figures.heapMost() * ALMOST_FULL_RATIO) {
-            return;
-        }
-        boolean full = figures.heapUsed() >= figures.heapMost() * HEAP_FULL_RATIO;
-        alerts.add(new SpaceOverview.Alert(
-                full ? WaitDiagnosis.BAD : WaitDiagnosis.WARN,
-                "The space " + space + (full ? " is full" : " is almost full") + ": its host uses "
-                        + QuantityFormat.bytes(figures.heapUsed()) + " of heap, and "
-                        + (full ? "" : "at " + QuantityFormat.bytes(figures.heapMost()) + " ") + "writes are refused.",
-                "Memory is freed when entries are taken or expire. To store"
-                        + " more, restart the host with a larger -Xmx.",
-                ""));
+        SpaceMemory.shortageOf(figures)
+                .ifPresent(memory -> alerts.add(new SpaceOverview.Alert(
+                        memory.isFull() ? WaitDiagnosis.BAD : WaitDiagnosis.WARN,
+                        "The space " + space + " " + memory + ".",
+                        "Memory is freed when entries are taken or expire. To store more, restart the host with a larger -Xmx.",
+                        "")));
     }
 
     static SpaceOverview.Alert denied(String space, PolicyDenied denial) {

@@ -18,6 +18,7 @@ import net.jini.core.lease.LeaseDeniedException;
 import net.jini.core.lease.UnknownLeaseException;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceClients;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.client.TypeCount;
 import org.gridspace.entry.EntryType;
@@ -26,6 +27,7 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
+import org.gridspace.insight.FailureCause;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.server.access.Right;
@@ -211,10 +213,12 @@ public final class SpaceEditor {
     }
 
     /** Describes dead entries as the user has seen them. An empty component matches anything. */
-    public record Seen(String className, String reason) {
+    public record Seen(String className, String reason, String cause) {
         private boolean matches(RowFields entry) {
+            String actual = entry.row().hold().reason();
             return (className.isEmpty() || className.equals(entry.type().className()))
-                    && (reason.isEmpty() || reason.equals(entry.row().hold().reason()));
+                    && (reason.isEmpty() || reason.equals(actual))
+                    && (cause.isEmpty() || cause.equals(FailureCause.of(actual)));
         }
     }
 
@@ -239,6 +243,22 @@ public final class SpaceEditor {
             changed += SpacePoller.get(change) ? 1 : 0;
         }
         return changed;
+    }
+
+    /** Pauses, resumes or limits the claims of a class that the space knows, and of its subclasses. */
+    public void throttle(String className, ClaimRequest.Throttle.Kind kind, ClaimLimit limit) throws Exception {
+        permission.require(Right.TAKE);
+        SpaceClient space = space();
+        boolean isKnown = sight.seen().queues().stream()
+                .anyMatch(each -> List.of(each.className(), each.pausedClass(), each.limitedClass())
+                        .contains(className));
+        if (className.isEmpty() || !isKnown) {
+            throw new IllegalArgumentException("The space has no queue of the class " + className + ".");
+        } else if (space.version() < ClaimRequest.CONDITIONS_SINCE) {
+            throw new IllegalArgumentException(
+                    "The space cannot pause or limit a class until all its hosts are upgraded.");
+        }
+        SpaceClients.throttle(space, className, kind, limit.claims(), limit.periodMillis());
     }
 
     /** Renews the lease of an entry for the given duration from now. */

@@ -2,6 +2,7 @@ package org.gridspace.webui.model;
 
 import java.util.List;
 import org.gridspace.insight.Answer;
+import org.gridspace.webui.diagnosis.WaitDiagnosis;
 
 /**
  * The state of a space at one point in time, as shown on the console's overview page. Immutable.
@@ -10,10 +11,11 @@ import org.gridspace.insight.Answer;
  * @param now space time in milliseconds
  * @param last the highest entry ID issued so far
  * @param alerts the current problems, most severe first
- * @param doubts the findings that may be harmless, but rule out the statement that all is well
+ * @param doubts the findings that may be harmless, and raise no alert
  * @param figures sizes and rates
  * @param classes the entry classes, with the most entries first
  * @param queues the user's classes as queues, with the most entries first
+ * @param schedules the schedules, by name
  * @param shared the shared objects, with the most waiting threads first
  * @param hosts the replica hosts, leader first; empty for an in-memory space
  * @param transactions transactions that have held entries for some time, oldest first
@@ -30,6 +32,7 @@ public record SpaceOverview(
         Figures figures,
         List<ClassFigures> classes,
         List<QueueSummary> queues,
+        List<ScheduleSummary> schedules,
         List<Shared> shared,
         List<Host> hosts,
         List<TransactionSummary> transactions,
@@ -42,6 +45,7 @@ public record SpaceOverview(
         doubts = List.copyOf(doubts);
         classes = List.copyOf(classes);
         queues = List.copyOf(queues);
+        schedules = List.copyOf(schedules);
         shared = List.copyOf(shared);
         hosts = List.copyOf(hosts);
     }
@@ -54,7 +58,15 @@ public record SpaceOverview(
      * @param more its consequences
      * @param to the page with details, such as {@code waits/17} or {@code jobs/ID}; may be empty
      */
-    public record Alert(String level, String says, String more, String to) {}
+    public record Alert(String level, String says, String more, String to) {
+        /** The start of {@link #to} for dead entries. Their warnings are routine, so they come last. */
+        static final String DEAD_PAGE = "dead/";
+
+        /** Returns the position of an alert among others; lower is more important. */
+        static int rank(String level, String to) {
+            return 2 * WaitDiagnosis.rank(level) + (to.startsWith(DEAD_PAGE) ? 1 : 0);
+        }
+    }
 
     /**
      * The sizes and operation rates of a space.

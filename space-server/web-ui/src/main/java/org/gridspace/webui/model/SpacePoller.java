@@ -19,6 +19,7 @@ import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
+import org.gridspace.insight.Story;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.gridspace.webui.diagnosis.WaitExplainer;
 import org.jspecify.annotations.Nullable;
@@ -276,6 +277,7 @@ public final class SpacePoller implements AutoCloseable {
                         last.figures(),
                         last.classes(),
                         last.queues(),
+                        last.schedules(),
                         last.shared(),
                         last.hosts(),
                         last.transactions(),
@@ -298,6 +300,7 @@ public final class SpacePoller implements AutoCloseable {
                 alerts,
                 List.of(),
                 figures,
+                List.of(),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -338,6 +341,8 @@ public final class SpacePoller implements AutoCloseable {
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
         QueueMonitor.Result queued = queues.update(space, figures, types);
         queued.findings().forEach(alert -> (alert.level().isEmpty() ? doubts : problems).add(alert));
+        List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values());
+        problems.addAll(ScheduleSummary.alerts(schedules, figures.nowMillis()));
         otherAlerts = List.copyOf(problems);
         jobs = found;
         List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(
@@ -351,6 +356,7 @@ public final class SpacePoller implements AutoCloseable {
                 sums,
                 classes,
                 queued.queues(),
+                schedules,
                 heaps.first().stream().map(SpaceOverview.Shared::of).toList(),
                 hosts,
                 transactions,
@@ -382,7 +388,7 @@ public final class SpacePoller implements AutoCloseable {
                 rates.written(),
                 rates.taken(),
                 versions.of(type),
-                ClassState.isInternal(type));
+                !Story.isKeptFor(type));
     }
 
     private SpaceOverview.Figures sums(Answer.Figures figures, List<SpaceOverview.ClassFigures> classes) {

@@ -9,10 +9,19 @@ import org.gridspace.webui.timeline.JobTimelines;
 
 /** Derives advice from the task timings of a job. Thread-safe. */
 public record TimelineAdvisor(JobTimelines timelines) implements JobAdvisor {
+    private static final JobVerdict CONSUMER = new JobVerdict(
+            JobVerdict.CONSUMER,
+            "ok",
+            "The job belongs to a consumer, so it has no end.",
+            "Each task is one attempt of an entry. The backlog is in the consumer's queue.",
+            "");
+
     @Override
     public List<JobVerdict> advise(JobSummary job, RemoteSpace space) {
-        return timelines.advice(space, facts(job)).stream()
-                .map(its -> new JobVerdict(its.kind(), "warn", its.says(), its.evidence(), its.remedy()))
+        Stream<JobVerdict> advice = timelines.advice(space, facts(job)).stream()
+                .map(its -> new JobVerdict(its.kind(), "warn", its.says(), its.evidence(), its.remedy()));
+        boolean isConsuming = job.isOpen() && timelines.isOfConsumer(space, facts(job));
+        return Stream.concat(advice, isConsuming ? Stream.of(CONSUMER) : Stream.of())
                 .toList();
     }
 

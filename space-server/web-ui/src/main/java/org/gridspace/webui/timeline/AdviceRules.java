@@ -23,6 +23,9 @@ final class AdviceRules {
     /** The time that a worker needs to report the end of its last attempt. */
     private static final long LAST_REPORT_MILLIS = 1_500;
 
+    /** The time for which a lost worker matters to a consumer, whose job never ends. */
+    private static final long CONSUMER_LOSS_MILLIS = 600_000;
+
     private static final int MIN_WAITS = 3;
     private static final double MIN_WAIT_SHARE = 0.7;
     private static final int MIN_SMALL_TASKS = 500;
@@ -56,6 +59,8 @@ final class AdviceRules {
     private List<Advice> all() {
         List<WorkerTimeline> lost = timeline.workers().stream()
                 .filter(worker -> worker.isLost && !isAtEnd(worker))
+                .filter(worker -> !details.submissions().isOfConsumer()
+                        || details.writtenMillis() - worker.writtenMillis() < CONSUMER_LOSS_MILLIS)
                 .sorted(Comparator.comparingLong(WorkerTimeline::writtenMillis).reversed())
                 .toList();
         boolean isRecent =

@@ -3,6 +3,7 @@ package org.gridspace.webui.timeline;
 import java.util.List;
 import java.util.function.Function;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.job.JobDetails;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,14 @@ public final class JobTimelines {
     /** Returns the advice for a job, most important first; empty for a healthy job. */
     public List<Advice> advice(RemoteSpace space, JobFacts job) {
         return with(listed, space, job, timeline -> AdviceRules.apply(job, timeline));
+    }
+
+    /** Returns whether most tasks of a job have come from a consumer. */
+    public boolean isOfConsumer(RemoteSpace space, JobFacts job) {
+        return with(listed, space, job, timeline -> {
+            JobDetails details = timeline.details();
+            return details != null && details.submissions().isOfConsumer();
+        });
     }
 
     /** Returns a part of the task stream. */

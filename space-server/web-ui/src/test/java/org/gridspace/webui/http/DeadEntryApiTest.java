@@ -25,6 +25,7 @@ import org.gridspace.webui.ServedSpace;
 import org.gridspace.webui.model.ConsolePermissions;
 import org.gridspace.webui.model.QueueSummary;
 import org.gridspace.webui.model.SpaceEditor;
+import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.webui.model.SpacePoller;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +69,12 @@ class DeadEntryApiTest {
                 .get();
     }
 
+    private List<Answer.DeadGroup> reasons(long after) throws Exception {
+        return list(after).groups().stream()
+                .map(group -> new Answer.DeadGroup(group.reason(), group.entries()))
+                .toList();
+    }
+
     private Object change(String action, String entries, Right... rights) throws Exception {
         var member = new Member("lab", "ken", Set.of(Role.USER), "ken");
         var editor = new SpaceEditor(sight, new ConsolePermissions(member, Set.of(rights), "shop"));
@@ -81,7 +88,7 @@ class DeadEntryApiTest {
         Claim<Order> later = claim();
         claim().reject("no stock");
         claim().reject("no street");
-        assertThat(list(0).groups())
+        assertThat(reasons(0))
                 .containsExactly(
                         new Answer.DeadGroup("no stock", List.of(1L, 3L)),
                         new Answer.DeadGroup("no street", List.of(4L)));
@@ -93,8 +100,8 @@ class DeadEntryApiTest {
         assertThat(change("retry", "[1,3]", Right.TAKE, Right.WRITE)).isEqualTo(Map.of("changed", 2L));
         assertThat(change("remove", "[1,4,99]", Right.TAKE)).isEqualTo(Map.of("changed", 1L));
 
-        assertThat(list(0).groups()).containsExactly(new Answer.DeadGroup("no stock", List.of(2L)));
-        assertThat(list(2).groups()).isEmpty();
+        assertThat(reasons(0)).containsExactly(new Answer.DeadGroup("no stock", List.of(2L)));
+        assertThat(reasons(2)).isEmpty();
         assertThat(sight.refresh().queues().get(0).ready()).isEqualTo(2);
     }
 
@@ -118,7 +125,7 @@ class DeadEntryApiTest {
         assertThat(removeBoth(spaceId, order)).isEqualTo(Map.of("changed", 1L));
 
         assertThat(spaceId).isEqualTo(server.address().spaceId().toString());
-        assertThat(list(0).groups()).containsExactly(new Answer.DeadGroup("no street", List.of(2L)));
+        assertThat(reasons(0)).containsExactly(new Answer.DeadGroup("no street", List.of(2L)));
     }
 
     @Test
@@ -126,7 +133,26 @@ class DeadEntryApiTest {
         for (int i = 0; i < 102; i++) {
             claim().reject("reason " + i);
         }
-        assertThat(list(0).groups()).hasSize(101).endsWith(new Answer.DeadGroup("", List.of(101L, 102L)));
+        assertThat(reasons(0)).hasSize(101).endsWith(new Answer.DeadGroup("", List.of(101L, 102L)));
+    }
+
+    @Test
+    void list_byCause_joinsReasonsThatDifferInValues_andAChangeChecksTheCause() throws Exception {
+        for (int i = 1; i <= 150; i++) {
+            claim().reject(i == 2 ? "no street" : "no stock of A-" + i);
+        }
+        SpaceOverview seen = sight.refresh();
+        List<DeadEntryApi.Group> groups = DeadEntryApi.list(
+                        sight, seen.classes().get(0).type(), Map.of("by", List.of("cause")))
+                .get()
+                .groups();
+
+        assertThat(groups).extracting(DeadEntryApi.Group::cause).containsExactly("no stock of …", "no street");
+        assertThat(groups.get(0).diedMillis())
+                .hasSize(149)
+                .allMatch(millis -> millis > seen.now() - LONG.toMillis() && millis <= seen.now());
+        assertThat(change("remove", "[1,2,3],\"cause\":\"no stock of …\"", Right.TAKE))
+                .isEqualTo(Map.of("changed", 2L));
     }
 
     @Test
@@ -142,6 +168,8 @@ class DeadEntryApiTest {
         assertThat(ConsoleApi.changes(List.of("spaces", "shop", "dead", "remove")))
                 .as("needs a login")
                 .isTrue();
+        assertThat(List.of("pause", "resume", "limit"))
+                .allMatch(verb -> ConsoleApi.changes(List.of("spaces", "shop", verb)));
         assertThat(space.dead(ORDERS)).hasSize(1);
     }
 }

@@ -280,6 +280,17 @@ class JobExplainerTest {
         assertThat(consumer.notes()).isEmpty();
     }
 
+    @Test
+    void consumer_thatIsRunning_hasNoTotalAndNoEnd() {
+        var consumer = new JobVerdict(JobVerdict.CONSUMER, "ok", "The job belongs to a consumer.", "", "");
+        JobSummary job =
+                first(List.of(worker()), job("billing", "ada", 0, 2, 0)).withAdvice(List.of(consumer));
+
+        assertThat(job.verdict().says()).isEqualTo("The consumer is running.");
+        assertThat(job.notes()).containsExactly(consumer);
+        assertThat(job.leftMillis()).isEqualTo(-1);
+    }
+
     private String causeOfEnded(int returned, int failed, int cancelled) {
         var status = new JobStatus("render", "", 1, 2, true, 10, returned, failed, cancelled, 17, 1, null);
         return verdict(new JobFindings(

@@ -99,14 +99,15 @@ class QueueAlertsTest {
         Onlooker onlooker = sight.space().onlooker();
         Answer.Figures figures =
                 onlooker.look(new Question.Figures(), Answer.Figures.class).get();
-        Answer.Queues queues =
-                onlooker.look(new Question.Queues(), Answer.Queues.class).get();
         var types = onlooker.typesOf(
                         figures.types().stream().map(Answer.TypeFigures::type).toList())
                 .get();
-        long since = hasNewLeader ? figures.nowMillis() + 2_000 : queues.sinceMillis();
-        return new QueueAlerts("shop", figures.nowMillis() + time.toMillis(), since)
-                .of(ClassState.of(figures, queues.types(), types));
+        QueueMonitor.Poll poll = QueueMonitor.Poll.of(sight.space(), figures, types);
+        long since = hasNewLeader ? figures.nowMillis() + 2_000 : poll.queues().sinceMillis();
+        var alerts = new QueueAlerts("shop", figures.nowMillis() + time.toMillis(), since, types);
+        return QueueAlerts.ranked(ClassState.of(figures, poll.queues(), poll.flows(), types).stream()
+                .flatMap(state -> alerts.of(state, new QueueHistory(-1)).stream())
+                .toList());
     }
 
     private void assertFinding(Duration time, String level, String... facts) throws Exception {
@@ -191,31 +192,25 @@ class QueueAlertsTest {
     }
 
     @Test
-    void entries_thatNobodyTakesOrReads_areAnAlertAfterSomeTime() throws Exception {
+    void class_thatNobodyHasEverTaken_isData() throws Exception {
+        assertThat(after(Duration.ofDays(1), false)).isEmpty();
+        assertThat(sight.refresh().queues().get(0).data()).isTrue();
+    }
+
+    @Test
+    void entries_whoseConsumerHasGone_areAnAlertOnlyAfterSomeTimeOfOneLeader() throws Throwable {
+        takeOneAndLeave();
         assertThat(after(Duration.ZERO, false)).isEmpty();
-        assertFinding(LONG, "warn", "10 Order entries are ready", "entries/" + Order.class.getName());
+        assertThat(after(Duration.ofSeconds(31), true)).isEmpty();
+        assertFinding(LONG, "warn", "9 Order entries are ready", "entries/" + Order.class.getName());
     }
 
     @Test
-    void entries_olderThanTheLeader_areOnlyADoubt() throws Exception {
-        assertThat(after(Duration.ofSeconds(10), true)).isEmpty();
-        assertThat(after(LONG, true)).extracting(Alert::level).containsExactly("");
-    }
-
-    @Test
-    void table_thatIsOnlyRead_isADoubtUntilItsReadsEqualItsWrites() throws Exception {
-        for (int reads = 1; reads < 10; reads++) {
-            space.read(ORDERS, LONG).orElseThrow();
-            assertFinding(LONG, "", "10 Order entries", "may be a table");
-        }
-        space.read(ORDERS, LONG).orElseThrow();
-        assertThat(after(Duration.ofDays(1), false)).isEmpty();
-    }
-
-    @Test
-    void table_thatIsOnlyListed_isHealthy() throws Exception {
-        assertThat(space.contents(ORDERS)).hasSize(10);
-        assertThat(after(Duration.ofDays(1), false)).isEmpty();
+    void entries_thatWaitForALowLimit_areNoAlert() throws Throwable {
+        takeOneAndLeave();
+        space.limit(Order.class, 1, Duration.ofHours(1));
+        assertThat(after(Duration.ofMinutes(59), false)).isEmpty();
+        assertFinding(Duration.ofHours(2), "warn", "Start its consumer");
     }
 
     @Test

@@ -2,25 +2,164 @@ package org.gridspace.webui.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.function.IntUnaryOperator;
+import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
+import org.gridspace.webui.model.SpaceOverview.Alert;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests rates and trends on the figures of a queue that follows a script, with a clock of its own. */
 class QueueMonitorTest {
+    private static final long START = 1_000_000;
+    private static final Map<Integer, EntryType> TYPES =
+            Map.of(1, new EntryType(List.of(new EntryType.Level("shop.Order", List.of()))));
+
     private final OperationCounter counter = new OperationCounter();
     private final QueueMonitor monitor = new QueueMonitor(new ClientNameCache(), counter);
+    private List<Answer.Throttle> throttles = List.of();
+    private final List<FlowFigures.Sample> samples = new ArrayList<>();
+    private List<Alert> findings = List.of();
+    private final List<Boolean> alerted = new ArrayList<>();
+    private long term = 900_000;
+    private long readySince;
+    private long held;
+    private long dead;
+    private long failed;
+    private int slots;
+    private int level = 7;
 
-    private QueueSummary poll(long second, long written, long ready, long delayed, QueueFigures... queues) {
-        long now = 1_000_000 + second * 1_000;
-        var type = new Answer.TypeFigures(1, ready + delayed, delayed, 0, written, 9 * second, 0, delayed, 0);
-        counter.update(new Answer.Figures(now, 1, written, 0, 0, 0, 0, 0, 0, 0, 0, List.of(type)), "");
-        var state = new ClassState("shop.Order", List.of(type), List.of(queues));
-        return monitor.summaries(List.of(state), now, 900_000).get(0);
+    private QueueSummary poll(long second, long written, long ready, long delayed) {
+        long now = START + second * 1_000;
+        long absent = held + delayed + dead;
+        var type = new Answer.TypeFigures(1, ready + absent, absent, 0, written, 9 * second, 0, delayed, dead);
+        var figures = new Answer.Figures(now, 1, written, 0, 0, 0, 0, 0, 0, 0, 0, List.of(type));
+        var none = QueueFigures.Failure.NONE;
+        var queue = new QueueFigures(1, ready == 0 ? 0 : 7, readySince, now, 0, List.of(4L), none, none);
+        var flow = new FlowFigures(
+                1,
+                0,
+                failed,
+                dead,
+                List.of(),
+                slots,
+                false,
+                FlowFigures.Failures.NONE,
+                FlowFigures.Failures.NONE,
+                FlowFigures.BlockedGroups.NONE,
+                samples);
+        counter.update(figures, "");
+        QueueMonitor.Result result = monitor.update(
+                "shop",
+                new QueueMonitor.Poll(
+                        figures,
+                        new Answer.Queues(term, level < 6 ? List.of() : List.of(queue)),
+                        new Answer.Flows(term, level < 7 ? List.of() : List.of(flow), throttles),
+                        TYPES));
+        findings = result.findings();
+        return result.queues().get(0);
     }
 
-    private static QueueFigures readySince(long millis) {
-        return new QueueFigures(1, 7, millis, 0, 0, List.of(), QueueFigures.Failure.NONE, QueueFigures.Failure.NONE);
+    /** Runs a queue with the given arrivals in each second, and returns the findings of the seconds that are watched. */
+    private List<Alert> run(int seconds, int watchedFrom, int capacity, IntUnaryOperator arrivals) {
+        return run(seconds, watchedFrom, second -> capacity, arrivals);
+    }
+
+    private List<Alert> run(int seconds, int watchedFrom, IntUnaryOperator capacity, IntUnaryOperator arrivals) {
+        Queue<Long> ready = new ArrayDeque<>();
+        List<Alert> all = new ArrayList<>();
+        long written = 0;
+        for (int second = 0; second < seconds; second++) {
+            for (int i = arrivals.applyAsInt(second); i > 0; i--, written++) {
+                ready.add(START + second * 1_000L);
+            }
+            for (int i = 0; i < capacity.applyAsInt(second); i++) {
+                ready.poll();
+            }
+            readySince = ready.isEmpty() ? 0 : ready.peek();
+            if (second % 10 == 7) {
+                long size = ready.size();
+                samples.add(new FlowFigures.Sample(START + second * 1_000L, size, held, size + held, written + held));
+                samples.subList(0, Math.max(0, samples.size() - 30)).clear();
+            }
+            if (second >= watchedFrom) {
+                poll(second, written + held, ready.size(), 0);
+                all.addAll(findings);
+                alerted.add(!findings.isEmpty());
+            }
+        }
+        return all;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2, 1, 'About 10 slots'", "89, 2, 1, 'About 10 slots'", "0, 4, 0, 'About 40 slots'"})
+    void backlog_thatGrowsAndAges_isNamedWithTheSlotsThatKeepUp(int watchedFrom, int held, int slots, String remedy) {
+        this.held = held;
+        this.slots = slots;
+
+        run(90, watchedFrom, 2, second -> 20);
+
+        assertThat(findings).singleElement().asString().contains("Order is growing", "20 arrive and 2 leave", remedy);
+    }
+
+    @Test
+    void backlog_thatGrowsSlowlyInBursts_staysAnAlertOnceItIsOne() {
+        IntUnaryOperator bursts = second -> second % 10 == 0 ? 10 : 0;
+        List<Alert> all = run(300, 0, second -> second % 3 == 0 ? 1 : 0, bursts);
+
+        assertThat(all).hasSizeGreaterThan(200);
+        assertThat(alerted).isSorted();
+    }
+
+    @Test
+    void backlog_thatHasStoppedGrowing_isNoAlert() {
+        assertThat(run(400, 315, second -> second < 300 ? 0 : 30, second -> 20)).isEmpty();
+    }
+
+    @Test
+    void backlog_withoutArrivalsForAMinute_isNoAlert() {
+        held = 1;
+        assertThat(run(400, 365, 0, second -> second < 300 ? 20 : 0)).isEmpty();
+    }
+
+    @Test
+    void backlog_behindALimit_blamesTheLimit() {
+        throttles = List.of(new Answer.Throttle("shop.Order", false, 120, 60_000));
+
+        run(90, 0, 2, second -> 20);
+
+        assertThat(findings).singleElement().asString().contains("limited to 120/m");
+    }
+
+    @Test
+    void backlog_ofBatchesThatAreTooLarge_staysAnAlertBetweenThem() {
+        assertThat(run(360, 0, 10, second -> second % 30 == 0 ? 600 : 0))
+                .hasSizeGreaterThan(240)
+                .allMatch(alert -> alert.says().contains("growing"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 1, 550", "120, 1, 1100", "300, 1, 2900", "120, 20, 55", "30, 5, 58"})
+    void bursts_thatTheConsumersAbsorb_raiseNothingInTenMinutes(int period, int length, int perSecond) {
+        assertThat(run(600, 0, 10, second -> second % period < length ? perSecond : 0))
+                .isEmpty();
+    }
+
+    @Test
+    void randomLoad_nearTheCapacity_raisesNothingInTenMinutes() {
+        var random = new Random(104);
+
+        assertThat(run(600, 0, 10, second -> random.nextInt(20) == 0 ? 150 : random.nextInt(3)))
+                .isEmpty();
     }
 
     @Test
@@ -40,6 +179,31 @@ class QueueMonitorTest {
     }
 
     @Test
+    void deaths_andTheRemovalOfDeadEntries_doNotDrainAQueue() {
+        poll(0, 100, 100, 0);
+        dead = 40;
+        failed = 200;
+        assertThat(poll(10, 100, 60, 0))
+                .extracting(QueueSummary::failures, QueueSummary::leftMillis)
+                .containsExactly(20.0, -1L);
+        dead = 0;
+        assertThat(poll(20, 100, 60, 0).leftMillis()).isEqualTo(-1);
+    }
+
+    @Test
+    void totals_whenAnotherLeaderReportsOtherCounts_doNotJump() {
+        poll(0, 0, 0, 0);
+        failed = 5;
+        poll(1, 0, 0, 0);
+        term++;
+        failed = 900;
+        poll(2, 0, 0, 0);
+        failed = 902;
+
+        assertThat(poll(3, 0, 0, 0).totals()).isEqualTo(new QueueSummary.Totals(0, 0, 7, 0));
+    }
+
+    @Test
     void rates_tenSecondsAfterABurst_haveForgottenIt() {
         poll(0, 0, 0, 0);
         poll(1, 500, 500, 0);
@@ -49,19 +213,32 @@ class QueueMonitorTest {
 
     @Test
     void age_ofAnEntryOlderThanTheLeader_isALowerBound() {
-        assertThat(poll(0, 1, 1, 0, readySince(990_000)))
-                .extracting(QueueSummary::oldestMillis, QueueSummary::oldestAtLeast)
-                .containsExactly(10_000L, false);
-        assertThat(poll(0, 1, 1, 0, readySince(0)))
+        assertThat(poll(0, 1, 1, 0))
                 .extracting(QueueSummary::oldestMillis, QueueSummary::oldestAtLeast)
                 .containsExactly(100_000L, true);
     }
 
     @Test
+    void age_thatAnEarlierLeaderKnew_isKept() {
+        readySince = 990_000;
+        assertThat(poll(0, 1, 1, 0).oldestMillis()).isEqualTo(10_000);
+        readySince = 0;
+        term = START + 1_000;
+        assertThat(poll(2, 1, 1, 0))
+                .extracting(QueueSummary::oldestMillis, QueueSummary::oldestAtLeast)
+                .containsExactly(12_000L, false);
+    }
+
+    @Test
     void class_onAnEarlierRelease_hasOnlyCounts() {
+        level = 5;
         assertThat(poll(0, 5, 5, 0))
                 .extracting(
-                        QueueSummary::ready, QueueSummary::oldestMillis, QueueSummary::returns, QueueSummary::consumers)
-                .containsExactly(5L, -1L, -1, null);
+                        QueueSummary::ready,
+                        QueueSummary::oldestMillis,
+                        QueueSummary::returns,
+                        QueueSummary::consumers,
+                        QueueSummary::totals)
+                .containsExactly(5L, -1L, -1, null, null);
     }
 }

@@ -51,7 +51,7 @@ public final class RunningServer implements AutoCloseable {
     }
 
     /** Returns the address that clients connect to. */
-    String address() {
+    public String address() {
         return address;
     }
 

@@ -30,6 +30,7 @@ public final class BenchmarkRows {
                 DurableConsumerRow.ONE_HOST,
                 DurableConsumerRow.REPLICATED,
                 new PoolConsumerRow(),
+                new WatchedConsumerRow(),
                 new CounterRow(),
                 new SharedObjectGarbageRow(),
                 new MasterWorkerRow(),

@@ -113,6 +113,12 @@ class BenchRunIT {
     }
 
     @Test
+    void run_watchedConsume_comparesWithAnUnwatchedSpace() throws Exception {
+        assertThat(run("watched-consume", Set.of(), 1))
+                .containsPattern("consume, watched, entries/s .*\\R  speed-up of gridspace +[0-9.]+ ×");
+    }
+
+    @Test
     void run_conditions_comparesEachWithItsPlainForm() throws Exception {
         String table = run("conditions", Set.of(), 1);
         for (String work : List.of("once among 100", "unless among 100", "10 groups", "groups beside 100 blocked")) {

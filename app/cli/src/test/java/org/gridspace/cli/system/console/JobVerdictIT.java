@@ -116,9 +116,9 @@ class JobVerdictIT {
                 open(pool);
                 assertThat(sentence("no-worker-fits")).contains("gpu");
                 browser.open(console);
-                assertThat(browser.await("main", "gpu").getText()).doesNotContain("All is well");
+                assertThat(browser.await("main", "gpu").getText()).doesNotContain("No problem found");
                 browser.open(console + "/#/render");
-                assertThat(browser.await("main", "gpu").getText()).doesNotContain("All is well");
+                assertThat(browser.await("main", "gpu").getText()).doesNotContain("No problem found");
             } finally {
                 pool.shutdownNow();
             }

@@ -24,6 +24,7 @@ import org.gridspace.cli.node.NodeFiles;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.cli.system.Spin;
 import org.gridspace.cli.system.Talk;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
@@ -57,6 +58,8 @@ class MetricsIT {
             return 1 / n;
         }
     }
+
+    record Order(int id) {}
 
     @BeforeEach
     void requirePromtool() throws InterruptedException {
@@ -92,7 +95,8 @@ class MetricsIT {
 
     private void assertAccepted(String check, String text) throws Exception {
         Path file = Files.writeString(folder.resolve("checked"), text);
-        try (Launched promtool = Launched.shell(List.of(), "promtool check " + check + " '" + file + "'")) {
+        try (Launched promtool = Launched.shell(
+                List.of(), "promtool " + (check.startsWith("test") ? "" : "check ") + check + " '" + file + "'")) {
             assertThat(promtool.awaitExit(PATIENCE))
                     .as("%s %s", promtool.out(), promtool.err())
                     .isZero();
@@ -138,6 +142,7 @@ class MetricsIT {
                     pool.submit(new Talk(i));
                 }
                 unfit.submit(new Talk(0));
+                master.typedSpace().write(new Order(1), TypedSpace.FOREVER);
 
                 String ofNode = awaitLines(node, RETURNED, "gridspace_worker_accepting 1.0");
                 String ofConsole = awaitLines(
@@ -149,6 +154,7 @@ class MetricsIT {
                         "gridspace_slots{state=\"busy\"} 1.0",
                         "gridspace_elements{space=\"render\",state=\"failed\"} 1.0",
                         "gridspace_elements{space=\"render\",state=\"returned\"} 99.0",
+                        "gridspace_class_paused{class=\"" + Order.class.getName() + "\",space=\"render\"} 0.0",
                         "gridspace_space_replicas{space=\"render\"} 1.0");
                 assertAccepted("metrics <", ofNode);
                 assertAccepted("metrics <", ofConsole);
@@ -188,5 +194,16 @@ class MetricsIT {
         assertThat(examples).hasSize(2);
         assertAccepted("config --syntax-only", examples.get(0));
         assertAccepted("rules", examples.get(1));
+    }
+
+    /** In the test's series, one class has each trouble, and the others are healthy or only data. */
+    @Test
+    void manual_rulesForQueues_fireForTheirClassAlone() throws Exception {
+        Files.writeString(
+                folder.resolve("rules.yml"),
+                found("(?s)```yaml\n(.*?)```", 1, MANUAL).get(1));
+        try (InputStream test = MetricsIT.class.getResourceAsStream("queue-rules-test.yml")) {
+            assertAccepted("test rules", new String(test.readAllBytes(), UTF_8));
+        }
     }
 }

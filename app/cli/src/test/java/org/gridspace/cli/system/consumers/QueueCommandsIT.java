@@ -65,7 +65,7 @@ class QueueCommandsIT extends ShopWithCommands {
         space.writeAll(List.of(new Work(1, ""), new Work(2, ""), new Work(3, "")), TypedSpace.FOREVER);
         assertThat(inShop("queues pause", work).out()).contains("is paused");
         assertThat(inShop("queues limit", work, "2/d").out()).contains("2 per 1d");
-        assertThat(Stream.of("0/s", "5", "5/1", "1/400d"))
+        assertThat(Stream.of("0/s", "5", "5/1", "100/5", "1/400d"))
                 .allSatisfy(
                         rate -> assertThat(inShop("queues limit", work, rate).exitCode())
                                 .isEqualTo(2));
@@ -74,12 +74,26 @@ class QueueCommandsIT extends ShopWithCommands {
         consume(Work.class, "--", "true");
         await().atMost(LONG).untilAsserted(() -> assertThat(inShop("why").out()).contains("is paused"));
         assertThat(space.count(WORK).ready()).isEqualTo(3);
+        assertThat(inShop("why", work).out()).contains("the class is paused", "limited to 2/d");
+        assertThat(inShop("queues").out())
+                .contains("Work is paused")
+                .containsPattern("shop +Work +3 .* paused, limit 2/d");
+        assertThat(inShop("queues", "--json").out()).contains("\"finding\":\"paused\"");
 
         inShop("queues resume", work);
         await().atMost(LONG).untilAsserted(() -> assertThat(inShop("why").out()).contains("reached its limit"));
         assertThat(space.count(WORK).ready()).isOne();
         inShop("queues limit", work, "none");
         await().atMost(LONG).until(() -> space.count(WORK).total() == 0);
+    }
+
+    @Test
+    void resume_ofAClassThatWasPausedBeforeItsFirstEntry_succeeds() {
+        record Unseen() {}
+        space.pause(Unseen.class);
+
+        assertThat(inShop("queues resume", Unseen.class.getName()).exitCode()).isZero();
+        assertThat(inShop("queues").out()).contains("No problem found").doesNotContain("Unseen");
     }
 
     @Test

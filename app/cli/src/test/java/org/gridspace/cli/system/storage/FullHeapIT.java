@@ -2,6 +2,7 @@ package org.gridspace.cli.system.storage;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
 import net.jini.space.JavaSpace05;
+import org.gridspace.cli.Ran;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.client.Claim;
 import org.gridspace.client.DeadEntry;
@@ -104,6 +106,9 @@ class FullHeapIT {
         JavaSpace05 space = grid.find("full");
         int written = fill(space, 0);
         assertThat(written).isBetween(20, 200);
+        await().until(() -> first.err().toString().contains("the space full is full, and refuses writes"));
+        assertThat(Ran.gridspace("doctor", "--tracker", grid.tracker()).out())
+                .containsPattern("the space full is (almost )?full");
         for (int i = 0; i < 10; i++) {
             assertThat(((Load) space.take(new Load(), null, 0)).number).isEqualTo(i);
         }

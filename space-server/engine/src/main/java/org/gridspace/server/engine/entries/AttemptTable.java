@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.entries;
 
+import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongSet;
@@ -20,6 +21,7 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
     private final DeadlineQueue deadlines = new DeadlineQueue(this);
     private final ReasonPool reasons = new ReasonPool();
     private final LongOpenHashSet retrying = new LongOpenHashSet();
+    private final Long2LongOpenHashMap deaths = new Long2LongOpenHashMap(0);
     private int delayed;
 
     /**
@@ -96,6 +98,7 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
         Row removed = rows.isEmpty() ? null : rows.remove(id);
         if (removed != null) {
             retrying.remove(id);
+            deaths.remove(id);
             reasons.remove(removed.reason());
             delayed -= removed.isDelayed() ? 1 : 0;
         }
@@ -104,6 +107,16 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
     /** Records that a delayed entry waits for a retry, until it is due. It has not been postponed. */
     public void markRetrying(long id) {
         retrying.add(id);
+    }
+
+    /** Records when a dead entry has died. The time is for inspection only, and no snapshot contains it. */
+    public void markDeath(long id, long nowMillis) {
+        deaths.put(id, nowMillis);
+    }
+
+    /** Returns when a dead entry has died, or 0 if that was before this replica loaded its state. */
+    public long diedMillis(long id) {
+        return deaths.get(id);
     }
 
     /** Returns the entries that wait for a retry, in no particular order. */

@@ -95,6 +95,15 @@ final class GroupIndex {
         return later.hasNext() ? later.nextLong() : 0;
     }
 
+    /** Returns the ready entries in the group of an unfinished entry, or null if there are none. */
+    GroupTable.@Nullable Waiting waitingBehind(long id) {
+        Group group = unfinished.get(id);
+        return group == null || group.ready.isEmpty()
+                ? null
+                : new GroupTable.Waiting(
+                        group.ready.size(), group.ready.firstLong(), pattern.fieldIndexIn(field, store.typeOf(id)));
+    }
+
     void onAdded(long id, IndexedEntrySet set) {
         boolean isReady = set == store.visible();
         if (!matches(id) || !isReady && !isUnfinished(id, set)) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the entries for claims that take one entry at a time per value of a field. Each such query gets a {@link GroupIndex}
@@ -19,6 +20,9 @@ public final class GroupTable {
 
     private static final long RECENT_USE_QUERIES = 1 << 10;
     private static final long MAX_IDLE_CHANGES = 1 << 22;
+
+    /** An index that a consumer uses is asked after far fewer changes. */
+    private static final long RECENT_USE_CHANGES = 1 << 14;
 
     private final EntryStore store;
     private final List<Kept> indexes = new ArrayList<>(0);
@@ -40,6 +44,13 @@ public final class GroupTable {
             this.index = index;
         }
     }
+
+    /**
+     * The ready entries of a blocked group.
+     *
+     * @param field the index of the group's field in the entry that blocks them
+     */
+    public record Waiting(int count, long firstPlace, int field) {}
 
     GroupTable(EntryStore store) {
         this.store = store;
@@ -130,6 +141,22 @@ public final class GroupTable {
             }
             return -1;
         };
+    }
+
+    /** Returns whether a claim has asked for groups. */
+    public boolean isInUse() {
+        return !indexes.isEmpty();
+    }
+
+    /** Returns the entries that an entry blocks for a recent query, or null if there are none. For inspection only. */
+    public @Nullable Waiting waitingBehind(long id) {
+        for (Kept kept : indexes) {
+            Waiting waiting = kept.changesSinceUse < RECENT_USE_CHANGES ? kept.index.waitingBehind(id) : null;
+            if (waiting != null) {
+                return waiting;
+            }
+        }
+        return null;
     }
 
     private GroupIndex indexFor(CompiledTemplate pattern, int field) {

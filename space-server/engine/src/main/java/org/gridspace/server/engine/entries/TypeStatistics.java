@@ -15,6 +15,7 @@ public final class TypeStatistics {
     /** The maximum number of sessions that are remembered as takers. */
     public static final int MAX_TAKERS = 64;
 
+    private final FlowStatistics flow = new FlowStatistics();
     private long written;
     private long taken;
     private long read;
@@ -35,6 +36,10 @@ public final class TypeStatistics {
     public void resume(long writes, long takes) {
         written = writes;
         taken = takes;
+    }
+
+    public FlowStatistics flow() {
+        return flow;
     }
 
     /** Counts a write. */

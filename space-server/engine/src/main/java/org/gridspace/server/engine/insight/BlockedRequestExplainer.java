@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.InspectionMetadata;
@@ -167,14 +168,20 @@ final class BlockedRequestExplainer {
         List<TypeNode> all = state.types().nodes();
         List<TypeNode> similarTypes = new ArrayList<>();
         boolean anyThere = false;
+        boolean wasWritten = false; // then its name is not misspelled, but its package may have changed
         for (TypeNode node : all) {
             anyThere |= query.canMatchType(node) && figures.apply(node).entries() > 0;
+            wasWritten |= query.canMatchType(node) && node.statistics().written() > 0;
             if (ClassNameMatcher.isWithin(node, name) && !query.canMatchType(node)) {
                 similarTypes.add(node);
             }
         }
         if (similarTypes.isEmpty() && !anyThere) {
+            String requiredName = wasWritten ? EntryType.simpleName(name) : null;
             all.stream()
+                    .filter(node -> requiredName == null
+                            || requiredName.equals(
+                                    EntryType.simpleName(node.type().className())))
                     .filter(node -> !ClassNameMatcher.isWithin(node, name)
                             && ClassNameMatcher.areAlike(node.type().className(), query.className()))
                     .forEach(similarTypes::add);

@@ -228,6 +228,9 @@ final class BlockedRequestScan implements InspectionTask {
 
     private int distance(long id) {
         EntryLock lock = store.lockIfAny(id);
+        if (store.dead().contains(id)) { // name one that holds up others
+            return store.groups().waitingBehind(id) == null ? 1 : 0;
+        }
         return requester.canAccess(lock) ? 0 : lock != null && lock.isToken() ? 2 : 1;
     }
 }

@@ -3,10 +3,8 @@ package org.gridspace.server.engine.insight;
 import it.unimi.dsi.fastutil.longs.Long2LongMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongSet;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,7 +15,6 @@ import org.gridspace.insight.QueueFigures.Failure;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.CompiledTemplate;
-import org.gridspace.server.engine.entries.EntryScanner;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.ReturnedEntries;
 import org.gridspace.server.engine.entries.TypeNode;
@@ -32,8 +29,6 @@ import org.gridspace.server.engine.work.SpaceState;
  */
 final class QueueInspector {
     private static final int MAX_TYPES = 1024;
-    private static final int DEAD_PER_PAGE = 4096;
-    private static final int REASONS_PER_PAGE = 100;
     private static final int MAX_REASON_CHARS = 200;
     /** The time for which a client counts as a consumer after it has asked for an entry. */
     private static final long CONSUMER_MILLIS = 30_000;
@@ -52,25 +47,27 @@ final class QueueInspector {
         this.store = state.store();
         this.metadata = metadata;
         this.nowMillis = metadata.nowMillis();
+        state.waits().all().forEach(this::addWait);
     }
 
     Answer queues() {
-        state.waits().all().forEach(this::addWait);
         store.returns().rows().long2ObjectEntrySet().forEach(each -> addReturns(each.getLongKey(), each.getValue()));
-        List<QueueFigures> types = state.types().nodes().stream()
-                .filter(type -> !type.isJobEntry()
-                        && !type.isBookkeeping()
+        return new Answer.Queues(
+                state.context().termSinceMillis(),
+                typesOf(state).limit(MAX_TYPES).map(this::figures).toList());
+    }
+
+    /** Returns the user's types that have had entries, those with the most entries first. */
+    static Stream<TypeNode> typesOf(SpaceState state) {
+        EntryStore store = state.store();
+        return state.types().nodes().stream()
+                .filter(type -> type.hasHistory()
                         && (store.count(type) > 0 || type.statistics().written() > 0))
-                .sorted(Comparator.comparingLong(store::count).reversed())
-                .limit(MAX_TYPES)
-                .map(this::figures)
-                .toList();
-        return new Answer.Queues(state.context().termSinceMillis(), types);
+                .sorted(Comparator.comparingLong(store::count).reversed());
     }
 
     /** Covers all versions of the class, because the consumers of two releases of a program share its entries. */
     Answer consumption(Question.Consumption question) {
-        state.waits().all().forEach(this::addWait);
         TypeNode asked = state.types().node(question.type());
         var sessions = new LongOpenHashSet();
         long committed = -1;
@@ -94,25 +91,6 @@ final class QueueInspector {
 
     private long ageOf(long millis) {
         return millis < 0 ? Long.MAX_VALUE : Math.max(0, nowMillis - millis);
-    }
-
-    Answer dead(Question.Dead question) {
-        List<TypeNode> types =
-                Stream.ofNullable(state.types().node(question.type())).toList();
-        var scanner = EntryScanner.through(store, types, List.of(store.dead()), question.after(), false);
-        Map<String, List<Long>> byReason = new LinkedHashMap<>();
-        long reached = question.after();
-        int count = 0;
-        for (long id; count < DEAD_PER_PAGE && (id = scanner.next()) >= 0; count++) {
-            String reason = store.attempts().get(id).reason();
-            boolean hasGroup = byReason.size() < REASONS_PER_PAGE || byReason.containsKey(reason);
-            byReason.computeIfAbsent(hasGroup ? reason : "", absent -> new ArrayList<>())
-                    .add(id);
-            reached = id;
-        }
-        var groups = new ArrayList<Answer.DeadGroup>();
-        byReason.forEach((reason, entries) -> groups.add(new Answer.DeadGroup(reason, entries)));
-        return new Answer.Dead(groups, reached, count < DEAD_PER_PAGE);
     }
 
     private void addWait(BlockedRequest wait) {
@@ -159,7 +137,12 @@ final class QueueInspector {
                 dead < 0 ? Failure.NONE : new Failure(dead, death.failedAttempts(), shortened(death.reason()), ""));
     }
 
-    private List<Long> consumers(TypeNode type) {
+    /** Returns whether a take or a claim is waiting for a type. */
+    boolean isAwaited(TypeNode type) {
+        return waiting.keySet().stream().anyMatch(type::isWithin);
+    }
+
+    List<Long> consumers(TypeNode type) {
         var sessions = new LongOpenHashSet();
         boolean isHeld = store.held().count(type) > 0;
         for (TypeNode node = type; node != null; node = node.parent()) {

@@ -35,6 +35,7 @@ public final class SpaceInspector {
 
     private final SpaceState state;
     private final EntryStore store;
+    private final QueueSamples samples = new QueueSamples();
 
     public SpaceInspector(SpaceState state) {
         this.state = state;
@@ -51,12 +52,18 @@ public final class SpaceInspector {
         } else if (question instanceof Question.Explain explain) {
             return InspectionTask.thorough(() -> explainer(metadata).explain(explain, rowFactory));
         } else if (question instanceof Question.Dead dead) { // queued, so that the time budget applies
-            return InspectionTask.thorough(
-                    () -> InspectionTask.answered(new QueueInspector(state, metadata).dead(dead)));
+            return InspectionTask.thorough(() -> InspectionTask.answered(DeadEntryPage.byReason(state, dead)));
+        } else if (question instanceof Question.Deaths deaths) {
+            return InspectionTask.thorough(() -> InspectionTask.answered(DeadEntryPage.byCause(state, deaths)));
         } else if (question instanceof Question.Foresee foresee) {
             return InspectionTask.thorough(() -> explainer(metadata).explainHypothetical(foresee, rowFactory));
         }
         return InspectionTask.answered(answer(question, rowFactory, metadata));
+    }
+
+    /** Records the sizes of the user's types, unless that has been done in the last seconds. */
+    public void sample(long nowMillis) {
+        samples.addIfDue(state, nowMillis);
     }
 
     private BlockedRequestExplainer explainer(InspectionMetadata metadata) {
@@ -87,6 +94,8 @@ public final class SpaceInspector {
             return new QueueInspector(state, metadata).queues();
         } else if (question instanceof Question.Consumption consumption) {
             return new QueueInspector(state, metadata).consumption(consumption);
+        } else if (question instanceof Question.Flows) {
+            return new FlowInspector(state, metadata, samples).flows();
         } else if (question instanceof Question.Heaps) {
             return heaps();
         } else if (question instanceof Question.Time) {

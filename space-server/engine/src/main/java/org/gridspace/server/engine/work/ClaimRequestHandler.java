@@ -232,6 +232,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         }
         Transaction transaction = state.transactions().begin(session, Long.MAX_VALUE, now);
         transaction.addTaken(id);
+        state.history().flows().edits(transaction);
         long[] written = state.terminations()
                 .commit(transaction, List.of(entry), row.isDelayed() ? row.dueMillis() : AttemptTable.Row.READY);
         if (keepsPlace && row.isDelayed()) { // with its reason, an entry that has been claimed still holds up its group

@@ -15,7 +15,7 @@ import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records what happens to entries in a {@link HistoryRing}. The history is not part of the space's state: no outcome
+ * Records what happens to entries in a {@link HistoryRing}, and tells a {@link FlowRecorder}. The history is not part of the space's state: no outcome
  * depends on it, and snapshots do not contain it. An entry must be in the table when its event is recorded. Confined to
  * the engine's thread.
  */
@@ -25,6 +25,7 @@ public final class HistoryRecorder {
     private final LongOpenHashSet mentioned = new LongOpenHashSet(); // the open sessions that events refer to
     private final Long2ObjectOpenHashMap<String> loggedNames = new Long2ObjectOpenHashMap<>(); // of open sessions
     private LongFunction<String> names = session -> "";
+    private final FlowRecorder flows;
     private @Nullable HistoryRing ring;
     private long actor;
     private long lastMentioned;
@@ -32,6 +33,11 @@ public final class HistoryRecorder {
     HistoryRecorder(EntryStore store, ApplyContext context) {
         this.store = store;
         this.context = context;
+        this.flows = new FlowRecorder(store, this::nameOf);
+    }
+
+    FlowRecorder flows() {
+        return flows;
     }
 
     /**
@@ -111,15 +117,19 @@ public final class HistoryRecorder {
     private void append(
             Story.Kind kind, long id, long client, @Nullable Transaction under, long delayMillis, String text) {
         HistoryRing to = ring;
-        TypeNode type = to == null ? null : store.typeOf(id);
-        if (to == null || type == null || !type.hasHistory()) {
+        TypeNode type = store.typeOf(id);
+        if (!type.hasHistory()) {
+            return;
+        }
+        long now = context.nowMillis();
+        flows.record(kind, id, type, client, under, now);
+        if (to == null) {
             return;
         }
         if (client != lastMentioned) {
             mentioned.add(client);
             lastMentioned = client;
         }
-        long now = context.nowMillis();
         long transaction = under == null ? 0 : under.id();
         if (kind.isRemoval()) {
             byte[] fields = store.table().fields(id);

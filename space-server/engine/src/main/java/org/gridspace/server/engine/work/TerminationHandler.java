@@ -190,7 +190,9 @@ public final class TerminationHandler {
         }
         history.released(id, transaction, kind, reason, row);
         store.setAttempts(id, row);
-        if (row.isDelayed()
+        if (row.isDead()) {
+            store.attempts().markDeath(id, context.nowMillis());
+        } else if (row.isDelayed()
                 && kind != ClaimRequest.Release.Kind.POSTPONED
                 && context.level() >= FeatureLevel.WAITING_ENTRIES) {
             store.attempts().markRetrying(id);

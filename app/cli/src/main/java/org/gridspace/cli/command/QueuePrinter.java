@@ -1,0 +1,119 @@
+package org.gridspace.cli.command;
+
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.gridspace.cli.output.Json;
+import org.gridspace.cli.output.Table;
+import org.gridspace.entry.EntryType;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.webui.diagnosis.QuantityFormat;
+import org.gridspace.webui.model.QueueSummary;
+import org.gridspace.webui.model.SpaceOverview;
+
+/** Prints the problems, queues and schedules of spaces, as the console's first page shows them. Stateless. */
+final class QueuePrinter {
+    /** The findings that the table words differently, or shows in a column of their own. */
+    private static final Map<String, String> WORDS = Map.of("stuck", "not taken", "dead", "");
+
+    private QueuePrinter() {}
+
+    static void printJson(List<SpaceOverview> spaces, PrintWriter out) {
+        List<?> all = spaces.stream()
+                .map(each -> Json.object(
+                        "space",
+                        each.space(),
+                        "alerts",
+                        each.alerts(),
+                        "doubts",
+                        each.doubts(),
+                        "queues",
+                        each.queues(),
+                        "schedules",
+                        each.schedules()))
+                .toList();
+        Json.print(out, Json.object("spaces", all));
+    }
+
+    static void print(List<SpaceOverview> spaces, PrintWriter out) {
+        var queues = new Table(
+                "SPACE",
+                "QUEUE",
+                "READY",
+                "OLDEST",
+                "IN/S",
+                "OUT/S",
+                "FAILED/S",
+                "EMPTY IN",
+                "HELD",
+                "DELAYED",
+                "DEAD",
+                "CONSUMERS",
+                "FROM",
+                "STATE");
+        var schedules = new Table("SPACE", "SCHEDULE", "TIMES", "NEXT");
+        for (SpaceOverview space : spaces) {
+            List<SpaceOverview.Alert> findings = SpaceSample.findingsOf(space)
+                    .filter(each -> !each.to().equals("waits")) // the doubt about requests that are not analyzed yet
+                    .toList();
+            if (spaces.size() > 1 && !findings.isEmpty()) {
+                out.println(DeathCertificate.cleaned(space.space(), DeathCertificate.MAX_LINE) + ":");
+            }
+            SpaceSample.printFindings(findings, out);
+            space.queues().stream()
+                    .sorted(Comparator.comparing(QueueSummary::name))
+                    .forEach(queue -> add(space.space(), queue, queues));
+            space.schedules()
+                    .forEach(each -> schedules.add(
+                            space.space(),
+                            each.name(),
+                            each.times(),
+                            Instant.ofEpochMilli(each.dueMillis()) + (each.dueMillis() < space.now() ? " (due)" : "")));
+        }
+        if (spaces.stream().allMatch(space -> space.alerts().isEmpty())) {
+            out.println("No problem found.");
+        }
+        out.println();
+        queues.print(out);
+        if (spaces.stream().anyMatch(space -> !space.schedules().isEmpty())) {
+            out.println();
+            schedules.print(out);
+        }
+    }
+
+    private static void add(String space, QueueSummary queue, Table table) {
+        List<String> sources = queue.sources().stream()
+                .map(each -> each.program() ? each.name() : EntryType.simpleName(each.name()))
+                .toList();
+        table.add(
+                space,
+                queue.name(),
+                Long.toString(queue.ready()),
+                queue.data() ? "-" : SpaceSample.oldest(queue),
+                rate(queue.in()),
+                rate(queue.out()),
+                rate(queue.failures()),
+                SpaceSample.left(queue),
+                Long.toString(queue.held()),
+                Long.toString(queue.delayed()),
+                Long.toString(queue.dead()),
+                SpaceSample.consumers(queue),
+                sources.isEmpty() ? "-" : QuantityFormat.names(sources),
+                stateOf(queue));
+    }
+
+    private static String rate(double perSecond) {
+        return perSecond < 0 ? "-" : QuantityFormat.rate(perSecond);
+    }
+
+    private static String stateOf(QueueSummary queue) {
+        List<String> words = new ArrayList<>();
+        words.add(queue.data() ? "data" : WORDS.getOrDefault(queue.finding(), queue.finding()));
+        words.add(queue.limit().isEmpty() ? "" : "limit " + queue.limit());
+        words.removeIf(String::isEmpty);
+        return words.isEmpty() ? "-" : String.join(", ", words);
+    }
+}

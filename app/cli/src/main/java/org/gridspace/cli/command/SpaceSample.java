@@ -1,0 +1,88 @@
+package org.gridspace.cli.command;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.webui.diagnosis.QuantityFormat;
+import org.gridspace.webui.model.HoldingClient;
+import org.gridspace.webui.model.QueueSummary;
+import org.gridspace.webui.model.SpaceDirectory;
+import org.gridspace.webui.model.SpaceOverview;
+import org.gridspace.webui.model.SpacePoller;
+import org.jspecify.annotations.Nullable;
+
+/** Watches spaces for a second as the console does, and formats what the commands that show them have in common. Stateless. */
+final class SpaceSample {
+    private static final long SAMPLE_MILLIS = 1000;
+
+    private SpaceSample() {}
+
+    /** Returns the overview of one space, or of all registered spaces if {@code space} is null. */
+    static List<SpaceOverview> of(GridLookup grid, @Nullable String space) throws Exception {
+        SpaceDirectory spaces = grid.consoleSpaces();
+        List<String> names = space == null
+                ? grid.spaces().stream()
+                        .map(found -> found.address().name())
+                        .sorted()
+                        .toList()
+                : List.of(grid.awaitSpace(space).address().name());
+        if (names.isEmpty()) {
+            throw new CommandFailedException(
+                    ExitCode.FAILED, "no space is registered; start one with `gridspace space NAME`");
+        }
+        var sights = new ArrayList<SpacePoller>();
+        try {
+            names.forEach(name -> sights.add(new SpacePoller(name, spaces)));
+            sights.forEach(SpacePoller::refresh);
+            CompletableFuture.runAsync(
+                            () -> sights.forEach(SpacePoller::refresh),
+                            CompletableFuture.delayedExecutor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS))
+                    .get();
+            sights.forEach(SpacePoller::allWaits);
+            PolicyDenied denial = sights.get(0).denial();
+            if (denial != null && sights.size() == 1) {
+                throw denial;
+            }
+            return sights.stream().map(SpacePoller::seen).toList();
+        } finally {
+            sights.forEach(SpacePoller::close);
+        }
+    }
+
+    /** Returns the alerts, and then the doubts. */
+    static Stream<SpaceOverview.Alert> findingsOf(SpaceOverview overview) {
+        return Stream.concat(overview.alerts().stream(), overview.doubts().stream());
+    }
+
+    static void printFindings(List<SpaceOverview.Alert> findings, PrintWriter out) {
+        findings.forEach(alert -> {
+            String line = (alert.says() + " " + alert.more()).strip();
+            out.println(DeathCertificate.cleaned(line, line.length()));
+        });
+    }
+
+    static String oldest(QueueSummary queue) {
+        return queue.oldestMillis() <= 0
+                ? "-"
+                : (queue.oldestAtLeast() ? "at least " : "") + QuantityFormat.time(queue.oldestMillis());
+    }
+
+    static String left(QueueSummary queue) {
+        return queue.leftMillis() <= 0 ? "-" : QuantityFormat.time(queue.leftMillis());
+    }
+
+    static String consumers(QueueSummary queue) {
+        List<HoldingClient> consumers = queue.consumers();
+        return consumers == null || consumers.isEmpty()
+                ? "-"
+                : QuantityFormat.names(
+                        consumers.stream().map(HoldingClient::name).toList());
+    }
+}

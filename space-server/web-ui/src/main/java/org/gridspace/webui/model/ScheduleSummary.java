@@ -1,0 +1,90 @@
+package org.gridspace.webui.model;
+
+import static org.gridspace.webui.diagnosis.QuantityFormat.count;
+import static org.gridspace.webui.diagnosis.QuantityFormat.time;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.gridspace.bookkeeping.ScheduledTime;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.entry.EntryType;
+import org.gridspace.failure.DeathCertificate;
+import org.gridspace.insight.Question;
+import org.gridspace.insight.Row;
+import org.gridspace.webui.diagnosis.WaitDiagnosis;
+
+/**
+ * A schedule and its next time. Immutable.
+ *
+ * @param times the cron expression with its zone, or the period
+ * @param dueMillis the next due time, in milliseconds since the epoch; it is in the past while the schedule is late
+ * @param failure why the schedule's function has last failed for that time, or empty
+ */
+public record ScheduleSummary(String name, String times, long dueMillis, String failure) {
+    private static final long LATE_MILLIS = 30_000;
+    private static final int MAX_TEXT = 200;
+    private static final int MAX_ALERTS = 3;
+
+    /** Returns up to 256 schedules by name. */
+    static List<ScheduleSummary> read(SpaceClient space, Collection<EntryType> types) throws Exception {
+        if (types.stream().noneMatch(type -> type.className().equals(ScheduledTime.class.getName()))) {
+            return List.of();
+        }
+        return RowFields.in(space, RowFields.page(space, ScheduledTime.class, 0, Question.MOST_LINES)).stream()
+                .map(entry -> new ScheduleSummary(
+                        shown(Objects.requireNonNullElse(entry.text("name"), "")),
+                        timesOf(Objects.requireNonNullElse(entry.text("schedule"), "")),
+                        Math.max(0, Objects.requireNonNullElse(entry.number("dueMillis"), 0L)),
+                        failureOf(entry.row().hold())))
+                .sorted(Comparator.comparing(ScheduleSummary::name))
+                .toList();
+    }
+
+    /** Turns a stored text such as {@code every PT1H30M} into {@code every 1h 30m}. */
+    private static String timesOf(String stored) {
+        return stored.startsWith("every PT")
+                ? shown(stored.replace("PT", "")
+                        .replaceAll("([HM])(?=\\d)", "$1 ")
+                        .toLowerCase(Locale.ROOT))
+                : shown(stored);
+    }
+
+    private static String failureOf(Row.Hold hold) {
+        return hold.attempts() == 0 ? "" : shown(hold.reason());
+    }
+
+    private static String shown(String text) {
+        return DeathCertificate.cleaned(text, MAX_TEXT);
+    }
+
+    /** Returns alerts for the schedules that are late. */
+    static List<SpaceOverview.Alert> alerts(List<ScheduleSummary> schedules, long nowMillis) {
+        List<SpaceOverview.Alert> late = schedules.stream()
+                .flatMap(each -> each.alert(nowMillis).stream())
+                .toList();
+        var alerts = new ArrayList<>(late.subList(0, Math.min(late.size(), MAX_ALERTS)));
+        if (late.size() > MAX_ALERTS) {
+            String says = count(late.size() - MAX_ALERTS, "more schedule is", "more schedules are") + " late.";
+            alerts.add(new SpaceOverview.Alert(WaitDiagnosis.WARN, says, "", ""));
+        }
+        return alerts;
+    }
+
+    private Optional<SpaceOverview.Alert> alert(long nowMillis) {
+        return nowMillis - dueMillis < LATE_MILLIS
+                ? Optional.empty()
+                : Optional.of(new SpaceOverview.Alert(
+                        WaitDiagnosis.WARN,
+                        "The schedule “" + name + "” was due " + time(nowMillis - dueMillis)
+                                + " ago, and has not written its entry.",
+                        failure.isEmpty()
+                                ? "Start a program that declares it, or remove it with TypedSpace.unschedule."
+                                : "Its function has failed with “" + failure + "”.",
+                        ""));
+    }
+}

@@ -1,0 +1,87 @@
+package org.gridspace.benchmarks.row;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.benchmarks.order.WorkloadRequest;
+import org.gridspace.benchmarks.peer.ClientProcess;
+import org.gridspace.benchmarks.peer.MeasurementFailedException;
+import org.gridspace.benchmarks.peer.PeerName;
+import org.gridspace.benchmarks.peer.RunningServer;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.keys.Identity;
+import org.gridspace.webui.GridSpaceDirectory;
+import org.gridspace.webui.http.ConsoleServer;
+
+/** Measures the loop of {@link ConsumerRow} while the console's first page is requested once a second, and while it is not. */
+final class WatchedConsumerRow implements BenchmarkRow {
+    private static final String WORK = "consume, watched";
+
+    /** A turn must span several requests for the page. */
+    private static final int LONGER = 10;
+
+    private record Watched(ClientProcess client, ConsoleServer console) {}
+
+    @Override
+    public String name() {
+        return "watched-consume";
+    }
+
+    @Override
+    public String title() {
+        return "space.consume while the console's first page is open, versus while it is not";
+    }
+
+    @Override
+    public void run(RowRunner runner) throws InterruptedException {
+        Watched grid = runner.prepare(WORK, List.of(PeerName.GRIDSPACE), peer -> start(runner.server(peer)))
+                .get(PeerName.GRIDSPACE);
+        if (grid == null) {
+            return;
+        }
+        WorkloadRequest request = ConsumerRow.request(runner, "consume")
+                .with("count", (long) LONGER * runner.scale().itemsPerTurn());
+        ScheduledExecutorService browser = Executors.newSingleThreadScheduledExecutor();
+        try (ConsoleServer console = grid.console) {
+            RowRunner.Measurement plain = () -> grid.client.run(request);
+            RowRunner.Measurement watched = () -> {
+                Future<?> page = browser.scheduleAtFixedRate(() -> read(console.uri()), 0, 1, TimeUnit.SECONDS);
+                var figures = grid.client.run(request);
+                if (!page.cancel(false)) {
+                    throw new MeasurementFailedException("the console has not answered");
+                }
+                return figures;
+            };
+            runner.measureWarm(WORK, new EnumMap<>(Map.of(PeerName.GRIDSPACE, watched, PeerName.PLAIN, plain)));
+        } finally {
+            browser.shutdownNow();
+        }
+    }
+
+    private static Watched start(RunningServer server) throws IOException, InterruptedException {
+        ClientProcess client = server.client();
+        var spaces = new GridSpaceDirectory(GridNetwork.loopback(TrackerAddress.parse(server.address())));
+        return new Watched(client, ConsoleServer.start(GridNetwork.LOOPBACK, 0, spaces, Identity.ANONYMOUS));
+    }
+
+    private static void read(URI console) {
+        try (InputStream body = console.resolve("/api/grid")
+                .toURL()
+                .openConnection(Proxy.NO_PROXY)
+                .getInputStream()) {
+            body.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
