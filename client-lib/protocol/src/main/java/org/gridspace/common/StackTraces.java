@@ -87,10 +87,10 @@ public final class StackTraces {
             String text = String.valueOf(thrown.toString());
             String place = placeOf(root, caller);
             int room = place.isEmpty() ? Integer.MAX_VALUE : Math.max(MAX_SUMMARY / 2, MAX_SUMMARY - place.length());
-            String cause = shortened(root.toString(), room / 2);
+            String cause = ", caused by " + shortened(root.toString(), room / 2);
             text = chain.size() == 1 || shortened(text, room).contains(root.toString())
                     ? shortened(text, room)
-                    : shortened(text, room - cause.length()) + ", caused by " + cause;
+                    : shortened(text, room - cause.length()) + cause;
             return text + place;
         } catch (RuntimeException | StackOverflowError e) {
             return thrown.getClass().getName();

@@ -211,7 +211,7 @@ class BrowserIT {
                 SpaceClient client = SpaceClient.connect(busy.address());
                 var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(busy), Identity.ANONYMOUS)) {
             browser.get(viewer.uri() + "/#/busy");
-            await(".alert", "No entry or request is stuck");
+            assertThat(await(".alert", "No problem found").getText()).doesNotContain("may be harmless");
             for (int i = 0; i < 2_100; i++) {
                 client.take(new Invoice(), Long.MAX_VALUE);
             }
