@@ -6,7 +6,7 @@ import org.gridspace.common.StackTraces;
 
 /** Reduces the reason for a failure to the part that failures of different entries have in common. Stateless. */
 public final class FailureCause {
-    /** What consumers and the space append to a reason. */
+    /** The start of each text that a consumer or the space appends to a reason. */
     private static final Pattern SUFFIX = Pattern.compile(
             " \\(on machine | \\(earlier lines: |; before that: |" + QueueFigures.Failure.THEN_POSTPONED);
 
