@@ -142,6 +142,35 @@ class SlowTrackerTest {
     }
 
     @Test
+    void await_slowPeerAndALearnedTrackerThatIsDown_waitsForTheLimit() throws Exception {
+        assertThat(waitWithLearnedTracker(silent, closed, WaitLimit.of(SLOW))).isGreaterThanOrEqualTo(SLOW);
+    }
+
+    @Test
+    void await_slowLearnedTracker_isWaitedForLikeASpecifiedOne() throws Exception {
+        HostPort worker = member(Role.WORKER, MemberInfo.WORKER);
+
+        assertThat(waitWithLearnedTracker(worker, silent, new WaitLimit(SLOW, SHORT, SHORT)))
+                .isGreaterThanOrEqualTo(SLOW);
+    }
+
+    @Test
+    void await_peerAndLearnedTrackerAreDown_givesUpEarly() throws Exception {
+        assertThat(waitWithLearnedTracker(closed, closed, new WaitLimit(LONG, LONG, SHORT)))
+                .isLessThan(LONG);
+    }
+
+    /** Returns how long a program waits in vain if it was given only a member, and has learned of a tracker. */
+    private Duration waitWithLearnedTracker(HostPort peer, HostPort tracker, WaitLimit limit)
+            throws InterruptedException {
+        var search = kept(new TrackerDiscovery(GridNetwork.around(peer, false, Identity.of(authority.own()))));
+        search.learn(List.of(new TrackerAddress(tracker.host(), tracker.port())), true);
+        long start = System.nanoTime();
+        assertThat(search.await(limit)).isFalse();
+        return Duration.ofNanos(System.nanoTime() - start);
+    }
+
+    @Test
     void space_slowTrackerAndAHostThatKnowsOnlyItsOwn_isWaitedFor() throws Exception {
         GridNetwork network = program(silent, member(Role.HOST, MemberInfo.SPACE));
         GridSearch search = kept(GridSearch.open(network, new WaitLimit(SLOW, SHORT, SHORT)));

@@ -520,15 +520,15 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
                 .reduce(TrackerStatus.REFUSED, TrackerStatus::better);
     }
 
-    /** Returns the best status of any tracker. */
+    /** Returns the best status of the specified trackers and of multicast or, without either, of learned trackers. */
     private TrackerStatus status() {
         assert Thread.holdsLock(this);
-        TrackerStatus unasked = candidates.isEmpty() ? TrackerStatus.REFUSED : TrackerStatus.DENIED;
-        TrackerStatus nobody = multicast == null ? unasked : asked ? TrackerStatus.SILENT : TrackerStatus.NONE_YET;
-        return candidates.values().stream()
+        Stream<TrackerStatus> statuses = candidates.values().stream()
                 .filter(candidate -> !candidate.isLearned())
-                .map(candidate -> candidate.status)
-                .reduce(nobody, TrackerStatus::better);
+                .map(candidate -> candidate.status);
+        return multicast == null
+                ? statuses.reduce(TrackerStatus::better).orElseGet(this::awaited)
+                : statuses.reduce(asked ? TrackerStatus.SILENT : TrackerStatus.NONE_YET, TrackerStatus::better);
     }
 
     /** Waits until a tracker is found or lost, or the given time has elapsed. */
