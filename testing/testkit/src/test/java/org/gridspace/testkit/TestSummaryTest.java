@@ -1,6 +1,7 @@
 package org.gridspace.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -138,15 +139,18 @@ class TestSummaryTest {
     }
 
     @Test
-    void failure_isListedWithItsReason() throws Exception {
+    void failure_isListedWithItsLineAndReason() throws Exception {
         Run run = run(List.of(PassingTest.class, FailingIT.class), false, "--all", "-Dexpected.runs=10");
 
+        int line = catchThrowable(new FailingIT()::seeds_areRight)
+                .getStackTrace()[0]
+                .getLineNumber();
         assertThat(run.output()).endsWith("""
-                FailingIT.seeds_areRight
+                FailingIT.seeds_areRight (line %d)
                     java.lang.AssertionError: [gridspace verify --seed 7]
                     taken twice
                     Caused by: java.io.IOException: disk full
-                1 passed, 1 failed, 1 skipped""");
+                1 passed, 1 failed, 1 skipped""".formatted(line));
         assertThat(run.exitCode()).isEqualTo(1);
     }
 

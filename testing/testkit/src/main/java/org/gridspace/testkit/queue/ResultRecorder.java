@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gridspace.testkit.queue.TestClassResult.Outcome;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.reporting.ReportEntry;
@@ -41,7 +42,7 @@ final class ResultRecorder implements TestExecutionListener {
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
-        add(test, Outcome.SKIPPED, reason);
+        add(test, title(test), Outcome.SKIPPED, reason);
     }
 
     @Override
@@ -52,7 +53,12 @@ final class ResultRecorder implements TestExecutionListener {
             case FAILED -> Outcome.FAILED;
         };
         if (test.isTest() || outcome != Outcome.PASSED) {
-            add(test, outcome, result.getThrowable().map(ResultRecorder::reason).orElse(""));
+            String title = title(test) + result.getThrowable().map(this::line).orElse("");
+            add(
+                    test,
+                    title,
+                    outcome,
+                    result.getThrowable().map(ResultRecorder::reason).orElse(""));
             result.getThrowable().ifPresent(thrown -> thrown.printStackTrace(log));
         }
     }
@@ -70,10 +76,17 @@ final class ResultRecorder implements TestExecutionListener {
         return heading + FRAME.matcher(trace.toString().replace(heading, "")).replaceAll("");
     }
 
-    private void add(TestIdentifier test, Outcome outcome, String reason) {
+    /** Names the outermost line of the test class in a stack trace, because a CI service may not keep the logs. */
+    private String line(Throwable thrown) {
+        return Stream.of(thrown.getStackTrace())
+                .filter(frame -> frame.getClassName().equals(className))
+                .map(frame -> " (line " + frame.getLineNumber() + ")")
+                .reduce("", (inner, outer) -> outer);
+    }
+
+    private void add(TestIdentifier test, String title, Outcome outcome, String reason) {
         long now = System.nanoTime();
         long millis = TimeUnit.NANOSECONDS.toMillis(now - startNanos.getOrDefault(test.getUniqueId(), now));
-        String title = title(test);
         tests.add(new TestClassResult.Test(test.getUniqueId(), title, outcome, reason));
         log.println("=== " + outcome + " in " + millis + " ms: " + title);
     }
