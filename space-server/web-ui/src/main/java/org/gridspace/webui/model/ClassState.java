@@ -100,6 +100,11 @@ record ClassState(
                                 .sum());
     }
 
+    /** Returns whether some ready entries wait for a person, because of a pause or a dead entry in their group. */
+    boolean isHeldUp() {
+        return ready() > (pausedClass().isEmpty() ? unblocked() : 0);
+    }
+
     /** Returns the host's samples of all versions, oldest first, and then the present with the given number of ready entries. */
     List<FlowFigures.Sample> samples(long nowMillis, long ready) {
         Map<Long, FlowFigures.Sample> byTime = new TreeMap<>();

@@ -119,7 +119,10 @@ final class QueueHistory {
     }
 
     /** Returns the time until no entry is ready or held, or -1. Neither deaths nor removals of dead entries count as progress. */
-    long leftMillis() {
+    long leftMillis(ClassState state) {
+        if (state.isHeldUp()) {
+            return -1;
+        }
         Sample then = recent.get(0);
         double shrinking = rateOf(Math.min(then.alive - now.alive, then.entries - now.entries));
         long left = now.backlog;

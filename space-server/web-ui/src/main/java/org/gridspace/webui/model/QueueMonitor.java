@@ -117,7 +117,7 @@ final class QueueMonitor {
                 history.in(),
                 history.out(),
                 hasFlows ? history.failures() : -1,
-                history.leftMillis(),
+                history.leftMillis(state),
                 isKnown ? state.returning().count() : -1,
                 isKnown ? consumers(state, nowMillis) : null,
                 finding,

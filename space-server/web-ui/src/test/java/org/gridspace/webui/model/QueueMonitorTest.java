@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Cell;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.webui.model.SpaceOverview.Alert;
@@ -30,6 +31,7 @@ class QueueMonitorTest {
     private final List<FlowFigures.Sample> samples = new ArrayList<>();
     private List<Alert> findings = List.of();
     private final List<Boolean> alerted = new ArrayList<>();
+    private FlowFigures.BlockedGroups blocked = FlowFigures.BlockedGroups.NONE;
     private long term = 900_000;
     private long readySince;
     private long held;
@@ -55,7 +57,7 @@ class QueueMonitorTest {
                 false,
                 FlowFigures.Failures.NONE,
                 FlowFigures.Failures.NONE,
-                FlowFigures.BlockedGroups.NONE,
+                blocked,
                 samples);
         counter.update(figures, "");
         QueueMonitor.Result result = monitor.update(
@@ -168,6 +170,27 @@ class QueueMonitorTest {
         assertThat(poll(5, 1_050, 900, 0))
                 .extracting(QueueSummary::in, QueueSummary::out, QueueSummary::leftMillis)
                 .containsExactly(10.0, 30.0, 45_000L);
+    }
+
+    @Test
+    void backlog_partlyBehindADeadEntry_hasNoEnd() {
+        dead = 1;
+        blocked = new FlowFigures.BlockedGroups(1, 3, 5, 3, 0, Cell.NULL, "no street");
+        poll(0, 101, 100, 0);
+
+        assertThat(poll(5, 101, 50, 0))
+                .extracting(QueueSummary::out, QueueSummary::leftMillis)
+                .containsExactly(10.0, -1L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, 10, -1", "0, 50, 5000"})
+    void backlog_ofAPausedClass_endsOnlyIfAllOfItIsHeld(long ready, long held, long leftMillis) {
+        poll(0, 100, 100, 0);
+        throttles = List.of(new Answer.Throttle("shop.Order", true, 0, 0));
+        this.held = held;
+
+        assertThat(poll(5, 100, ready, 0).leftMillis()).isEqualTo(leftMillis);
     }
 
     @Test
