@@ -19,8 +19,8 @@ import org.gridspace.grid.JobOptions;
 import org.gridspace.grid.Mapping;
 import org.gridspace.grid.Outcome;
 import org.gridspace.local.system.JavaProgram;
+import org.gridspace.task.JobBound;
 import org.gridspace.task.JobSpace;
-import org.gridspace.task.sync.GridAtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -99,19 +99,32 @@ class LocalMappingIT {
         }
     }
 
+    /** Reports the start of an element. A task that sleeps after using a shared object would give up its slot. */
+    public static class Started extends JobBound {
+        private static final long serialVersionUID = 1L;
+
+        public String run;
+
+        static Started of(String run) {
+            var started = new Started();
+            started.run = run;
+            return started;
+        }
+    }
+
     /** Closes a stream while a batch of 1,000 slow elements is running. */
     private void closeDuringBatch(GridExecutor pool, long elementMillis) {
-        GridAtomicLong started = grid.atomicLong("started" + elementMillis);
+        String run = "sleep " + elementMillis;
         Mapping<Integer> mapping = pool.map(upTo(2_000).toList(), n -> {
             if (n >= 1_000) {
-                started.incrementAndGet();
+                JobSpace.current().write(Started.of(run), Duration.ofMinutes(1));
                 TimeUnit.MILLISECONDS.sleep(elementMillis);
             }
             return n;
         });
         try (Stream<Integer> results = mapping.batch(1_000).stream()) {
             assertThat(results.findFirst()).contains(0);
-            await().atMost(Duration.ofMinutes(1)).until(() -> started.get() > 0);
+            await().atMost(Duration.ofMinutes(1)).until(() -> grid.space().read(Started.of(run), null, 0) != null);
         }
     }
 
