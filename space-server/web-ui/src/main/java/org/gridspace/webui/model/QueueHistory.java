@@ -32,13 +32,12 @@ final class QueueHistory {
             long atMillis,
             long entries,
             long alive,
-            long backlog,
             QueueSummary.Totals totals,
             Map<FlowTotals.Origin, Long> inflows) {}
 
     /** @param absentMillis the time of the last poll that lacked the class, or -1 if this is the first poll */
     QueueHistory(long absentMillis) {
-        now = new Sample(absentMillis, 0, 0, 0, totals.with(0), Map.of());
+        now = new Sample(absentMillis, 0, 0, totals.with(0), Map.of());
         if (absentMillis >= 0) {
             recent.add(now);
         }
@@ -52,7 +51,6 @@ final class QueueHistory {
                 nowMillis,
                 entries,
                 entries - state.sum(Answer.TypeFigures::dead),
-                state.ready() + state.held(),
                 totals.with(written),
                 totals.inflows());
         drainedMillis = state.unblocked() == 0 ? nowMillis : drainedMillis;
@@ -125,7 +123,7 @@ final class QueueHistory {
         }
         Sample then = recent.get(0);
         double shrinking = rateOf(Math.min(then.alive - now.alive, then.entries - now.entries));
-        long left = now.backlog;
+        long left = state.ready() + state.held();
         return left == 0 ? 0 : shrinking > 0 && !isGrowing ? Math.max(1, Math.round(left * 1e3 / shrinking)) : -1;
     }
 
