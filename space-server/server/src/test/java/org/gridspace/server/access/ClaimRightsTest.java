@@ -19,6 +19,7 @@ import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
+import org.gridspace.client.Schedule;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.Write;
 import org.gridspace.entry.PackedEntry;
@@ -115,6 +116,33 @@ class ClaimRightsTest extends JobScenario {
         Write write = Write.of(new Note("a", 1)).once("key", Duration.ofDays(1));
 
         assertThat(List.of(space.write(write), space.write(write))).containsExactly(true, false);
+    }
+
+    private static EntryConsumer scheduleDaily(TypedSpace space) {
+        return space.schedule("daily", Schedule.every(Duration.ofDays(1)), due -> new Note("a", 1));
+    }
+
+    @Test
+    void schedule_ofALender_isNeitherDeclaredNorRemoved() throws Exception {
+        TypedSpace lender = typed("lender", Role.LENDER);
+        TypedSpace user = typed("ada", Role.USER);
+
+        assertThatThrownBy(() -> scheduleDaily(lender)).isInstanceOf(PolicyDenied.class);
+        assertThat(user.unschedule("daily")).isFalse();
+
+        scheduleDaily(user).close();
+        assertThatThrownBy(() -> lender.unschedule("daily")).isInstanceOf(PolicyDenied.class);
+        assertThat(user.unschedule("daily")).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"READ", "WRITE", "TAKE", "TRANSACTIONS"})
+    void schedule_withoutARightThatItNeeds_storesNothing(Right missing) throws Exception {
+        allowAllBut(missing);
+        TypedSpace space = typed("ada", Role.USER);
+
+        assertThatThrownBy(() -> scheduleDaily(space)).isInstanceOf(PolicyDenied.class);
+        assertThat(typed("admin", Role.ADMIN).unschedule("daily")).isFalse();
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import net.jini.core.entry.Entry;
 import org.gridspace.client.Onlooker;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
@@ -164,6 +165,22 @@ class GridApiTest {
             assertThatThrownBy(() -> api.get(List.of("jobs", job.toString()), Map.of(), lender))
                     .isInstanceOf(HttpStatusException.class);
             assertThatThrownBy(() -> api.cancel(job.toString(), lender)).isInstanceOf(HttpStatusException.class);
+        }
+    }
+
+    /** An entry of an application. */
+    public static class Invoice implements Entry {
+        private static final long serialVersionUID = 1L;
+    }
+
+    @Test
+    void queues_forAGuestWithoutTheRightToRead_areHidden() throws Exception {
+        master.write(new Invoice(), HOUR).get(30, TimeUnit.SECONDS);
+        try (var monitor = new GridMonitor(new ServedSpace(space), JobAdvisor.NONE, PATIENCE)) {
+            var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
+
+            assertThat(api.visibleTo(guest(Role.USER)).toString()).contains("Invoice");
+            assertThat(api.visibleTo(guest(Role.LENDER)).toString()).doesNotContain("Invoice");
         }
     }
 
