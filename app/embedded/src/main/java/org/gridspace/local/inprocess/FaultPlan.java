@@ -1,5 +1,6 @@
 package org.gridspace.local.inprocess;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -33,6 +34,9 @@ final class FaultPlan {
     private static final int PERCENT_BEFORE_HANDLER = 15;
     private static final int PERCENT_BEFORE_COMMIT = 25;
     private static final int MAX_LINES = 100;
+
+    /** Waits long, because a seed must give the same report on a busy machine. */
+    private final ValueNamer namer = new ValueNamer(Duration.ofSeconds(10));
 
     private final long seed;
     private final Map<Object, Work> byId = new ConcurrentHashMap<>();
@@ -142,8 +146,8 @@ final class FaultPlan {
                 .collect(Collectors.joining(", then ", work.name.get() + " was lost ", ""));
     }
 
-    private static String nameOf(@Nullable Object value) {
-        String name = new ValueNamer().nameOf(value);
+    private String nameOf(@Nullable Object value) {
+        String name = namer.nameOf(value);
         return name.isEmpty() && value != null ? value.getClass().getName() : name;
     }
 }

@@ -1,6 +1,7 @@
 package org.gridspace.grid.naming;
 
 import java.lang.reflect.Array;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,12 +25,25 @@ public final class ValueNamer {
     private static final int KEPT_END = 40;
     private static final int MAX_ITEMS = 8;
     private static final int MAX_DEPTH = 2;
-    private static final long TIMEOUT_MILLIS = 1_000;
+    private static final long TICK_MILLIS = 100;
+
+    /** Counted in ticks rather than in time, so that a pause of this process is not blamed on the object. */
+    private final long timeoutTicks;
 
     /** The classes that are not asked again, because one of their objects has not answered in time. */
     private final Set<Class<?>> slow = ConcurrentHashMap.newKeySet();
 
-    /** Returns the name, or an empty string if the object has none, throws or takes more than a second. */
+    /** Creates a namer that waits a second for each object. */
+    public ValueNamer() {
+        this(Duration.ofSeconds(1));
+    }
+
+    /** Creates a namer that waits for the given time for each object. */
+    public ValueNamer(Duration timeout) {
+        this.timeoutTicks = timeout.toMillis() / TICK_MILLIS;
+    }
+
+    /** Returns the name, or an empty string if the object has none, throws or takes too long. */
     public String nameOf(@Nullable Object value) {
         if (value == null) {
             return "null";
@@ -37,9 +51,12 @@ public final class ValueNamer {
             return "";
         }
         var naming = new FutureTask<>(() -> textOf(value, 0));
-        DaemonThreads.start("gridspace-namer", naming);
+        Thread thread = DaemonThreads.start("gridspace-namer", naming);
         try {
-            return shortened(naming.get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
+            for (long tick = 0; tick < timeoutTicks && !naming.isDone(); tick++) {
+                thread.join(TICK_MILLIS);
+            }
+            return shortened(naming.get(0, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
             slow.add(value.getClass());
             return "";
