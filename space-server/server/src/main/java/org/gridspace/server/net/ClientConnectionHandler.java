@@ -162,7 +162,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
                 }
             }
         } catch (WireFormatException e) {
-            loop.warnOfClosing(channel, e.getMessage());
+            logClosing(e.getMessage());
             end(CloseReason.PROTOCOL, String.valueOf(e.getMessage()));
         } finally {
             processing = false;
@@ -193,7 +193,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
 
     @Override
     public void drop(String reason) {
-        loop.warnOfClosing(channel, reason);
+        logClosing(reason);
         ended = true;
         channel.close();
     }
@@ -528,8 +528,20 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
     }
 
     private void closeIdle(String reason) {
-        loop.warnOfClosing(channel, reason);
+        logClosing(reason);
         end(CloseReason.SILENCE, reason);
+    }
+
+    /**
+     * A private space does not warn of clients that have not named it. Its port is an ephemeral one, which the clients of an
+     * earlier server may still call, and its warnings appear in the output of the user's program.
+     */
+    private void logClosing(@Nullable String reason) {
+        if (greeted || !loop.registry().isPrivate()) {
+            loop.warnOfClosing(channel, reason);
+        } else {
+            LOG.log(Level.DEBUG, "refused the connection from " + remote() + ": " + reason);
+        }
     }
 
     private Object remote() {

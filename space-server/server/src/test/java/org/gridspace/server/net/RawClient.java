@@ -58,6 +58,10 @@ final class RawClient implements AutoCloseable {
         return version;
     }
 
+    int localPort() {
+        return socket.getLocalPort();
+    }
+
     ServerPreface readPreface() throws IOException {
         WireReader preface = frames.nextBytes(ServerPreface.BYTES);
         while (preface == null) {

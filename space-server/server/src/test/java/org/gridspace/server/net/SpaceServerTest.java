@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.net.BindException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.EntryType;
@@ -100,11 +102,50 @@ class SpaceServerTest {
         }
     }
 
-    @Test
-    void privateSpace_clientWithoutItsId_getsNoByte() throws Exception {
+    private SpaceServer startPrivate() throws Exception {
         var config = new SpaceServerConfig("local", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard());
         SpaceServer server = SpaceServer.start(config.as(Identity.ANONYMOUS.asPrivate()));
         servers.add(server);
+        return server;
+    }
+
+    @Test
+    void privateSpace_clientsOfAnEarlierServerOnItsPort_causeNoWarning() throws Exception {
+        SpaceAddress address = startPrivate().address();
+        var otherSpace = new WireWriter(64);
+        ClientPreface.current().write(otherSpace);
+        ClientPreface.writeSpace(UUID.randomUUID(), otherSpace);
+        byte[] http = "GET /metrics HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+
+        assertThat(warningsAbout(new RawClient(address), otherSpace.toByteArray()))
+                .isEmpty();
+        assertThat(warningsAbout(new RawClient(address), http)).isEmpty();
+        assertThat(warningsAbout(new RawClient(address).greet(), http)).hasSize(1);
+        assertThat(warningsAbout(
+                        new RawClient(start(ConnectionLimits.standard()).address()), http))
+                .hasSize(1);
+    }
+
+    /** Sends bytes for which the server closes the connection, and returns the warnings that name this client. */
+    private static List<String> warningsAbout(RawClient client, byte[] bytes) throws Exception {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        String port = ":" + client.localPort() + ":";
+        Logger logger = Logger.getLogger(SpaceEventLoop.class.getName());
+        logger.setLevel(Level.WARNING);
+        logger.setFilter(record -> !warnings.add(record.getMessage()));
+        try (client) {
+            client.sendBytes(bytes);
+            assertThat(client.isClosedByServer()).isTrue();
+        } finally {
+            logger.setFilter(null);
+            logger.setLevel(null);
+        }
+        return warnings.stream().filter(warning -> warning.contains(port)).toList();
+    }
+
+    @Test
+    void privateSpace_clientWithoutItsId_getsNoByte() throws Exception {
+        SpaceServer server = startPrivate();
 
         for (ClientPreface preface : List.of(
                 ClientPreface.current(),
