@@ -135,11 +135,20 @@ class DiscoveryTest {
                 assertThat(told.poll(20, TimeUnit.SECONDS)).containsExactly("first");
                 GridMember second = Members.space("second", tracker.address());
                 assertThat(second.awaitRegistered(PATIENCE)).isTrue();
-                assertThat(told.poll(1, TimeUnit.SECONDS)).containsExactly("first", "second");
+                assertThat(withinASecond(told)).containsExactly("first", "second");
                 second.close();
-                assertThat(told.poll(1, TimeUnit.SECONDS)).containsExactly("first");
+                assertThat(withinASecond(told)).containsExactly("first");
             }
         }
+    }
+
+    /** Waits in steps, so that a pause of this JVM, which also runs the tracker, does not count. */
+    private static List<String> withinASecond(BlockingQueue<List<String>> told) throws InterruptedException {
+        List<String> names = null;
+        for (int step = 0; step < 10 && names == null; step++) {
+            names = told.poll(100, TimeUnit.MILLISECONDS);
+        }
+        return names;
     }
 
     @Test

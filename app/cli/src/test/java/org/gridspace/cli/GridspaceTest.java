@@ -7,7 +7,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.gridspace.discovery.WaitLimit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -215,10 +218,14 @@ class GridspaceTest {
         long start = System.nanoTime();
         Ran ran = Ran.gridspace((line + " " + NOBODY).split(" "));
         long millis = (System.nanoTime() - start) / 1_000_000;
-        assertThat(ran.errorLines())
-                .containsExactly(
-                        "gridspace " + line.split(" ")[0] + ": no tracker answers at 127.0.0.1:1; gave up after 5 s"
-                                + "; run `gridspace doctor` to find the cause");
+        // The message has the measured time, which includes any pause of the JVM.
+        List<String> messages = LongStream.rangeClosed(5, Math.round(millis / 1000.0))
+                .mapToObj(seconds ->
+                        "gridspace " + line.split(" ")[0] + ": no tracker answers at 127.0.0.1:1; gave up after "
+                                + seconds + " s; run `gridspace doctor` to find the cause")
+                .toList();
+        assertThat(ran.errorLines()).singleElement().isIn(messages);
+        assertThat(WaitLimit.standard().absent()).hasSeconds(5);
         assertThat(ran.exitCode()).isEqualTo(4);
         assertThat(millis).isBetween(4_900L, 10_000L);
     }

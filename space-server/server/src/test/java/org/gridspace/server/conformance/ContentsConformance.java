@@ -15,6 +15,7 @@ import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
 import net.jini.core.transaction.Transaction;
 import net.jini.space.MatchSet;
+import org.gridspace.server.contract.ShortLeases;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -127,7 +128,7 @@ abstract class ContentsConformance extends Conformance {
         writeMany();
         MatchSet set = space().contents(anything(), null, 400, Long.MAX_VALUE);
         Lease lease = set.getLease();
-        await().until(() -> System.currentTimeMillis() > lease.getExpiration() + 50);
+        ShortLeases.outlast(space(), 400);
         assertInvalid(set);
         assertThatThrownBy(() -> lease.renew(MINUTE)).isInstanceOf(net.jini.core.lease.UnknownLeaseException.class);
     }
@@ -169,10 +170,9 @@ abstract class ContentsConformance extends Conformance {
     @Test
     void p38_lease_canBeRenewed() throws Exception {
         writeMany();
-        MatchSet set = space().contents(anything(), null, 500, Long.MAX_VALUE);
+        MatchSet set = space().contents(anything(), null, ShortLeases.USABLE, Long.MAX_VALUE);
         set.getLease().renew(MINUTE);
-        long until = System.currentTimeMillis() + 600;
-        await().until(() -> System.currentTimeMillis() > until);
+        ShortLeases.outlast(space(), ShortLeases.USABLE);
         assertThat(rest(set)).hasSize(MANY);
     }
 

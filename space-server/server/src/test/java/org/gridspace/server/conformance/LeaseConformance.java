@@ -23,6 +23,7 @@ import net.jini.core.lease.UnknownLeaseException;
 import net.jini.core.transaction.Transaction;
 import net.jini.lease.LeaseRenewalManager;
 import net.jini.space.MatchSet;
+import org.gridspace.server.contract.ShortLeases;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * to be cancelled, but LE.2.1 requires it to be reported as unknown.
  */
 abstract class LeaseConformance extends Conformance {
-    private static final long SHORT = 1_000;
+    private static final long SHORT = ShortLeases.USABLE;
     private static final long TOLERANCE = 10_000;
 
     private static long left(Lease lease) {
@@ -190,10 +191,9 @@ abstract class LeaseConformance extends Conformance {
 
     @Test
     void p13_expired_isUnknown() throws Exception {
-        List<Lease> leases = ofEveryKind(SHORT);
-        awaitGone("kind");
-        long last = leases.stream().mapToLong(Lease::getExpiration).max().orElseThrow();
-        await().until(() -> System.currentTimeMillis() > last + 50);
+        List<Lease> leases = ofEveryKind(1_000);
+        ShortLeases.outlast(space(), 1_000);
+        assertThat(read(token("kind"))).isNull();
         for (Lease each : leases) {
             assertThatThrownBy(() -> each.renew(MINUTE)).isInstanceOf(UnknownLeaseException.class);
             assertThatThrownBy(each::cancel).isInstanceOf(UnknownLeaseException.class);
@@ -306,9 +306,8 @@ abstract class LeaseConformance extends Conformance {
     @Test
     void p14_expiry_hidesTheEntryAtOnce() throws Exception {
         for (int i = 0; i < 3; i++) {
-            Lease lease = write("a", 200);
-            long until = lease.getExpiration();
-            await().pollInterval(java.time.Duration.ofMillis(2)).until(() -> System.currentTimeMillis() > until + 20);
+            write("a", 200);
+            ShortLeases.outlast(space(), 200);
             assertThat(read(token("a"))).isNull();
             assertThat(take(token("a"))).isNull();
         }
@@ -329,10 +328,10 @@ abstract class LeaseConformance extends Conformance {
 
     @Test
     void p14_expiryOfATakenEntry_leavesNothingToRestore() throws Exception {
-        Lease lease = write("a", SHORT);
+        write("a", SHORT);
         Transaction transaction = begin();
         assertThat(take(token("a"), transaction)).isNotNull();
-        await().until(() -> System.currentTimeMillis() > lease.getExpiration() + 50);
+        ShortLeases.outlast(space(), SHORT);
         transaction.abort(PATIENCE);
         assertEmpty();
     }

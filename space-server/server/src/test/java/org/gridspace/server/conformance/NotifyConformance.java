@@ -16,6 +16,7 @@ import net.jini.core.event.RemoteEvent;
 import net.jini.core.event.UnknownEventException;
 import net.jini.core.transaction.Transaction;
 import org.gridspace.server.conformance.Ears.Ear;
+import org.gridspace.server.contract.ShortLeases;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -256,8 +257,7 @@ abstract class NotifyConformance extends Conformance {
         EventRegistration registration = notify(new Token(), null, cancelled);
         EventRegistration brief = space().notify(new Token(), null, expired.stub(), 300, null);
         registration.getLease().cancel();
-        org.awaitility.Awaitility.await()
-                .until(() -> System.currentTimeMillis() > brief.getLease().getExpiration() + 50);
+        ShortLeases.outlast(space(), 300);
         write(token("a"));
         assertThat(cancelled.within(QUIET)).isNull();
         assertThat(expired.within(QUIET)).isNull();

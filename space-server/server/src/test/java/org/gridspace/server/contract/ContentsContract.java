@@ -158,10 +158,9 @@ public abstract class ContentsContract extends Contract {
     @Test
     void lease_renewed_keepsTheMatchSet() throws Exception {
         writeNotes(MANY);
-        MatchSet matches = space().contents(List.of(ANY), null, 2_000, Long.MAX_VALUE);
-        long end = matches.getLease().getExpiration();
+        MatchSet matches = space().contents(List.of(ANY), null, ShortLeases.USABLE, Long.MAX_VALUE);
         copy(matches.getLease()).renew(10 * MINUTE);
-        await().atMost(20, SECONDS).until(() -> System.currentTimeMillis() > end + 500);
+        ShortLeases.outlast(space(), ShortLeases.USABLE);
         assertThat(rest(matches)).hasSize(MANY);
         matches.getLease().renew(MINUTE);
         matches.getLease().cancel();

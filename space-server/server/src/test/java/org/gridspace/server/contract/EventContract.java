@@ -172,9 +172,7 @@ public abstract class EventContract extends Contract {
     @Test
     void notify_expired_tellsNothingMore() throws Exception {
         EventRegistration registration = space().notify(ANY_A, null, heard, 200, null);
-        await().atMost(20, SECONDS)
-                .until(() ->
-                        System.currentTimeMillis() > registration.getLease().getExpiration() + 200);
+        ShortLeases.outlast(space(), 200);
         writeA(1);
         settle();
         assertThat(heard.isQuiet()).isTrue();
@@ -183,10 +181,9 @@ public abstract class EventContract extends Contract {
 
     @Test
     void notify_renewed_goesOn() throws Exception {
-        EventRegistration registration = space().notify(ANY_A, null, heard, 1_000, null);
-        long end = registration.getLease().getExpiration();
+        EventRegistration registration = space().notify(ANY_A, null, heard, ShortLeases.USABLE, null);
         registration.getLease().renew(MINUTE);
-        await().atMost(20, SECONDS).until(() -> System.currentTimeMillis() > end + 200);
+        ShortLeases.outlast(space(), ShortLeases.USABLE);
         writeA(1);
         heard.next();
     }

@@ -75,8 +75,9 @@ public abstract class LeaseContract extends Contract {
 
     @Test
     void leases_expired_areUnknown() throws Exception {
-        for (Lease lease : List.of(entryLease(300), registrationLease(300), contentsLease(300))) {
-            await().atMost(20, SECONDS).until(() -> left(lease) < -200);
+        List<Lease> leases = oneOfEachKind(300);
+        ShortLeases.outlast(space(), 300);
+        for (Lease lease : leases) {
             assertThatThrownBy(() -> lease.renew(MINUTE)).isInstanceOf(UnknownLeaseException.class);
             assertThatThrownBy(lease::cancel).isInstanceOf(UnknownLeaseException.class);
         }

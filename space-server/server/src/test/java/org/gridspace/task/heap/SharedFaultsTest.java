@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
+import org.gridspace.server.contract.ShortLeases;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -443,7 +444,7 @@ class SharedFaultsTest {
 
     @Test
     void exit_ofAMonitorThatIsUsedOnce_leavesNoThreadAndKeepsTheHeap() {
-        EngineSpace.Process brief = space.process(600);
+        EngineSpace.Process brief = space.process(ShortLeases.USABLE);
         Set<Thread> before = heapThreads();
         var root = (Cell) brief.heap().resolver().root(1, Cell::new);
         set(root, "there");

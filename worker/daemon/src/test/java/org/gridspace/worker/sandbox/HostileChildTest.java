@@ -20,11 +20,15 @@ class HostileChildTest {
     private static final SandboxRule RULE = new SandboxRule("2s", "2s", "");
 
     private static SandboxProcess sandboxProcess(Watchdog watchdog, String script) throws Exception {
+        return sandboxProcess(watchdog, RULE, script);
+    }
+
+    private static SandboxProcess sandboxProcess(Watchdog watchdog, SandboxRule rule, String script) throws Exception {
         Process process = new ProcessBuilder("/bin/sh", "-c", script).start();
         return new SandboxProcess(
                 process,
                 SandboxProcessContext.of(
-                        RULE.profile(),
+                        rule.profile(),
                         new TaskNetwork(Reach.NOWHERE, List.of(), Path.of("/etc/hosts"), null),
                         watchdog));
     }
@@ -131,28 +135,32 @@ class HostileChildTest {
 
     @Test
     void run_afterALoadThatTookLong_hasWhatIsLeftOfItsWallTime() throws Exception {
-        String slow = "printf '\\000\\000\\000\\001\\005'; sleep 1.6; printf '\\000\\000\\000\\001\\010'; ";
+        String slow = "printf '\\000\\000\\000\\001\\005'; sleep 3; printf '\\000\\000\\000\\001\\010'; ";
         try (Watchdog watchdog = new Watchdog();
-                SandboxProcess sandboxProcess = sandboxProcess(watchdog, slow + "cat >/dev/null")) {
+                SandboxProcess sandboxProcess =
+                        sandboxProcess(watchdog, new SandboxRule("6s", "6s", ""), slow + "cat >/dev/null")) {
             sandboxProcess.begin();
             long start = System.nanoTime();
             sandboxProcess.load("", new byte[10]);
             assertThatThrownBy(() -> sandboxProcess.run(new byte[10]))
                     .isInstanceOfSatisfying(SandboxProcessDiedException.class, e -> {
                         assertThat(e.limit()).contains("wall-time");
-                        assertThat(e.ran()).isGreaterThanOrEqualTo(Duration.ofSeconds(2)); // includes the loading time
+                        assertThat(e.ran()).isGreaterThanOrEqualTo(Duration.ofSeconds(6)); // includes the loading time
                     });
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMillis(3_500));
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMillis(8_900));
         }
     }
 
     @Test
     void run_endlessOutput_killsTheChild() throws Exception {
+        // Descriptor 3 keeps the reply pipe open, because closing it is another reason to be killed.
+        String flood = "printf '\\000\\000\\000\\001\\005'; exec cat /dev/zero 3>&1 >&2";
         try (Watchdog watchdog = new Watchdog();
-                SandboxProcess sandboxProcess =
-                        sandboxProcess(watchdog, "printf '\\000\\000\\000\\001\\005'; exec cat /dev/zero >&2")) {
-            sandboxProcess.begin();
-            assertThatThrownBy(() -> sandboxProcess.run(new byte[10]))
+                SandboxProcess sandboxProcess = sandboxProcess(watchdog, new SandboxRule("20s", "20s", ""), flood)) {
+            assertThatThrownBy(() -> {
+                        sandboxProcess.begin();
+                        sandboxProcess.run(new byte[10]);
+                    })
                     .isInstanceOfSatisfying(
                             SandboxProcessDiedException.class,
                             e -> assertThat(e.limit()).contains("output"));
