@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
-import java.io.InputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.Serializable;
@@ -47,42 +46,24 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Counts;
-import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.Query;
-import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.codec.FieldValueTextConverter;
-import org.gridspace.discovery.GridNetwork;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.keys.Identity;
-import org.gridspace.server.host.SpaceHost;
-import org.gridspace.server.host.SpaceHostConfig;
-import org.gridspace.tracker.TrackerConfig;
-import org.gridspace.tracker.TrackerServer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code read --all} and {@code write --stdin} against spaces in this process. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class JsonEntriesTest {
-    private static final Duration LONG = Duration.ofSeconds(60);
+class JsonEntriesTest extends JsonCommandFixture {
     private static final String ORDER = Order.class.getName();
     private static final String BOX = Box.class.getName();
     private static final Query<Order> ORDERS = Query.of(Order.class);
-
-    private final List<SpaceHost> hosts = new ArrayList<>();
-    private final Map<String, RemoteSpace> spaces = new HashMap<>();
-    private TrackerServer tracker;
-    private TypedSpace space;
 
     enum State {
         OPEN,
@@ -113,73 +94,9 @@ class JsonEntriesTest {
     }
 
     @BeforeAll
-    void start() throws Exception {
-        tracker = TrackerServer.start(
-                new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("shop"), false, Identity.ANONYMOUS));
-        for (String name : List.of("shop", "copy")) {
-            SpaceHost host = SpaceHost.start(
-                    new SpaceHostConfig(name, GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0));
-            hosts.add(host);
-            assertThat(host.awaitRegistered(LONG)).isTrue();
-            spaces.put(name, new RemoteSpace(host.address(), null, Identity.ANONYMOUS));
-        }
-        space = spaces.get("shop").typed();
+    void defineClasses() throws Exception {
         space.read(ORDERS, Duration.ZERO);
         space.read(Query.of(Box.class), Duration.ZERO);
-    }
-
-    @AfterEach
-    void clear() throws Exception {
-        takeAll("shop");
-        takeAll("copy");
-    }
-
-    @AfterAll
-    void stop() throws Exception {
-        for (RemoteSpace each : spaces.values()) {
-            each.client().close();
-        }
-        hosts.forEach(SpaceHost::close);
-        tracker.close();
-    }
-
-    private List<PackedEntry> takeAll(String name) throws Exception {
-        return spaces.get(name)
-                .client()
-                .takeAllPacked(List.of(PackedTemplate.ANY), 0, 60_000, 0)
-                .future()
-                .get()
-                .orElse(List.of());
-    }
-
-    private Ran run(String command, String... arguments) {
-        return Ran.gridspace(
-                Stream.concat(Stream.of(command, "--tracker", tracker.address().toString()), Stream.of(arguments))
-                        .toArray(String[]::new));
-    }
-
-    @SuppressWarnings("checkstyle:RegexpSinglelineJava")
-    private Ran load(InputStream in, String... arguments) {
-        InputStream before = System.in;
-        System.setIn(in);
-        try {
-            return run(
-                    "write",
-                    Stream.concat(Stream.of("--stdin"), Stream.of(arguments)).toArray(String[]::new));
-        } finally {
-            System.setIn(before);
-        }
-    }
-
-    private Ran load(String lines, String... arguments) {
-        return load(new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)), arguments);
-    }
-
-    private void copy() {
-        Ran read = run("read", "shop", "java.lang.Object", "--all");
-        assertThat(read.exitCode()).as(read.err()).isZero();
-        Ran written = load(read.out(), "copy");
-        assertThat(written.exitCode()).as(written.err()).isZero();
     }
 
     private static Object randomValue(Random random, int depth) {

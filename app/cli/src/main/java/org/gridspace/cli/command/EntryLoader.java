@@ -3,6 +3,7 @@ package org.gridspace.cli.command;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,18 +30,21 @@ final class EntryLoader {
     private final SpaceClient space;
     private final EntryAssembler assembler;
     private final WriteTerms terms;
+    private final @Nullable PrintWriter confirmations;
     private final List<Object> batch = new ArrayList<>();
+    private final List<Integer> batchLines = new ArrayList<>();
     private long batchBytes;
-    private int firstLine;
     private int lastLine;
     private long ofLastLine;
     private long written;
     private long skipped;
 
-    EntryLoader(SpaceClient space, EntryAssembler assembler, WriteTerms terms) {
+    /** @param confirmations receives a line for each entry that the space has stored or skipped; null for none */
+    EntryLoader(SpaceClient space, EntryAssembler assembler, WriteTerms terms, @Nullable PrintWriter confirmations) {
         this.space = space;
         this.assembler = assembler;
         this.terms = terms;
+        this.confirmations = confirmations;
     }
 
     /**
@@ -76,8 +80,8 @@ final class EntryLoader {
     }
 
     private void add(Object entry, int line) {
-        firstLine = batch.isEmpty() ? line : firstLine;
         batch.add(entry);
+        batchLines.add(line);
         ofLastLine = line == lastLine ? ofLastLine + 1 : 1;
         lastLine = line;
         batchBytes += ((PackedEntry) (entry instanceof Write write ? write.entry() : entry)).fields().length;
@@ -90,33 +94,48 @@ final class EntryLoader {
         if (batch.isEmpty()) {
             return;
         }
+        List<Boolean> outcomes;
         try {
-            long fresh = send();
-            written += fresh;
-            skipped += batch.size() - fresh;
+            outcomes = send();
         } catch (CompletionException | GridException e) {
             FailureReport report = FailureReport.of(e);
             boolean isRefusal = e instanceof RequestDenied
                     || e.getCause() instanceof RequestRefused
                     || report.exitCode() == ExitCode.DENIED;
-            throw failure(report, firstLine, isRefusal ? "" : ", and perhaps the next " + batch.size());
+            throw failure(report, batchLines.get(0), isRefusal ? "" : ", and perhaps the next " + batch.size());
+        }
+        written += Collections.frequency(outcomes, true);
+        skipped += Collections.frequency(outcomes, false);
+        if (confirmations != null) {
+            confirm(outcomes, confirmations);
         }
         batch.clear();
+        batchLines.clear();
         batchBytes = 0;
     }
 
-    /** Writes the batch, and returns the number of entries that were not skipped. */
-    private long send() {
+    private void confirm(List<Boolean> outcomes, PrintWriter out) {
+        for (int i = 0; i < outcomes.size(); i++) {
+            out.print("{\"line\":" + batchLines.get(i) + ",\"written\":" + outcomes.get(i) + "}\n");
+        }
+        if (out.checkError()) { // which flushes
+            throw failure(new FailureReport(ExitCode.FAILED, "cannot print the confirmation"), batchLines.get(0), "");
+        }
+    }
+
+    /** Writes the batch, and returns for each entry whether it was stored rather than skipped. */
+    private List<Boolean> send() {
         if (batch.stream().noneMatch(Write.class::isInstance)) {
             List<PackedEntry> entries =
                     batch.stream().map(PackedEntry.class::cast).toList();
             List<Long> leases = Collections.nCopies(batch.size(), terms.lease().toMillis());
-            return space.writeAllPacked(entries, leases, 0).join().size();
+            return Collections.nCopies(
+                    space.writeAllPacked(entries, leases, 0).join().size(), true);
         }
         List<Write> writes = batch.stream()
                 .map(each -> each instanceof Write write ? write : terms.writeOf(each))
                 .toList();
-        return Collections.frequency(SpaceClients.typed(space).writeAll(writes), true);
+        return SpaceClients.typed(space).writeAll(writes);
     }
 
     /** Returns the number of entries whose key had already been written. */

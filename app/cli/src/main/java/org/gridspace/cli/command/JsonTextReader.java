@@ -94,7 +94,7 @@ final class JsonTextReader extends Reader {
 
     /** JSON starts with an ASCII character, so only one encoding can read the first bytes as that or as the mark. */
     private Charset detect() throws IOException {
-        while (bytes.remaining() < Integer.BYTES && !hasEnded) {
+        while (bytes.remaining() < Integer.BYTES && !hasEnded && !startsAsUtf8()) {
             fill();
         }
         for (String name : new String[] {"UTF-32BE", "UTF-32LE", "UTF-16BE", "UTF-16LE", "UTF-8"}) {
@@ -109,6 +109,11 @@ final class JsonTextReader extends Reader {
             }
         }
         return StandardCharsets.UTF_8;
+    }
+
+    /** The line <code>{}</code> has fewer than four bytes, and its producer may wait for an answer. */
+    private boolean startsAsUtf8() {
+        return bytes.remaining() >= 2 && bytes.get(0) > 0 && bytes.get(1) > 0;
     }
 
     @Override

@@ -98,6 +98,13 @@ public final class WriteCommand extends BaseCommand {
     @Option(names = "--stdin", description = "Read the entries as JSON Lines from standard input. Default: off.")
     private boolean readsJson;
 
+    @Option(
+            names = "--confirm",
+            description =
+                    "With --stdin, print a line such as {\"line\":1,\"written\":true} for each entry as soon as the"
+                            + " space has stored or skipped it, and no summary. Default: off.")
+    private boolean confirms;
+
     @Override
     public Integer call() throws Exception {
         if (leaseMillis != null && leaseMillis < 1) {
@@ -105,6 +112,9 @@ public final class WriteCommand extends BaseCommand {
         }
         if (readsJson ? !fields.isEmpty() : named == null) {
             throw UsageErrors.of("specify either CLASS and its fields, or --stdin");
+        }
+        if (confirms && !readsJson) {
+            throw UsageErrors.of("--confirm needs --stdin");
         }
         if (readsJson ? key != null : key == null && window != null) {
             throw UsageErrors.of(
@@ -126,12 +136,14 @@ public final class WriteCommand extends BaseCommand {
         try (GridLookup grid = network.lookup(space, this);
                 SpaceClient client = grid.connect(space)) {
             var assembler = new EntryAssembler(() -> grid.connect(space), this::warn, Integer.MAX_VALUE);
-            var loader = new EntryLoader(client, assembler, terms);
+            var loader = new EntryLoader(client, assembler, terms, confirms ? out() : null);
             long count = loader.load(System.in, named);
             var counts = loader.skipped() == 0
                     ? Json.object("space", space, "written", count)
                     : Json.object("space", space, "written", count, "skipped", loader.skipped());
-            out().println(output.json() ? Json.text(counts) : loader.summary());
+            if (!confirms) {
+                out().println(output.json() ? Json.text(counts) : loader.summary());
+            }
             return ExitCode.DONE.number();
         }
     }
