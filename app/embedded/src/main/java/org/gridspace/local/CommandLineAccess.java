@@ -4,12 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.annotation.Internal;
+import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.grid.launch.LaunchSettings;
 import org.gridspace.grid.launch.LaunchSettings.Key;
 import org.jspecify.annotations.Nullable;
 
-/** The access that the command line gives to the tasks of every grid that its program starts. Thread-safe. */
+/** The access for tasks, and the data folder, that the command line gives to every grid that its program starts. Thread-safe. */
 @Internal
 public final class CommandLineAccess {
     private static volatile @Nullable CommandLineAccess current;
@@ -18,7 +19,9 @@ public final class CommandLineAccess {
     private final List<Path> write;
     private final boolean isUnconfined;
     private final boolean hasPrograms;
+    private volatile @Nullable Path data;
     private volatile boolean wasUsed;
+    private volatile boolean hasStored;
     private volatile Runnable onLocalGrid = () -> {};
 
     private CommandLineAccess(List<Path> read, List<Path> write, boolean isUnconfined, boolean hasPrograms) {
@@ -41,6 +44,16 @@ public final class CommandLineAccess {
         return !wasUsed && (isUnconfined || hasPrograms || !read.isEmpty() || !write.isEmpty());
     }
 
+    /** Makes local grids keep their space in a folder. */
+    public void storeIn(Path folder) {
+        data = folder;
+    }
+
+    /** Returns whether a folder was given that no grid has used. */
+    public boolean isFolderUnused() {
+        return data != null && !hasStored;
+    }
+
     /** Sets an action that runs when the program starts a grid on this machine. */
     public void onLocalGrid(Runnable action) {
         onLocalGrid = action;
@@ -48,7 +61,9 @@ public final class CommandLineAccess {
 
     static LaunchSettings addTo(LaunchSettings settings) {
         CommandLineAccess access = current;
-        if (access == null || settings.has(Key.POLICY)) {
+        if (access != null && access.data != null) {
+            throw new GridUnavailable("Grid.launch cannot keep its space on disk; omit --data, or use Grid.local");
+        } else if (access == null || settings.has(Key.POLICY)) {
             return settings;
         }
         access.wasUsed = true;
@@ -63,6 +78,7 @@ public final class CommandLineAccess {
             return options;
         }
         access.wasUsed = true;
+        access.hasStored = true;
         access.onLocalGrid.run();
         return new LocalOptions(
                 options.workers(),
@@ -75,6 +91,7 @@ public final class CommandLineAccess {
                 Stream.concat(options.read().stream(), access.read.stream()).toList(),
                 Stream.concat(options.write().stream(), access.write.stream()).toList(),
                 options.unconfined() || access.isUnconfined,
-                options.programs() || access.hasPrograms);
+                options.programs() || access.hasPrograms,
+                access.data == null ? options.data() : access.data);
     }
 }

@@ -3,6 +3,7 @@ package org.gridspace.local;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
@@ -21,7 +23,9 @@ import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.grid.ForwardingGrid;
 import org.gridspace.grid.Grid;
+import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.HostedGrid;
+import org.gridspace.grid.JobOptions;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.grid.MasterWarmUp;
 import org.gridspace.grid.Workers;
@@ -33,15 +37,14 @@ import org.gridspace.local.launch.LaunchedWorkers;
 import org.gridspace.local.registry.LocalGridRecord;
 import org.gridspace.local.registry.LocalGridRegistry;
 import org.gridspace.local.worker.GridWorkers;
+import org.gridspace.local.worker.OnDemandWorkers;
 import org.gridspace.local.worker.SupervisedWorker;
 import org.gridspace.local.worker.TemporaryJarCopies;
 import org.gridspace.local.worker.WorkerClassArchive;
 import org.gridspace.local.worker.WorkerClassPath;
 import org.gridspace.local.worker.WorkerCommandLine;
-import org.gridspace.server.net.ConnectionLimits;
+import org.gridspace.server.host.PrivateHost;
 import org.gridspace.server.net.SpaceServer;
-import org.gridspace.server.net.SpaceServerConfig;
-import org.gridspace.server.transaction.ParticipantAddressStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,19 +53,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The grid is bound to the loopback interface, and admits only the Unix user of this process. It has no tracker until {@link #uri} or {@link #network} is called.
  * Commands such as {@code gridspace jobs} find it through the {@link LocalGridRegistry}.
- * If the worker process dies, it is replaced. Closing the grid stops all of its parts, except that a {@link LocalConsole}
+ * With a space on disk, the worker process starts with the first executor. If it dies, it is replaced. Closing the grid stops all of its parts, except that a {@link LocalConsole}
  * may keep the space. The worker process also exits when this process exits, for whatever reason.
  *
  * <p>Thread-safe.
  */
 public final class EmbeddedGrid extends ForwardingGrid {
     private static final Logger LOG = System.getLogger(EmbeddedGrid.class.getName());
-    private static final String SPACE = "local";
 
     private final Identity identity;
     private final List<AutoCloseable> files;
     private final GridWorkers worker;
-    private final SpaceServer space;
+    private final PrivateHost host;
+    private final SpaceAddress address;
     private final HostedGrid grid;
     private final LocalConsole console;
     private final Runnable unregister;
@@ -75,12 +78,13 @@ public final class EmbeddedGrid extends ForwardingGrid {
         super(open.grid());
         this.identity = identity;
         this.worker = worker;
-        this.space = open.server();
+        this.host = open.host();
+        this.address = host.server().address();
         this.grid = open.grid();
         this.console = console;
         this.files = files;
-        this.unregister = LocalGridRegistry.ofThisUser()
-                .register(() -> LocalGridRecord.of(open.server().address(), identity, worker.members()));
+        this.unregister =
+                LocalGridRegistry.ofThisUser().register(() -> LocalGridRecord.of(address, identity, worker.members()));
     }
 
     /**
@@ -108,15 +112,13 @@ public final class EmbeddedGrid extends ForwardingGrid {
             LocalOptions options = diagnostics.prepare(CommandLineAccess.addTo(wanted));
             // The space, the worker process and the master's own code each take a while to load, so they do it in
             // parallel.
-            CompletableFuture<SpaceServer> space = startSpace(identity, UUID.randomUUID(), started);
+            CompletableFuture<PrivateHost> space = startSpace(identity, UUID.randomUUID(), options.data(), started);
             TemporaryJarCopies jars = started.register(new TemporaryJarCopies());
-            List<Path> classPath = WorkerClassPath.find(jars);
-            WorkerClassArchive archive =
-                    jars.isEmpty() ? WorkerClassArchive.of(classPath).orElse(null) : null;
             OwnerSecret secret = OwnerSecret.loadOrGenerate(identity);
-            SupervisedWorker worker =
-                    started.register(new SupervisedWorker(WorkerCommandLine.of(options, classPath), secret, archive));
-            worker.start();
+            GridWorkers worker = started.register(
+                    options.data() == null
+                            ? startWorker(options, jars, secret)
+                            : new OnDemandWorkers(() -> startWorker(options, jars, secret)));
             return new EmbeddedGrid(
                     identity,
                     worker,
@@ -126,6 +128,16 @@ public final class EmbeddedGrid extends ForwardingGrid {
         } catch (IOException | CompletionException e) {
             throw cannotStart(e);
         }
+    }
+
+    private static GridWorkers startWorker(LocalOptions options, TemporaryJarCopies jars, OwnerSecret secret)
+            throws IOException {
+        List<Path> classPath = WorkerClassPath.find(jars);
+        WorkerClassArchive archive =
+                jars.isEmpty() ? WorkerClassArchive.of(classPath).orElse(null) : null;
+        var worker = new SupervisedWorker(WorkerCommandLine.of(options, classPath), secret, archive);
+        worker.start();
+        return worker;
     }
 
     /**
@@ -139,7 +151,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
         try (var started = new StartupRollback()) {
             OwnerSecret secret = OwnerSecret.loadOrGenerate(identity);
             UUID id = secret.newLaunchId();
-            CompletableFuture<SpaceServer> space = startSpace(identity, id, started);
+            CompletableFuture<PrivateHost> space = startSpace(identity, id, null, started);
             GridWorkers workers = started.register(LaunchedWorkers.start(
                     groups.stream()
                             .map(Workers::settings)
@@ -170,18 +182,19 @@ public final class EmbeddedGrid extends ForwardingGrid {
     }
 
     /** A space, and this program's connection to it. */
-    private record OpenSpace(SpaceServer server, HostedGrid grid) {}
+    private record OpenSpace(PrivateHost host, HostedGrid grid) {}
 
     /** Connects the workers, this program and the console to the space, which completes the start. */
     private static OpenSpace open(
-            CompletableFuture<SpaceServer> starting,
+            CompletableFuture<PrivateHost> starting,
             Identity identity,
             OwnerSecret secret,
             GridWorkers workers,
             LocalConsole console,
             StartupRollback started) {
         MasterWarmUp.start();
-        SpaceServer space = starting.join();
+        PrivateHost host = starting.join();
+        SpaceServer space = host.server();
         workers.serve(space);
         HostedGrid grid = started.register(
                 HostedGrid.withWorkers(new RemoteSpace(space.address(), null, identity), secret, workers::members));
@@ -191,40 +204,42 @@ public final class EmbeddedGrid extends ForwardingGrid {
             grid.breakOff(noWorker(failure));
             return null;
         });
-        return new OpenSpace(space, grid);
+        return new OpenSpace(host, grid);
     }
 
     private static GridUnavailable cannotStart(Exception failure) {
-        Throwable cause = failure instanceof CompletionException
-                ? Objects.requireNonNullElse(failure.getCause(), failure)
-                : failure;
-        return new GridUnavailable("cannot start the embedded grid: " + cause.getMessage(), cause);
+        Throwable cause = unwrapped(failure);
+        String reason = cause instanceof AccessDeniedException ? ": permission denied" : "";
+        return new GridUnavailable("cannot start the embedded grid: " + cause.getMessage() + reason, cause);
     }
 
-    private static CompletableFuture<SpaceServer> startSpace(Identity identity, UUID id, StartupRollback started) {
-        CompletableFuture<SpaceServer> starting = CompletableFuture.supplyAsync(
-                () -> startSpace(identity, id), task -> DaemonThreads.start("gridspace-local-start", task));
-        AutoCloseable stop = () -> starting.thenAccept(SpaceServer::close);
+    private static Throwable unwrapped(Throwable failure) {
+        return failure instanceof CompletionException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
+    }
+
+    /** @param id the ID of a space in memory; one on disk has its own */
+    private static CompletableFuture<PrivateHost> startSpace(
+            Identity identity, UUID id, @Nullable Path data, StartupRollback started) {
+        CompletableFuture<PrivateHost> starting = CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return data == null ? PrivateHost.inMemory(identity, id) : PrivateHost.onDisk(identity, data);
+                    } catch (IOException e) {
+                        throw new CompletionException(e);
+                    }
+                },
+                task -> DaemonThreads.start("gridspace-local-start", task));
+        AutoCloseable stop = () -> starting.thenAccept(PrivateHost::close);
         started.register(stop);
         return starting;
     }
 
-    private static SpaceServer startSpace(Identity identity, UUID id) {
-        var config = new SpaceServerConfig(
-                SPACE,
-                GridNetwork.LOOPBACK,
-                0,
-                id,
-                ConnectionLimits.standard(),
-                false,
-                null,
-                ParticipantAddressStore.none(),
-                identity.asPrivate());
-        try {
-            return SpaceServer.start(config);
-        } catch (IOException e) {
-            throw new CompletionException(e);
-        }
+    @Override
+    public GridExecutor executor(String job, JobOptions options) {
+        worker.require();
+        return super.executor(job, options);
     }
 
     /**
@@ -233,7 +248,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
      * @throws GridUnavailable if the grid's tracker, which the first call starts, cannot be started
      */
     public String uri() {
-        return "jini://" + trackerAddress() + "/" + SPACE;
+        return "jini://" + trackerAddress() + "/" + PrivateHost.NAME;
     }
 
     /**
@@ -259,7 +274,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
             throw new GridUnavailable("the embedded grid is closed; start a new one");
         }
         try {
-            OnDemandTracker started = OnDemandTracker.start(space, identity.asPrivate());
+            OnDemandTracker started = OnDemandTracker.start(host, identity.asPrivate());
             Runnable listWorker = () -> {
                 synchronized (trackerLock) {
                     started.list(worker.members());
@@ -294,9 +309,10 @@ public final class EmbeddedGrid extends ForwardingGrid {
 
     /**
      * Returns a future that completes when a worker is ready, or fails with {@link GridUnavailable} if
-     * no worker can run on this machine. Jobs can be submitted before it completes.
+     * no worker can run on this machine. Jobs can be submitted before it completes. Starts the worker if necessary.
      */
     public CompletableFuture<Void> ready() {
+        worker.require();
         return worker.ready().handle((line, failure) -> {
             if (failure != null) {
                 throw noWorker(failure);
@@ -306,11 +322,15 @@ public final class EmbeddedGrid extends ForwardingGrid {
     }
 
     private static GridUnavailable noWorker(Throwable failure) {
-        return new GridUnavailable(String.valueOf(failure.getMessage()), failure);
+        Throwable cause = unwrapped(failure);
+        return new GridUnavailable(String.valueOf(cause.getMessage()), cause);
     }
 
     @Override
     public void close() {
+        if (host.isDurable()) { // or the running handlers would run again after the next start
+            SpaceClients.drain(SpaceClients.consumersOf(address.spaceId()));
+        }
         grid.close();
         worker.close();
         grid.forgetSpace();
@@ -332,18 +352,18 @@ public final class EmbeddedGrid extends ForwardingGrid {
     private void stopSpace() {
         unregister.run();
         endSession();
+        host.close();
         synchronized (trackerLock) {
             if (tracker != null) {
                 tracker.close();
             }
         }
-        space.close();
     }
 
     /** Closes the session that this process's proxies share, which would otherwise report that its space is gone. */
     private void endSession() {
         try {
-            SpaceClients.shared(space.address(), identity).close();
+            SpaceClients.shared(address, identity).close();
         } catch (IOException e) {
             LOG.log(
                     Level.DEBUG,

@@ -19,8 +19,8 @@ import org.gridspace.disk.Os;
 import org.gridspace.job.WorkerProxy;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.SocketOwners;
+import org.gridspace.server.host.PrivateHost;
 import org.gridspace.server.host.SpaceHost;
-import org.gridspace.server.net.SpaceServer;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 
@@ -47,13 +47,16 @@ final class OnDemandTracker implements AutoCloseable {
     }
 
     /** Starts a tracker and registers the space with it. */
-    static OnDemandTracker start(SpaceServer space, Identity identity) throws IOException {
+    static OnDemandTracker start(PrivateHost space, Identity identity) throws IOException {
         try (var started = new StartupRollback()) {
             List<String> groups = List.of("gridspace-local-" + UUID.randomUUID());
             TrackerServer tracker = started.register(
                     TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, groups, false, identity)));
             var network = new GridNetwork(List.of(tracker.address()), groups, GridNetwork.LOOPBACK, false, identity);
-            SpaceHost host = SpaceHost.adopt(space, network);
+            SpaceHost host = SpaceHost.adopt(space.server(), network);
+            if (space.isDurable()) {
+                host.updateAttributes(Map.of("durability", "fsync"));
+            }
             started.commit();
             if (!SocketOwners.areKnown()) {
                 LOG.log(

@@ -72,7 +72,8 @@ final class TaskDiagnostics implements AutoCloseable {
                 options.read(),
                 write,
                 options.unconfined(),
-                options.programs());
+                options.programs(),
+                options.data());
     }
 
     /** Each further process adds a number, and newer JDKs replace {@code %p} and {@code %t}. */

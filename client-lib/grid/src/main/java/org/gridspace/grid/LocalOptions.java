@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.common.ByteSizes;
@@ -12,8 +13,8 @@ import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options for an embedded grid started with {@link Grid#local(LocalOptions)}: the number of workers, and the limits and
- * permissions of tasks. Immutable.
+ * Options for an embedded grid started with {@link Grid#local(LocalOptions)}: the number of workers, the limits and
+ * permissions of tasks, and where the space is stored. Immutable.
  *
  * <pre>{@code
  * var options = LocalOptions.builder()
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param write the files and folders that tasks may read and change
  * @param unconfined whether tasks run without a sandbox
  * @param programs whether tasks may start programs inside their sandbox
+ * @param data the folder in which the space is stored; null to keep it in memory
  */
 @PublicApi
 public record LocalOptions(
@@ -50,7 +52,8 @@ public record LocalOptions(
         List<Path> read,
         List<Path> write,
         boolean unconfined,
-        boolean programs) {
+        boolean programs,
+        @Nullable Path data) {
     private static final int MAX_PORT = 65_535;
     private static final long MIN_MEMORY = 16L << 20;
     private static final Duration MIN_TIME = Duration.ofMillis(10);
@@ -71,6 +74,10 @@ public record LocalOptions(
         network = List.copyOf(network);
         read = read.stream().map(path -> path.toAbsolutePath().normalize()).toList();
         write = write.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+        if (data != null && data.toString().isBlank()) {
+            throw new IllegalArgumentException("the name of the data folder is empty");
+        }
+        data = data == null ? null : data.toAbsolutePath();
         if (policy != null && (unconfined || programs || !read.isEmpty() || !write.isEmpty())) {
             throw new IllegalArgumentException(
                     "read, write, programs and unconfined cannot be combined with a policy file; grant the access in the file instead: "
@@ -88,6 +95,35 @@ public record LocalOptions(
         if (time != null && time.compareTo(MIN_TIME) < 0) {
             throw new IllegalArgumentException("the time limit of a task must be 10 ms or more, but was " + time);
         }
+    }
+
+    /** Creates options for a space in memory. */
+    @Internal
+    public LocalOptions(
+            int workers,
+            long memoryBytes,
+            @Nullable Duration time,
+            List<HostPort> network,
+            @Nullable Path policy,
+            List<String> jvmOptions,
+            int consolePort,
+            List<Path> read,
+            List<Path> write,
+            boolean unconfined,
+            boolean programs) {
+        this(
+                workers,
+                memoryBytes,
+                time,
+                network,
+                policy,
+                jvmOptions,
+                consolePort,
+                read,
+                write,
+                unconfined,
+                programs,
+                null);
     }
 
     /** Creates options that give tasks no further files. */
@@ -166,9 +202,25 @@ public record LocalOptions(
         private @Nullable Long memoryBytes;
         private @Nullable Duration time;
         private @Nullable Path policy;
+        private @Nullable Path data;
         private int consolePort = ConsoleProvider.NO_PORT;
 
         private Builder() {}
+
+        /**
+         * Keeps the space in a folder, so that its entries survive the end or a crash of the program. A change is on disk when its
+         * call returns. The worker process starts only with the first executor. By default, the space is in memory.
+         *
+         * <p>The program needs {@code org.gridspace:gridspace-space} on its class path. Only one process can use the folder at a
+         * time, and {@code gridspace space --data} can take it over.
+         *
+         * @param folder a new or empty folder, or one that has a space. It is closed to other users
+         * @return this builder
+         */
+        public Builder data(Path folder) {
+            data = Objects.requireNonNull(folder, "folder must not be null");
+            return this;
+        }
 
         /**
          * Sets the number of tasks that run at a time, up to 512. Each runs in a separate process. The default is the
@@ -338,7 +390,18 @@ public record LocalOptions(
                     ? Math.max(MIN_MEMORY, Runtime.getRuntime().maxMemory())
                     : memoryBytes;
             return new LocalOptions(
-                    workers, most, time, network, policy, jvmOptions, consolePort, read, write, unconfined, programs);
+                    workers,
+                    most,
+                    time,
+                    network,
+                    policy,
+                    jvmOptions,
+                    consolePort,
+                    read,
+                    write,
+                    unconfined,
+                    programs,
+                    data);
         }
     }
 }

@@ -2,8 +2,10 @@ package org.gridspace.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -99,6 +101,13 @@ final class ClaimSource<T> {
             }
             current = session;
         }
+    }
+
+    static List<EntryConsumer> consumersOf(UUID spaceId) {
+        return CLAIMING.stream()
+                .filter(each -> each.source.client.address().spaceId().equals(spaceId))
+                .map(EntryConsumer.class::cast)
+                .toList();
     }
 
     void close() {

@@ -160,14 +160,15 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         return ended;
     }
 
-    /** Lets the running handlers finish while the JVM exits. Returns whether they have. */
+    /** Lets the running handlers finish while the JVM exits, or before the space closes. Returns whether they have. */
     final boolean drain() {
         stop(null);
         try {
             int unfinished = awaitClaims();
             if (unfinished > 0) {
                 log.tell("gives up " + entries(unfinished)
-                        + ", because the program must exit. The results are discarded, and "
+                        + (ExitDrain.isExiting() ? ", because the program must exit" : ", because it must stop")
+                        + ". The results are discarded, and "
                         + (source.isWaiting()
                                 ? "the attempts count, because the space is unreachable"
                                 : "the handlers will run again without using an attempt"));
@@ -201,7 +202,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
                 return open;
             } else if (!hasTold) {
                 log.tell("waits up to " + (graceMillis % 1_000 == 0 ? graceMillis / 1_000 + " s" : graceMillis + " ms")
-                        + " to finish " + entries(open) + " before the program exits");
+                        + " to finish " + entries(open) + (ExitDrain.isExiting() ? " before the program exits" : ""));
             }
         }
     }

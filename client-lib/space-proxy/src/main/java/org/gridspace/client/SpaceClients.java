@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.consumer.HandlerRunner;
+import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.ExitDrain;
@@ -150,6 +151,25 @@ public final class SpaceClients {
         running.add(started);
         var unused = consumer.ended().thenRun(() -> running.remove(started));
         return started;
+    }
+
+    /** Returns the consumers of this process that claim entries in a space. */
+    public static List<EntryConsumer> consumersOf(UUID spaceId) {
+        return ClaimSource.consumersOf(spaceId);
+    }
+
+    /** Ends consumers as the JVM's exit does, and waits for at most their grace period. A handler that calls it does not wait. */
+    public static void drain(Collection<EntryConsumer> consumers) {
+        if (RunningAttempt.ofThisThread() == null) {
+            consumers.stream()
+                    .map(consumer -> CompletableFuture.runAsync(
+                            consumer instanceof ConsumerCore<?> core && !ExitDrain.isExiting()
+                                    ? core::drain
+                                    : consumer::close,
+                            task -> DaemonThreads.start("gridspace-drain", task)))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
     }
 
     /**

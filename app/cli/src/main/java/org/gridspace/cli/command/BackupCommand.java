@@ -10,12 +10,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.rmi.RemoteException;
 import java.util.Objects;
-import java.util.UUID;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
-import org.gridspace.client.SpaceControl;
-import org.gridspace.discovery.JeriReference;
 import org.gridspace.disk.AtomicFiles;
 import org.gridspace.jeri.SilenceLimit;
 import org.gridspace.server.backup.BackupReader;
@@ -40,7 +37,7 @@ import picocli.CommandLine.Parameters;
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class BackupCommand extends BaseCommand {
     @Mixin
-    private ConnectionOptions network;
+    private LookupOptions network;
 
     @Mixin
     private OutputOptions output;
@@ -79,19 +76,9 @@ public final class BackupCommand extends BaseCommand {
         if (Files.exists(target) && !overwrites) {
             throw UsageErrors.of(file + " already exists; choose another name or add --overwrite");
         }
-        try (TrackerLookup grid = network.findTracker(err())) {
-            UUID id = grid.awaitSpace(space).address().spaceId();
-            SpaceControl host = BackupDownloader.among(grid.members(), id)
-                    .map(text -> JeriReference.to(
-                            text,
-                            SpaceControl.class,
-                            grid.network().identity(),
-                            new SilenceLimit(Math.max(timeoutMillis, SilenceLimit.SLOW_CALLS.millis()))))
-                    .orElseThrow(() -> new CommandFailedException(
-                            ExitCode.FAILED,
-                            "the host of '" + space + "' runs a release that does not support backups; stop the"
-                                    + " host and copy its --data directory instead"));
-            print(write(new BackupDownloader(host, timeoutMillis), folder, target));
+        try (GridLookup grid = network.lookup(space, this)) {
+            var silence = new SilenceLimit(Math.max(timeoutMillis, SilenceLimit.SLOW_CALLS.millis()));
+            print(write(new BackupDownloader(grid.host(space, silence), timeoutMillis), folder, target));
         }
         return ExitCode.DONE.number();
     }

@@ -3,8 +3,10 @@ package org.gridspace.cli.command;
 import java.io.IOException;
 import java.util.List;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceControl;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
+import org.gridspace.jeri.SilenceLimit;
 import org.gridspace.webui.model.SpaceDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ interface GridLookup extends AutoCloseable {
 
     /** Opens a session with the space {@code name}. */
     SpaceClient connect(String name) throws IOException, InterruptedException;
+
+    /** Returns the administrative interface of the space {@code name}, whose calls fail after the given silence. */
+    SpaceControl host(String name, SilenceLimit silence) throws InterruptedException;
 
     /** Returns the web console's view of the spaces, which is closed with this lookup. */
     SpaceDirectory consoleSpaces();

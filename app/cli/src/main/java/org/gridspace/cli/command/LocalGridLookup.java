@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import org.gridspace.client.HostCalls;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceControl;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.jeri.SilenceLimit;
 import org.gridspace.keys.Identity;
 import org.gridspace.local.registry.LocalGridRecord;
 import org.gridspace.local.registry.LocalGridRegistry;
@@ -56,6 +60,12 @@ record LocalGridLookup(LocalGridRecord grid) implements GridLookup {
     @Override
     public SpaceClient connect(String name) throws IOException {
         return SpaceClient.connect(awaitSpace(name).address(), identity());
+    }
+
+    @Override
+    public SpaceControl host(String name, SilenceLimit silence) {
+        SpaceAddress at = awaitSpace(name).address();
+        return silence.applyTo(HostCalls.at(at.host(), at.port(), at.spaceId(), identity()), SpaceControl.class);
     }
 
     @Override

@@ -91,11 +91,16 @@ final class ProgramGridSelector implements AutoCloseable {
         } catch (GridUnavailable e) {
             err.println(MESSAGE_PREFIX + NodeCard.whyNot().orElse(e.getMessage())
                     + ". Starting a temporary grid on this machine with " + LOCAL_WORKERS + " workers");
-            CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(EmbeddedGrid.start(LOCAL_WORKERS));
-            // The embedded grid serves its own console.
-            return new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
+            return start();
         }
         return join("run", lookup, network, null, err);
+    }
+
+    /** Starts a local grid with two workers. It serves its own console. */
+    static ProgramGridSelector start() {
+        CloseOnShutdown<EmbeddedGrid> own = CloseOnShutdown.of(EmbeddedGrid.start(LOCAL_WORKERS));
+        WorkerAvailabilityMonitor.ifNextJobHasNoWorker(own.get()::ready); // a grid on disk starts its worker on demand
+        return new ProgramGridSelector("local", own.get().uri(), own, ProgramConsole.NONE);
     }
 
     private static ProgramGridSelector join(

@@ -50,7 +50,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                     + " grid given by --tracker or found on this network. If no grid is found, a"
                     + " temporary grid with two workers is started on this machine.",
             "With --ssh, --slurm, --kubernetes or --launch-with, Grid.connect() gets a temporary grid whose workers run on other machines.",
-            "The options --cache, --console, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
+            "The options --cache, --console, --data, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class RunCommand extends BaseCommand implements ExampleRunningCommand {
@@ -100,6 +100,15 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             description =
                     "Keep the results of every job under the job's name, and reuse those of earlier runs whose code, values and settings are the same. Default: off.")
     private boolean caches;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            preprocessor = BeforeProgramOnly.class,
+            description =
+                    "Folder in which the program's own grid keeps its space, so that the entries survive the"
+                            + " program. Both Grid.local and Grid.connect() then give that grid. Default: the space is in memory.")
+    private @Nullable Path data;
 
     @Mixin
     private AccessOptions accessOptions = new AccessOptions();
@@ -174,6 +183,10 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         }
         Workers workers = launch.workers(space != null || network.isNamed());
         CommandLineAccess access = accessOptions.install(launch);
+        if (data != null) {
+            requireOwnGrid(workers);
+            access.storeIn(data);
+        }
         if (detach) {
             return detach();
         } else if (workers != null) {
@@ -186,7 +199,22 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             warn(
                     "--read, --write, --programs and --unconfined had no effect, because the program has started no grid of its own; on another grid, each worker's policy decides");
         }
+        if (exitCode == 0 && access.isFolderUnused()) {
+            warn(
+                    "--data had no effect, because the program has called neither Grid.local nor Grid.connect() without an address");
+        }
         return exitCode;
+    }
+
+    private void requireOwnGrid(@Nullable Workers workers) {
+        if (space != null || network.isNamed() || workers != null) {
+            throw UsageErrors.of(
+                    "--data cannot be combined with options that select another grid or start workers elsewhere;"
+                            + " store the space with `gridspace space NAME --data DIR` instead");
+        } else if (!Files.isRegularFile(Path.of(program))
+                && Example.find(program).isPresent()) {
+            throw UsageErrors.of("--data is for a source file or a jar, not for a bundled example");
+        }
     }
 
     /**
@@ -253,11 +281,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         if (network.network().insecureNetwork()) {
             System.setProperty(ConnectOptions.INSECURE_NETWORK, "true"); // for the program's own call to Grid.connect
         }
-        try (LazyGridUriProperties property = LazyGridUriProperties.install(() -> workers != null
-                ? ProgramGridSelector.launch("run", workers, err())
-                : isNamed
-                        ? ProgramGridSelector.join("run", network, space, err())
-                        : ProgramGridSelector.joinOrStart(network, err()))) {
+        try (LazyGridUriProperties property = LazyGridUriProperties.install(() -> selectGrid(workers, isNamed))) {
             if (isNamed || workers != null && BackgroundRunRegistry.isAwaited()) {
                 property.getProperty(LazyGridUriProperties.NAME); // connect now: a grid that was named must exist
             }
@@ -276,6 +300,15 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             ConsoleStay.PROCESS.awaitEnter();
             return exitCode;
         }
+    }
+
+    private ProgramGridSelector selectGrid(@Nullable Workers workers, boolean isNamed) throws Exception {
+        if (workers != null) {
+            return ProgramGridSelector.launch("run", workers, err());
+        } else if (isNamed) {
+            return ProgramGridSelector.join("run", network, space, err());
+        }
+        return data != null ? ProgramGridSelector.start() : ProgramGridSelector.joinOrStart(network, err());
     }
 
     private int run(ExampleRunner example, Grid grid) throws Exception {

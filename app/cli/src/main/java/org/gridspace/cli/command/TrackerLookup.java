@@ -3,13 +3,20 @@ package org.gridspace.cli.command;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.UUID;
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceControl;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
+import org.gridspace.discovery.JeriReference;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.jeri.SilenceLimit;
+import org.gridspace.server.host.BackupDownloader;
 import org.gridspace.webui.GridSpaceDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +88,18 @@ final class TrackerLookup implements GridLookup {
     @Override
     public SpaceClient connect(String name) throws IOException, InterruptedException {
         return SpaceClient.connect(awaitSpace(name).address(), network.identity());
+    }
+
+    @Override
+    public SpaceControl host(String name, SilenceLimit silence) throws InterruptedException {
+        UUID id = awaitSpace(name).address().spaceId();
+        return BackupDownloader.among(members(), id)
+                .map(text ->
+                        JeriReference.to(text, SpaceControl.class, network().identity(), silence))
+                .orElseThrow(() -> new CommandFailedException(
+                        ExitCode.FAILED,
+                        "the host of '" + name + "' runs a release that does not support backups; stop the"
+                                + " host and copy its --data directory instead"));
     }
 
     @Override

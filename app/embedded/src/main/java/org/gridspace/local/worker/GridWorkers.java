@@ -10,6 +10,9 @@ public interface GridWorkers extends AutoCloseable {
     /** Names the space from which the workers take tasks. They can start without knowing it. */
     void serve(SpaceServer space);
 
+    /** Starts the workers, unless they have been started. */
+    default void require() {}
+
     /** Returns the descriptions of the workers that are running. */
     List<MemberInfo> members();
 

@@ -27,6 +27,9 @@ final class KeptSpaces {
     private static final String OWN_ID = "own.id";
     private static final String OWN_NAME = "own.name";
     private static final String OWN_PORT = "own.port";
+    /** Key for the client port while a program hosts the space. The next host uses its own port, and may rename the space. */
+    private static final String PROGRAM_PORT = "own.program-port";
+
     private static final String RESTORE_IN_PROGRESS = "own.begun";
     private static final String GUEST = "guest.";
     /** Key prefix, followed by the space ID, for a space's feature level. A missing key means level 1. */
@@ -77,6 +80,26 @@ final class KeptSpaces {
      * @throws IOException if the directory belongs to another space, or its owner is not recorded
      */
     synchronized OwnSpace own(String name, Predicate<UUID> destroyed, boolean isNew) throws IOException {
+        UUID id = ownId(name, destroyed, isNew);
+        if (known.remove(PROGRAM_PORT) != null) {
+            name(name);
+            write();
+        } else if (!ownName().equals(name)) {
+            throw new FileSystemException(
+                    directory.toString(),
+                    null,
+                    "the directory stores the space " + ownName() + ", not " + name
+                            + "; each host needs its own data directory");
+        }
+        return new OwnSpace(id, port(OWN_PORT));
+    }
+
+    /** Like {@link #own}, for a program. It serves the space under its own name, whichever name is stored. */
+    synchronized OwnSpace ofProgram(String name, Predicate<UUID> destroyed, boolean isNew) throws IOException {
+        return new OwnSpace(ownId(name, destroyed, isNew), port(PROGRAM_PORT));
+    }
+
+    private UUID ownId(String name, Predicate<UUID> destroyed, boolean isNew) throws IOException {
         requireSupportedLevels();
         if (known.containsKey(RESTORE_IN_PROGRESS)) {
             throw failed("an earlier restore into this directory did not finish; start again with --restore");
@@ -94,16 +117,12 @@ final class KeptSpaces {
             name(name);
             write();
         }
-        String keptName = ownName();
-        if (!keptName.equals(name)) {
-            throw new FileSystemException(
-                    directory.toString(),
-                    null,
-                    "the directory stores the space " + keptName + ", not " + name
-                            + "; each host needs its own data directory");
-        }
+        return id(id);
+    }
+
+    private int port(String key) throws IOException {
         try {
-            return new OwnSpace(id(id), Integer.parseInt(known.getProperty(OWN_PORT, "0")));
+            return Integer.parseInt(known.getProperty(key, "0"));
         } catch (NumberFormatException e) {
             throw damaged(e);
         }
@@ -219,9 +238,10 @@ final class KeptSpaces {
     }
 
     /** Records the client port of the host's own space, so that it is reused after a restart. */
-    synchronized void ownPort(int port) throws IOException {
-        if (!Integer.toString(port).equals(known.getProperty(OWN_PORT))) {
-            known.setProperty(OWN_PORT, Integer.toString(port));
+    synchronized void ownPort(int port, boolean isProgram) throws IOException {
+        String key = isProgram ? PROGRAM_PORT : OWN_PORT;
+        if (!Integer.toString(port).equals(known.getProperty(key))) {
+            known.setProperty(key, Integer.toString(port));
             write();
         }
     }

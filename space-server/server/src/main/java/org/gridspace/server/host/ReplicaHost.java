@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,7 @@ import org.gridspace.server.replication.RaftHost;
 import org.gridspace.server.replication.RaftHostConfig;
 import org.gridspace.server.replication.ReplicaInvitationHandler;
 import org.gridspace.server.replication.disk.CommandFormat;
+import org.gridspace.server.replication.disk.SnapshotEngineLoader;
 import org.gridspace.server.replication.log.RatisLog;
 import org.gridspace.server.replication.log.ReplicaContext;
 import org.gridspace.server.service.EngineFactory;
@@ -47,7 +49,7 @@ final class ReplicaHost implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ReplicaHost.class.getName());
 
     private final GridNetwork network;
-    private final GridDiscovery discovery;
+    private final @Nullable GridDiscovery discovery; // null inside a program
     private final StorageConfig storage;
     private final KeptSpaces kept;
     private final RaftHost raft;
@@ -59,7 +61,11 @@ final class ReplicaHost implements AutoCloseable {
     private volatile @Nullable UUID ownId;
 
     private ReplicaHost(
-            GridNetwork network, GridDiscovery discovery, StorageConfig storage, KeptSpaces kept, RaftHost raft) {
+            GridNetwork network,
+            @Nullable GridDiscovery discovery,
+            StorageConfig storage,
+            KeptSpaces kept,
+            RaftHost raft) {
         this.network = network;
         this.discovery = discovery;
         this.storage = storage;
@@ -70,14 +76,18 @@ final class ReplicaHost implements AutoCloseable {
     /**
      * Locks and opens the data directory.
      *
+     * @param discovery null for the host inside a program, which has no contact with other hosts
      * @throws IOException if another process uses the directory, or its contents are damaged
      */
-    static ReplicaHost open(GridNetwork network, GridDiscovery discovery, StorageConfig storage) throws IOException {
+    static ReplicaHost open(GridNetwork network, @Nullable GridDiscovery discovery, StorageConfig storage)
+            throws IOException {
         RaftHostConfig config = RaftHostConfig.in(storage.directory(), storage.durability(), network.identity())
                 .at(network.advertisedHost(), 0);
-        RaftHost raft = RaftHost.open(
-                storage.acceptsLoss() ? config.acceptingLoss() : config,
-                image -> EngineFactory.standard(Polling.DEFAULT).restore(image));
+        SnapshotEngineLoader loader =
+                image -> EngineFactory.standard(Polling.DEFAULT).restore(image);
+        RaftHost raft = discovery == null
+                ? RaftHost.openAlone(config, loader)
+                : RaftHost.open(storage.acceptsLoss() ? config.acceptingLoss() : config, loader);
         try {
             return new ReplicaHost(network, discovery, storage, KeptSpaces.in(storage.directory()), raft);
         } catch (IOException | RuntimeException e) {
@@ -91,7 +101,10 @@ final class ReplicaHost implements AutoCloseable {
      * was destroyed.
      */
     KeptSpaces.OwnSpace own(String name) throws IOException {
-        return kept.own(name, raft::isDestroyed, raft.spaces().isEmpty());
+        boolean isNew = raft.spaces().isEmpty();
+        return discovery == null
+                ? kept.ofProgram(name, raft::isDestroyed, isNew)
+                : kept.own(name, raft::isDestroyed, isNew);
     }
 
     /** Starts restoring the host's own space. Its log must be created with {@link #restoredLog}. */
@@ -111,7 +124,7 @@ final class ReplicaHost implements AutoCloseable {
     /** Returns the log factory for the host's own space. */
     CommandLog.Factory ownLog(UUID id) {
         return (replica, thread, port) -> {
-            kept.ownPort(port);
+            kept.ownPort(port, discovery == null);
             ownId = id;
             clients = clientAddress(port);
             ReplicaContext context = context(id, thread, replica);
@@ -305,7 +318,7 @@ final class ReplicaHost implements AutoCloseable {
     }
 
     private Optional<String> nameOf(UUID space) {
-        return discovery.spaces(MemberQuery.SPACES.withIds(List.of(space))).stream()
+        return Objects.requireNonNull(discovery).spaces(MemberQuery.SPACES.withIds(List.of(space))).stream()
                 .map(found -> found.address().name())
                 .findFirst();
     }

@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SpaceHost implements AutoCloseable {
     /** The subdirectory of the data directory that stores the chunks of large values. */
-    private static final String CHUNK_DIRECTORY = "pieces";
+    static final String CHUNK_DIRECTORY = "pieces";
 
     private static final Logger LOG = System.getLogger(SpaceHost.class.getName());
 
@@ -161,7 +161,7 @@ public final class SpaceHost implements AutoCloseable {
     }
 
     /**
-     * Hosts an in-memory space that is already running: registers it with the trackers of a private network, in which
+     * Hosts a space that is already running: registers it with the trackers of a private network, in which
      * its name is unique, and accepts admin calls. Closing the host also closes the server.
      *
      * @throws IOException if the host cannot listen; the server then keeps running

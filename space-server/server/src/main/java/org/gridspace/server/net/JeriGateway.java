@@ -43,6 +43,8 @@ public final class JeriGateway {
     private final Map<UUID, Export> open = new HashMap<>();
     private volatile @Nullable InetSocketAddress jeriAddress;
 
+    private volatile Runnable exportOnDemand = () -> {};
+
     private record Export(Remote object, Exporter exporter) {}
 
     JeriGateway(Identity identity) {
@@ -149,9 +151,17 @@ public final class JeriGateway {
         return ended;
     }
 
-    /** Returns the address on which JERI listens, or null if nothing has been exported yet. */
+    /** Sets the action that runs when a call arrives and nothing has been exported yet. */
+    public void exportOnDemand(Runnable action) {
+        exportOnDemand = action;
+    }
+
+    /** Returns the address to which a call is forwarded, or null if nothing is exported. */
     @Nullable
     InetSocketAddress jeriAddress() {
+        if (jeriAddress == null) {
+            exportOnDemand.run();
+        }
         return jeriAddress;
     }
 }

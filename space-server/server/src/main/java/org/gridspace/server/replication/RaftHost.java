@@ -82,7 +82,6 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private final PeerEventHandler peerEvents;
     private final HostIdentityCheck identityCheck;
     private final PeerHostCoordinator peerHosts;
-    private final PeerAddressUpdater proxies;
     private final HostEventLoops loops = new HostEventLoops();
     private volatile @Nullable HostPeer self;
     private volatile boolean closing;
@@ -114,7 +113,6 @@ public final class RaftHost implements AutoCloseable, HostServices {
             return succession.customize(line.customize(loops.customize(guarded, types), types), types);
         });
         this.server = build();
-        this.proxies = new PeerAddressUpdater(server);
         this.members = new ReplicaSetManager(this);
         this.levels = new FeatureLevelNegotiator(this);
     }
@@ -132,6 +130,11 @@ public final class RaftHost implements AutoCloseable, HostServices {
     /** Opens a host and preloads its snapshots in the background for {@link #reopen}, until {@link #allReopened}. */
     public static RaftHost open(RaftHostConfig config, SnapshotEngineLoader reader) throws IOException {
         return open(config, PortSelector::free, reader);
+    }
+
+    /** Opens a host without a replication port. Its spaces must have no other replicas. */
+    public static RaftHost openAlone(RaftHostConfig config, SnapshotEngineLoader reader) throws IOException {
+        return openOnce(config, (address, preferred) -> 0, reader);
     }
 
     static RaftHost open(RaftHostConfig config, PortSelector ports, SnapshotEngineLoader reader) throws IOException {
@@ -480,7 +483,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
     }
 
     PeerAddressUpdater proxies() {
-        return proxies;
+        return new PeerAddressUpdater(server);
     }
 
     PeerHostCoordinator peerHosts() {

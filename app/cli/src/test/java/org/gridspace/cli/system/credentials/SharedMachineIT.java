@@ -176,9 +176,9 @@ class SharedMachineIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"local", "connect"})
-    void ownGrid_everyListeningSocket_answersOnlyItsUser(String kind) throws Exception {
-        Launched program = as(OWNER, "exec gridspace run --console --connect-timeout 5s  ../Sum.java " + kind);
+    @ValueSource(strings = {"../Sum.java local", "../Sum.java connect", "--data queue ../Sum.java connect"})
+    void ownGrid_everyListeningSocket_answersOnlyItsUser(String words) throws Exception {
+        Launched program = as(OWNER, "exec gridspace run --console --connect-timeout 5s " + words);
         program.awaitOut("greeting ");
         List<String> greetings = Stream.concat(
                         GREETINGS.stream(), Stream.of(program.out().get(0).substring("greeting ".length())))

@@ -1,6 +1,8 @@
 package org.gridspace.server.replication.ratis;
 
 import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
@@ -14,11 +16,13 @@ import org.apache.ratis.util.NettyUtils;
 public final class HostEventLoops implements GrpcServices.Customizer, AutoCloseable {
     private static final int WORKERS = 2;
 
-    private final EventLoopGroup boss = NettyUtils.newEventLoopGroup("gridspace-hosts-boss", 1, true);
-    private final EventLoopGroup workers = NettyUtils.newEventLoopGroup("gridspace-hosts", WORKERS, true);
+    private final List<EventLoopGroup> groups = new CopyOnWriteArrayList<>();
 
     @Override
     public NettyServerBuilder customize(NettyServerBuilder server, EnumSet<GrpcServices.Type> types) {
+        EventLoopGroup boss = NettyUtils.newEventLoopGroup("gridspace-hosts-boss", 1, true);
+        EventLoopGroup workers = NettyUtils.newEventLoopGroup("gridspace-hosts", WORKERS, true);
+        groups.addAll(List.of(boss, workers));
         return server.channelType(NettyUtils.getServerChannelClass(workers))
                 .bossEventLoopGroup(boss)
                 .workerEventLoopGroup(workers);
@@ -27,7 +31,6 @@ public final class HostEventLoops implements GrpcServices.Customizer, AutoClosea
     /** Stops the event loops without a quiet period. */
     @Override
     public void close() {
-        boss.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-        workers.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        groups.forEach(group -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS));
     }
 }
