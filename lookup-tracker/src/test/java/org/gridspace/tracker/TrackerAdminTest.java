@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import net.jini.admin.Administrable;
 import net.jini.admin.JoinAdmin;
 import net.jini.core.discovery.LookupLocator;
@@ -99,10 +100,21 @@ class TrackerAdminTest {
             // Reggie cancels only a lease that it has received. A later change shows that it has.
             join.addLookupAttributes(new Entry[] {new Comment("leaving")});
             await().atMost(PATIENCE).until(() -> trackersIn(there, new Comment("leaving")) == 1);
+            await().atMost(PATIENCE).until(TrackerAdminTest::isJoinManagerIdle);
             join.removeLookupLocators(new LookupLocator[] {locator(other)});
             await().atMost(PATIENCE).until(() -> trackersIn(there) == 1);
         }
         assertThat(join.getLookupGroups()).isEmpty();
+    }
+
+    /**
+     * When a task of River's JoinManager ends, it removes the first task of the list. After a removal of the locator, that would be the
+     * cancellation, and the registration would stay until its lease ends.
+     */
+    private static boolean isJoinManagerIdle() {
+        return Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .noneMatch(frame -> frame.getClassName().endsWith("JoinManager$ProxyRegTask"));
     }
 
     @Test

@@ -234,13 +234,15 @@ class MappingTest {
     @Test
     void stream_firstElementIsSlow_readsAnInfiniteSourceOnlyABoundedDistance() {
         var read = new AtomicLong();
-        var quietReports = new AtomicLong();
+        var readAtLastReport = new AtomicLong();
         Stream<Long> source = Stream.generate(read::getAndIncrement);
         Mapping<Long> mapping = pool.map(source, n -> n > 0 || latch("head").await(1, TimeUnit.MINUTES) ? n : -1)
                 .batch(10)
                 .onProgress(progress -> {
-                    boolean isOnlyTheHeadRunning = read.get() > 10 && progress.done() == read.get() - 10;
-                    if (isOnlyTheHeadRunning && quietReports.incrementAndGet() == 2) {
+                    long now = read.get();
+                    boolean hasStopped = readAtLastReport.getAndSet(now) == now;
+                    // Only the first batch is unfinished, and perhaps one that was read while the window filled.
+                    if (hasStopped && progress.done() > 0 && progress.done() >= now - 20) {
                         latch("head").countDown();
                     }
                 });
