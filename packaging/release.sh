@@ -94,7 +94,7 @@ sed -i -e "s/^<project /&child.project.url.$as_is /" -e '/<\/licenses>/r ../publ
 echo "Building Gridspace $version from the commit $commit (this takes a few minutes) …" >&2
 ./gridspace manual > /dev/null
 export GRIDSPACE_MANUAL=$PWD/target/manual
-env -u MAVEN_BASEDIR mvn -B -ntp -q -T 2 -Dquick -Dmaven.test.skip -Prelease,archive -pl app/cli -am deploy >&2 ||
+env -u MAVEN_BASEDIR mvn -B -ntp -q -T 2 -Dquick -Dmaven.test.skip -Prelease,archive -pl app/cli,app/spring -am deploy >&2 ||
   { say "the build failed, so $out is empty" && exit 1; }
 mv target/repository "$stage/release/maven"
 mv app/cli/target/gridspace-*.tar.gz "$stage/release/"

@@ -209,8 +209,8 @@
               <executable>sh</executable>
               <arguments>
                 <argument>-c</argument>
-                <!-- Skips leftover target directories of modules that have moved. -->
-                <argument>for pom in "$0"/*/target/gridspace-*-"$2".pom "$0"/*/*/target/gridspace-*-"$2".pom; do [ ! -f "$(dirname "$pom")/../pom.xml" ] || cp "$pom" "$1/lib/" || exit; done</argument>
+                <!-- Skips leftover target directories of modules that have moved, and the starter, which is not shipped. -->
+                <argument>for pom in "$0"/*/target/gridspace-*-"$2".pom "$0"/*/*/target/gridspace-*-"$2".pom; do [ ! -f "$(dirname "$pom")/../pom.xml" ] || [ "$(dirname "$pom")" = "$0/app/spring/target" ] || cp "$pom" "$1/lib/" || exit; done</argument>
                 <argument>${maven.multiModuleProjectDirectory}</argument>
                 <argument>${project.build.directory}/dist</argument>
                 <argument>${project.version}</argument>

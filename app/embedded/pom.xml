@@ -18,7 +18,7 @@
       <groupId>org.gridspace</groupId>
       <artifactId>gridspace-space</artifactId>
       <exclusions>
-        <!-- An embedded space is neither durable nor replicated. Ratis is 20 MB, and its SLF4J dependency prints a warning in every application
+        <!-- Only a space on disk needs Ratis. It is 20 MB, and its SLF4J dependency prints a warning in every application
              without a logging provider. -->
         <exclusion><groupId>org.apache.ratis</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>

@@ -20,6 +20,7 @@
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-local</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-river</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-space</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-web-ui</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>

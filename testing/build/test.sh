@@ -215,7 +215,7 @@ install_packages
 start=$(date +%s)
 touch "$logs/build.started"
 # System tests and the tests of the commands run the distribution, which depends on nearly all modules.
-distribution=app/cli
+distribution="app/cli${system_tests:+ app/spring}"
 case "$system_tests${selected:-all}" in yes* | all | *app/cli*) ;; *) distribution='' ;; esac
 if [ -n "$mode" ]; then
   echo "Building Gridspace and its tests, with all linters …"

@@ -29,6 +29,7 @@ class BillOfMaterialsTest {
                         artifactOf(LocalGrid.class),
                         artifactOf(LocalClassProvider.class),
                         text(pom(SourceCheckout.file("space-server/server")), "artifactId"),
+                        text(pom(SourceCheckout.file("app/spring")), "artifactId"),
                         text(pom(SourceCheckout.file("space-server/web-ui")), "artifactId"));
         assertThat(listed).extracting(each -> text(each, "version")).containsOnly("${project.version}");
     }

@@ -39,7 +39,7 @@ public @interface GridTest {
      * no backoff.
      *
      * <p>The first failure reports its seed and its faults, and the remaining runs are skipped. The system property
-     * {@code gridspace.fault-seed} repeats the run with that seed.
+     * {@code gridspace.fault-seed} repeats the run with that seed. A run without any claim or task fails too.
      */
     int faultRuns() default 0;
 }

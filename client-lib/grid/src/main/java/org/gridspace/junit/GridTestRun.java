@@ -9,6 +9,7 @@ import org.gridspace.client.TypedSpace;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.LocalGridProvider;
 import org.gridspace.grid.state.TestControl;
+import org.gridspace.junit.framework.TestApplication;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -39,6 +40,7 @@ final class GridTestRun
     private final @Nullable Long seed;
     private final Series series;
     private @Nullable Started started;
+    private Runnable detach = () -> {};
 
     private record Started(Grid grid, TestControl control, GridClock clock) {}
 
@@ -78,6 +80,10 @@ final class GridTestRun
         Grid grid = LocalGridProvider.find("@GridTest").startForTest(seed);
         var control = (TestControl) grid;
         started = new Started(grid, control, GridClock.start(control));
+        TestApplication application = TestApplication.NEXT.get();
+        if (application != null) {
+            detach = application.attach(grid, started.clock);
+        }
     }
 
     @Override
@@ -142,20 +148,29 @@ final class GridTestRun
         started = null;
         if (run != null) {
             try {
-                run.grid.close();
+                run.grid.close(); // first, because it interrupts the handlers for which the application would wait
             } finally {
+                detach.run();
                 run.clock.stop();
             }
-            if (seed != null
-                    && context.getExecutionException().isEmpty()
-                    && !run.control.hasRepeatedWork()
-                    && series.unrepeated.decrementAndGet() == 0) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "No run of {0} has repeated a handler or task, so its faults prove nothing."
-                                + " Only the consumers, claims and tasks of the grid that the test receives get faults",
-                        context.getRequiredTestMethod().getName());
+            if (seed != null && context.getExecutionException().isEmpty()) {
+                checkFaults(run.control, context.getRequiredTestMethod().getName());
             }
+        }
+    }
+
+    private void checkFaults(TestControl control, String test) {
+        if (!control.hasMetWork()) {
+            series.hasFailed.set(true);
+            throw new AssertionError("With the fault seed " + seed + ", the grid of " + test
+                    + " had no claim and no task, so its faults prove nothing. Start the consumers and tasks on the grid that the"
+                    + " test receives, and wait for them, for example with GridClock.awaitIdle");
+        } else if (!control.hasRepeatedWork() && series.unrepeated.decrementAndGet() == 0) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "No run of {0} has repeated a handler or task, so its faults prove nothing."
+                            + " Use more runs or more work; no fault follows an exception",
+                    test);
         }
     }
 }

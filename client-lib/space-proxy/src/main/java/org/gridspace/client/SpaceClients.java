@@ -37,6 +37,7 @@ public final class SpaceClients {
     private static final Map<LocksKey, SpaceLocks> LOCKS = new ConcurrentHashMap<>();
     private static final Set<SpaceClient> OPEN = ConcurrentHashMap.newKeySet();
     private static final Set<Supplier<CompletableFuture<?>>> EXIT_ACTIONS = ConcurrentHashMap.newKeySet();
+    private static final Set<Runnable> EXIT_DELAYS = ConcurrentHashMap.newKeySet();
     private static volatile boolean shuttingDown;
 
     static {
@@ -261,6 +262,16 @@ public final class SpaceClients {
         EXIT_ACTIONS.remove(action);
     }
 
+    /**
+     * Keeps the clients of an exiting JVM open after the {@link ExitDrain}, until {@code wait} returns.
+     *
+     * @return the action that removes the delay
+     */
+    public static Runnable delayExit(Runnable wait) {
+        EXIT_DELAYS.add(wait);
+        return () -> EXIT_DELAYS.remove(wait);
+    }
+
     /** An action may block, for example on a full pipe, so each one gets a thread that the JVM does not wait for. */
     private static void runExitActions() {
         Executor threads = action -> DaemonThreads.start("gridspace-exit-action", action);
@@ -275,6 +286,7 @@ public final class SpaceClients {
 
     private static void closeAll() {
         ExitDrain.await();
+        EXIT_DELAYS.forEach(Runnable::run);
         shuttingDown = true;
         if (!EXIT_ACTIONS.isEmpty()) {
             runExitActions();

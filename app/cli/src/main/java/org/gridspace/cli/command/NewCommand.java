@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.project.ProjectCreator;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace new DIR}, which creates a starter project. */
@@ -27,6 +28,13 @@ public final class NewCommand extends BaseCommand {
             description = "New or empty directory for the project. The project is named after it.")
     private Path folder;
 
+    @Option(
+            names = "--spring",
+            description =
+                    "Create a Spring Boot service with a durable queue instead. Outside a source checkout, Maven gets the"
+                            + " starter from the release's repository. Default: off.")
+    private boolean usesSpring;
+
     @Override
     public Integer call() throws Exception {
         Path place = folder.toAbsolutePath().normalize();
@@ -34,7 +42,7 @@ public final class NewCommand extends BaseCommand {
             throw UsageErrors.of(
                     folder + (Files.isDirectory(place) ? " is not empty" : " is a file") + "; choose another name");
         }
-        ProjectCreator made = ProjectCreator.in(place);
+        ProjectCreator made = ProjectCreator.in(place, usesSpring);
         out().println("Created the Maven project " + folder + " and installed Gridspace " + made.version() + " into "
                 + made.repository() + ". To build and run it:");
         if (!place.equals(Path.of("").toAbsolutePath())) {
@@ -42,6 +50,12 @@ public final class NewCommand extends BaseCommand {
         }
         out().println("  mvn package");
         out().println("  java -jar target/" + made.artifact() + ".jar");
+        if (made.lacksStarter()) {
+            warn(
+                    "gridspace-spring-boot-starter is not part of this installation, but of the release's folder maven."
+                            + " Unless your Maven already uses that repository, add to pom.xml:"
+                            + " <repositories><repository><id>gridspace</id><url>file:///PATH/maven</url></repository></repositories>");
+        }
         return ExitCode.DONE.number();
     }
 

@@ -14,21 +14,23 @@ import org.jspecify.annotations.Nullable;
  * @param artifact the project's artifact ID, which is also the name of its jar
  * @param version the Gridspace version
  * @param repository the local Maven repository into which Gridspace was installed
+ * @param lacksStarter whether the project needs the Spring Boot starter, which this installation does not have
  */
-public record ProjectCreator(String artifact, String version, Path repository) {
+public record ProjectCreator(String artifact, String version, Path repository, boolean lacksStarter) {
     /**
      * Creates a project that is named after its directory.
      *
      * @param folder the absolute path of an empty or nonexistent directory
      * @throws IOException if the project cannot be created; any files already created are removed
      */
-    public static ProjectCreator in(Path folder) throws IOException {
+    public static ProjectCreator in(Path folder, boolean usesSpring) throws IOException {
+        ProjectTemplate template = usesSpring ? ProjectTemplate.SPRING : ProjectTemplate.PLAIN;
         String name = String.valueOf(folder.getFileName());
-        ProjectNames names = ProjectNames.of(name, ProjectTemplate.takenTypes());
+        ProjectNames names = ProjectNames.of(name, template.takenTypes());
         ReleaseArtifacts release = ReleaseArtifacts.find();
         Path repository = release.install();
-        write(folder, ProjectTemplate.filled(names, release.version()));
-        return new ProjectCreator(names.artifact(), release.version(), repository);
+        write(folder, template.filled(names, release.version()));
+        return new ProjectCreator(names.artifact(), release.version(), repository, usesSpring && !release.hasStarter());
     }
 
     private static void write(Path folder, Map<String, String> files) throws IOException {

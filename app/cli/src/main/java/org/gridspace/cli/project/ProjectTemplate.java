@@ -10,47 +10,47 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Generates the files of a new project from a template project named {@code my-program}, replacing that name with the
  * new project's artifact, package and class names.
  */
-final class ProjectTemplate {
+enum ProjectTemplate {
+    PLAIN("", "run.sh", "MyProgram.java", "MasterWorker.java", "Range.java"),
+    SPRING("spring/", "application.properties", "MyProgram.java", "OrderService.java");
+
     private static final String VERSION = "GRIDSPACE_VERSION";
-    private static final String SOURCES = "src/main/java/myprogram/";
-    private static final String TESTS = "src/test/java/myprogram/";
-
-    /**
-     * Maps each resource name to its path in the project. The resources are named so that the compiler and git do not
-     * treat them as part of this module.
-     */
-    private static final Map<String, String> FILES = files();
-
     private static final Pattern NAME = Pattern.compile("my-program|myprogram|MyProgram");
 
     /** Matches the types that a source file imports or declares. */
     private static final Pattern TYPE =
             Pattern.compile("(?:^import [\\w.]+\\.|(?:class|record) )([A-Z]\\w*)", Pattern.MULTILINE);
 
-    private ProjectTemplate() {}
+    private final String folder;
+    private final List<String> resources;
 
-    private static Map<String, String> files() {
-        var files = new LinkedHashMap<String, String>();
-        files.put("pom.xml", "pom.xml");
-        files.put("README.md", "README.md");
-        files.put("run.sh", "run.sh");
-        files.put("gitignore", ".gitignore");
-        for (String source : List.of("MyProgram", "MasterWorker", "Range")) {
-            files.put(source + ".java", SOURCES + source + ".java");
+    ProjectTemplate(String folder, String... resources) {
+        this.folder = folder;
+        this.resources = Stream.concat(
+                        Stream.of("pom.xml", "README.md", "gitignore", "MyProgramTest.java"), Stream.of(resources))
+                .toList();
+    }
+
+    /** The resources are named and placed so that the compiler and git do not treat them as part of this module. */
+    private static String pathOf(String resource) {
+        if (resource.endsWith(".java")) {
+            return "src/" + (resource.endsWith("Test.java") ? "test" : "main") + "/java/myprogram/" + resource;
+        } else if (resource.endsWith(".properties")) {
+            return "src/main/resources/" + resource;
         }
-        files.put("MyProgramTest.java", TESTS + "MyProgramTest.java");
-        return files;
+        return resource.equals("gitignore") ? ".gitignore" : resource;
     }
 
     /** Returns the simple class names that the project's main class must not use. */
-    static Set<String> takenTypes() throws IOException {
+    Set<String> takenTypes() throws IOException {
         var types = new HashSet<String>();
-        for (String resource : FILES.keySet()) {
+        for (String resource : resources) {
             TYPE.matcher(read(resource)).results().map(found -> found.group(1)).forEach(types::add);
         }
         types.removeIf(type -> type.startsWith("MyProgram"));
@@ -58,11 +58,11 @@ final class ProjectTemplate {
     }
 
     /** Returns the contents of each file, keyed by its path in the project. */
-    static Map<String, String> filled(ProjectNames names, String version) throws IOException {
+    Map<String, String> filled(ProjectNames names, String version) throws IOException {
         var files = new LinkedHashMap<String, String>();
-        for (Map.Entry<String, String> file : FILES.entrySet()) {
-            String text = read(file.getKey()).replace(VERSION, version);
-            files.put(named(file.getValue(), names), named(text, names));
+        for (String resource : resources) {
+            String text = read(resource).replace(VERSION, version);
+            files.put(named(pathOf(resource), names), named(text, names));
         }
         return files;
     }
@@ -75,8 +75,8 @@ final class ProjectTemplate {
         });
     }
 
-    private static String read(String resource) throws IOException {
-        try (InputStream in = ProjectTemplate.class.getResourceAsStream(resource)) {
+    private String read(String resource) throws IOException {
+        try (InputStream in = ProjectTemplate.class.getResourceAsStream(folder + resource)) {
             return new String(Objects.requireNonNull(in, resource).readAllBytes(), StandardCharsets.UTF_8);
         }
     }

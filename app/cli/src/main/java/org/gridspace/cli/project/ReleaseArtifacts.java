@@ -25,6 +25,9 @@ record ReleaseArtifacts(String version, Map<String, Path> files) {
     private static final String REQUIRED_ARTIFACT_PREFIX = "gridspace-local-";
     private static final String POM = ".pom";
 
+    /** The folder with the Spring Boot starter. Only a source checkout has one, and its launcher sets this property. */
+    private static final String STARTER_PROPERTY = "gridspace.starter";
+
     /** Finds the artifacts in the directories of this process's class path. */
     static ReleaseArtifacts find() throws IOException {
         Set<Path> poms = new LinkedHashSet<>();
@@ -53,6 +56,10 @@ record ReleaseArtifacts(String version, Map<String, Path> files) {
                 folders.add(folder);
             }
         }
+        String starter = System.getProperty(STARTER_PROPERTY);
+        if (starter != null) {
+            folders.add(Path.of(starter));
+        }
         return folders;
     }
 
@@ -71,6 +78,10 @@ record ReleaseArtifacts(String version, Map<String, Path> files) {
             }
         }
         return files;
+    }
+
+    boolean hasStarter() {
+        return files.containsKey(GROUP + "gridspace-spring-boot-starter:jar:" + version);
     }
 
     /**

@@ -21,8 +21,15 @@ class ReferenceTest {
     private static final String SOURCES = Repository.productSources();
 
     /** Strings in the source that look like Gridspace system properties but are not. */
-    private static final Set<String> NOT_PROPERTIES =
-            Set.of("gridspace.invalid", "gridspace.member", "gridspace.proofs", "gridspace.scratch", Timeout.PREFIX);
+    private static final Set<String> NOT_PROPERTIES = Set.of(
+            "gridspace.invalid",
+            "gridspace.member",
+            "gridspace.proofs",
+            "gridspace.scratch",
+            "gridspace.connected",
+            "gridspace.entries",
+            "gridspace.listener",
+            Timeout.PREFIX);
 
     @Test
     void systemProperties_inTheSourceAndOnThePage_areTheSame() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ProjectTemplateTest {
     @Test
     void takenTypes_always_areThoseOfTheSources() throws IOException {
-        assertThat(ProjectTemplate.takenTypes())
+        assertThat(ProjectTemplate.PLAIN.takenTypes())
                 .contains("Grid", "Range", "Count", "Optional", "MasterWorker", "Test")
                 .noneMatch(name -> name.startsWith("MyProgram"));
     }
@@ -17,7 +17,7 @@ class ProjectTemplateTest {
     @Test
     void filled_otherNames_leavesNothingOfTheTemplates() throws IOException {
         Map<String, String> files =
-                ProjectTemplate.filled(new ProjectNames("a-myprogram", "amyprogram", "AMyprogram"), "7.5");
+                ProjectTemplate.PLAIN.filled(new ProjectNames("a-myprogram", "amyprogram", "AMyprogram"), "7.5");
         assertThat(files)
                 .containsKeys(
                         "src/main/java/amyprogram/AMyprogram.java", "src/test/java/amyprogram/AMyprogramTest.java");

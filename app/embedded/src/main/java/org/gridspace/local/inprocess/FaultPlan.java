@@ -136,6 +136,10 @@ final class FaultPlan {
         return lines;
     }
 
+    synchronized boolean hasMetWork() {
+        return !seen.isEmpty();
+    }
+
     synchronized boolean hasRepeatedWork() {
         return lost.stream().anyMatch(work -> work.faults.contains(Point.BEFORE_COMMIT));
     }

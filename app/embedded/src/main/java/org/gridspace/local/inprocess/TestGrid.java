@@ -104,6 +104,11 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
     }
 
     @Override
+    public boolean hasMetWork() {
+        return plan != null && plan.hasMetWork();
+    }
+
+    @Override
     public boolean hasRepeatedWork() {
         return plan != null && plan.hasRepeatedWork();
     }

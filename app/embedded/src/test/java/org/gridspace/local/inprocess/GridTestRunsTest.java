@@ -315,6 +315,23 @@ class GridTestRunsTest {
     }
 
     @Test
+    void faultRuns_withoutClaimsOrTasks_failWithTheReason() {
+        TestExecutionSummary summary = run(Idle.class, Map.of());
+
+        assertThat(failureOf(summary)).contains("onlyWrites", "no claim and no task");
+        assertThat(summary.getTestsSkippedCount()).isEqualTo(2);
+    }
+
+    static class Rejecting {
+        @GridTest(faultRuns = 3)
+        void onlyRejects(TypedSpace space) throws InterruptedException {
+            space.write(new Order(1), FOREVER);
+            space.claim(OPEN, ONCE, LONG).orElseThrow().reject("no customer");
+            assertThat(space.dead(OPEN)).hasSize(1);
+        }
+    }
+
+    @Test
     void faultRuns_thatRepeatNothing_giveAWarning() {
         List<String> warnings = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger(GridTest.class.getName());
@@ -322,7 +339,7 @@ class GridTestRunsTest {
         try {
             assertPasses(run(Idempotent.class, Map.of()), 5);
             run(Assuming.class, Map.of());
-            assertPasses(run(Idle.class, Map.of()), 3);
+            assertPasses(run(Rejecting.class, Map.of()), 3);
         } finally {
             log.setFilter(null);
         }

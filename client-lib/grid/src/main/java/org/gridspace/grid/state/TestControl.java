@@ -17,6 +17,9 @@ public interface TestControl {
     /** Returns lines that describe the faults so far, in an order that does not depend on timing. */
     List<String> faults();
 
+    /** Returns whether there has been a claim, task or element that a fault could have met. */
+    boolean hasMetWork();
+
     /** Returns whether a fault has made a handler or task run again. */
     boolean hasRepeatedWork();
 }

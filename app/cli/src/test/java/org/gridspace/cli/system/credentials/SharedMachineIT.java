@@ -189,7 +189,7 @@ class SharedMachineIT {
                 .map(row -> Integer.parseInt(row[1].substring(row[1].indexOf(':') + 1), 16))
                 .toList();
 
-        assertThat(ports).hasSizeGreaterThanOrEqualTo(kind.equals("local") ? 2 : 3);
+        assertThat(ports).hasSizeGreaterThanOrEqualTo(words.endsWith("local") ? 2 : 3);
         for (int port : ports) {
             assertThat(answers(NEIGHBOUR, port, greetings))
                     .as("answers of port %d to another user", port)

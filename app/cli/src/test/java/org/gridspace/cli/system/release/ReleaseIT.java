@@ -119,6 +119,33 @@ class ReleaseIT {
     }
 
     @Test
+    void springProjects_withTheReleasesRepository_buildAndPassTheirTests() throws Exception {
+        String repository = "-Dmaven.repo.local="
+                + NewProjectIT.repositoryWithoutOurs(Files.createDirectory(folder.resolve("spring")));
+        assertThat(run("JDK_JAVA_OPTIONS=-Dmaven.repo.local=$PWD/unused " + ARCHIVE
+                        + "/bin/gridspace new --spring service 2>&1"))
+                .anyMatch(line -> line.contains("<repositories>"));
+        run("cp -R checkout/examples/spring-shop shop");
+
+        for (String project : List.of("service", "shop")) {
+            Path pom = folder.resolve(project).resolve("pom.xml");
+            Files.writeString(
+                    pom,
+                    Files.readString(pom)
+                            .replaceFirst(
+                                    "(gridspace-spring-boot-starter</artifactId>\\s*<version>)[^<]+", "$1" + VERSION)
+                            .replace(
+                                    "<dependencies>",
+                                    "<repositories><repository><id>gridspace</id><url>"
+                                            + release.resolve("maven").toUri()
+                                            + "</url></repository></repositories><dependencies>"));
+            assertThat(run("mvn -B -ntp " + repository + " -f " + project + " package"))
+                    .anyMatch(line -> line.matches(".*Tests run: [1-9]\\d+, Failures: 0, Errors: 0, Skipped: 0.*"));
+        }
+        assertThat(files(folder.resolve(ARCHIVE + "/lib"), ".*spring.*")).isEmpty();
+    }
+
+    @Test
     void archive_forAUserWhoIsNotRoot_hasTheVersionAndRunsAJob() throws Exception {
         Files.writeString(folder.resolve("Answer.java"), """
                 public class Answer {
@@ -145,6 +172,8 @@ class ReleaseIT {
     void repository_everyArtifact_hasWhatMavenCentralRequires() throws Exception {
         List<Path> poms = files(release, ".*\\.pom");
         assertThat(poms)
+                .filteredOn(pom -> !pom.endsWith("gridspace-spring-boot-starter-" + VERSION + ".pom"))
+                .hasSize(poms.size() - 1)
                 .extracting(Path::getFileName)
                 .containsExactlyInAnyOrderElementsOf(files(folder.resolve(ARCHIVE), ".*\\.pom").stream()
                         .map(Path::getFileName)

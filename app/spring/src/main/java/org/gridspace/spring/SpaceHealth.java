@@ -1,0 +1,31 @@
+package org.gridspace.spring;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.gridspace.client.EntryConsumer;
+
+/**
+ * The health of the application's space and consumers, independent of the version of Spring Boot. Immutable.
+ *
+ * @param status {@code DOWN} if the space is unreachable or a consumer has failed for good, and otherwise {@code UP}
+ */
+record SpaceHealth(String status, Map<String, Object> details) {
+    /** Does not block. */
+    static SpaceHealth of(GridConnection connection, Declarations declarations) {
+        Map<String, EntryConsumer.State> states = new LinkedHashMap<>();
+        declarations.all().forEach(each -> states.merge(each.name(), each.state(), SpaceHealth::worse));
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("space", connection.name());
+        boolean isConnected = connection.isConnected();
+        if (!isConnected) {
+            details.put("error", String.valueOf(connection.unavailable().getMessage()));
+        }
+        details.put("listeners", states);
+        return new SpaceHealth(
+                isConnected && !states.containsValue(EntryConsumer.State.FAILED) ? "UP" : "DOWN", details);
+    }
+
+    private static EntryConsumer.State worse(EntryConsumer.State one, EntryConsumer.State other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+}

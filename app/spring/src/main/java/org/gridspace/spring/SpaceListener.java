@@ -1,0 +1,44 @@
+package org.gridspace.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.gridspace.annotation.PublicApi;
+
+/**
+ * Marks a method of a bean as the handler of a consumer. Its only parameter is the entry. It returns nothing, an entry, a
+ * {@link org.gridspace.client.Write}, or a collection or {@code Optional} of these, which replace the entry in one step. If it throws,
+ * the entry is retried, so the method can run more than once for an entry.
+ *
+ * <pre>{@code
+ * @SpaceListener(threads = 8, oneAtATime = "customer")
+ * Shipment ship(Order order) { ... }
+ * }</pre>
+ *
+ * <p>The attributes that are strings may contain placeholders such as <code>${shop.region}</code>.
+ */
+@PublicApi
+@Documented
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface SpaceListener {
+    /** Returns the number of entries that this instance of the application handles at the same time. */
+    int threads() default 1;
+
+    /**
+     * Returns the conditions that an entry must all meet, such as {@code state=OPEN} or {@code priority>=3}. The operators are
+     * {@code =}, {@code !=}, {@code <}, {@code <=}, {@code >} and {@code >=}.
+     */
+    String[] where() default {};
+
+    /** Returns a field whose entries with equal values are handled one at a time, oldest first, or an empty string for none. */
+    String oneAtATime() default "";
+
+    /** Returns the number of attempts after which an entry is dead, or 0 to use {@link #retryFor}. */
+    int attempts() default 0;
+
+    /** Returns the time for which an entry is retried, such as {@code 30m}. If neither it nor {@link #attempts} is set, it is a day. */
+    String retryFor() default "";
+}

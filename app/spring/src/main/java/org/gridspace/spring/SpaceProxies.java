@@ -1,0 +1,121 @@
+package org.gridspace.spring;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.common.DaemonThreads;
+import org.gridspace.failure.SessionLost;
+import org.gridspace.grid.Grid;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Creates the beans {@link Grid} and {@link TypedSpace}, which pass each call to the grid of a {@link GridConnection}. They exist while
+ * the space is down, and limit the time for which a call waits for it. Thread-safe.
+ */
+final class SpaceProxies implements AutoCloseable {
+    private static final Set<String> DECLARATIONS =
+            Set.of("consume", "schedule", "limit", "unlimit", "pause", "resume");
+
+    private final GridConnection connection;
+    private final Declarations declarations;
+    private final Duration timeout;
+
+    /** A write cannot be interrupted, so it runs on another thread than the one that waits for it. */
+    private final ExecutorService writers = Executors.newCachedThreadPool(DaemonThreads.numbered("gridspace-write-"));
+
+    private final TypedSpace space =
+            proxy(TypedSpace.class, (proxy, method, arguments) -> callSpace(method, arguments));
+
+    SpaceProxies(GridConnection connection, Declarations declarations, Duration timeout) {
+        this.connection = connection;
+        this.declarations = declarations;
+        this.timeout = timeout;
+    }
+
+    TypedSpace space() {
+        return space;
+    }
+
+    Grid grid() {
+        return proxy(Grid.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "typedSpace" -> space;
+            case "close" -> null; // the context closes the grid
+            default ->
+                ReflectionUtils.invokeMethod(method, connection.await(timeout).grid(), arguments);
+        });
+    }
+
+    private <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> switch (method.getName()) {
+                    case "equals" -> proxy == arguments[0];
+                    case "hashCode" -> System.identityHashCode(proxy);
+                    case "toString" -> type.getSimpleName() + "[" + connection.name() + "]";
+                    default -> handler.invoke(proxy, method, arguments);
+                }));
+    }
+
+    private @Nullable Object callSpace(Method method, Object[] arguments) throws Throwable {
+        boolean isWrite = method.getName().startsWith("write");
+        if (DECLARATIONS.contains(method.getName()) && declarations.areOpen()) {
+            return declarations.add(method.getName() + "(" + arguments[0] + ")", target ->
+                    (EntryConsumer) ReflectionUtils.invokeMethod(method, target, arguments));
+        } else if (method.getReturnType() == CompletableFuture.class) {
+            GridConnection.Link link = connection.link();
+            if (link == null) {
+                return CompletableFuture.failedFuture(connection.unavailable());
+            }
+            connection.isConnected(); // searches for the space if necessary
+            var result = (CompletableFuture<?>) Objects.requireNonNull(invoke(method, link.space(), arguments));
+            return isWrite ? limited(result, timeout.toNanos()) : result;
+        }
+        long startNanos = System.nanoTime();
+        TypedSpace target = connection.await(timeout).space();
+        if (!isWrite) {
+            return invoke(method, target, arguments);
+        }
+        try {
+            return limited(
+                            CompletableFuture.supplyAsync(
+                                    () -> ReflectionUtils.invokeMethod(method, target, arguments), writers),
+                            timeout.toNanos() - (System.nanoTime() - startNanos))
+                    .join();
+        } catch (CompletionException e) {
+            throw Objects.requireNonNull(e.getCause()).fillInStackTrace(); // shows the caller
+        }
+    }
+
+    /** Throws what the method throws, also an {@link InterruptedException}. */
+    private static @Nullable Object invoke(Method method, TypedSpace target, Object[] arguments) throws Throwable {
+        return AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
+    }
+
+    private <T> CompletableFuture<T> limited(CompletableFuture<T> write, long nanos) {
+        return write.copy()
+                .orTimeout(nanos, TimeUnit.NANOSECONDS)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        failure instanceof TimeoutException
+                                ? new SessionLost("the space " + connection.name()
+                                        + " has not confirmed a write within " + timeout.toMillis()
+                                        + " ms (gridspace.write-timeout); it may still take effect")
+                                : failure));
+    }
+
+    @Override
+    public void close() {
+        writers.shutdown();
+    }
+}

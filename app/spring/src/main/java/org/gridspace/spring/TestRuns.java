@@ -1,0 +1,76 @@
+package org.gridspace.spring;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.concurrent.Semaphore;
+import org.gridspace.grid.Grid;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+
+/**
+ * Moves an application to the grid and the clock of each run of a {@code GridTest}. Only the contexts of such tests have this bean.
+ * Thread-safe.
+ */
+final class TestRuns implements BeanPostProcessor {
+    /** Tests that share a context take turns, because its beans can use only one grid at a time. */
+    private final Semaphore turn = new Semaphore(1, true);
+
+    private volatile Clock current = Clock.systemUTC();
+
+    /** Starts the declarations on the grid of a run, and returns the action that moves them back after it. */
+    Runnable attach(GridConnection connection, Declarations declarations, Grid grid, Clock clock) {
+        turn.acquireUninterruptibly();
+        Runnable detach = () -> {
+            try {
+                move(connection, declarations, null, Clock.systemUTC());
+            } finally {
+                turn.release();
+            }
+        };
+        try {
+            declarations.seal();
+            move(connection, declarations, grid, clock);
+        } catch (RuntimeException e) {
+            detach.run();
+            throw e;
+        }
+        return detach;
+    }
+
+    private void move(GridConnection connection, Declarations declarations, @Nullable Grid grid, Clock clock) {
+        declarations.stop();
+        connection.replace(grid);
+        current = clock;
+        declarations.start();
+    }
+
+    /** Replaces a bean that is the system's clock. A fixed clock or a mock is the test's own choice, and stays. */
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        return bean.getClass() == Clock.systemUTC().getClass() ? new FollowingClock(((Clock) bean).getZone()) : bean;
+    }
+
+    private final class FollowingClock extends Clock {
+        private final ZoneId zone;
+
+        FollowingClock(ZoneId zone) {
+            this.zone = zone;
+        }
+
+        @Override
+        public Instant instant() {
+            return current.instant();
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return zone;
+        }
+
+        @Override
+        public Clock withZone(ZoneId other) {
+            return new FollowingClock(other);
+        }
+    }
+}
