@@ -267,7 +267,7 @@ class JsonEntriesTest extends JsonCommandFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"class":"New","fields":{"a":1}}                    | field 'a' needs a type
+            {"class":"N","fields":{"a":null,"b":1},"types":{"b":"int"}}       | field 'a' needs a type
             {"class":"N","fields":{"a":1},"types":{"a":"itn"}}  | 'itn' is not a type
             {"class":"org.gridspace.job.X","fields":{}}         | not an application's
             {"class":"New","fields":{},"state":"DONE"}          | no member 'state'

@@ -93,7 +93,7 @@ final class EntryClassRegistry {
         var lost = new ArrayList<String>();
         List<EntryType.Field> fields = written.fields();
         for (int i = 0; i < fields.size(); i++) {
-            if (kept.sourceIndex(i) < 0) {
+            if (kept.sourceIndex(i) < 0 && !fields.get(i).equals(OpenClass.OTHER)) {
                 lost.add(fields.get(i).name());
             }
         }

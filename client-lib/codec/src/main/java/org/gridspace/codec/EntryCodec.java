@@ -248,7 +248,7 @@ public final class EntryCodec {
             throw new IllegalArgumentException(
                     "cannot create an entry object from the null template, which has no class and no fields");
         }
-        EntryClassRegistry.DecodingPlan reading = classes.find(packed.type());
+        EntryClassRegistry.DecodingPlan reading = planFor(packed);
         if (reading.plan().isRecord()) {
             throw new UnusableEntryException(
                     new UnreadableValue(reading.plan().entryClass().getName() + " is a record, not an Entry"));
@@ -270,11 +270,19 @@ public final class EntryCodec {
             throw new IllegalArgumentException(
                     "cannot create an entry object from the null template, which has no class and no fields");
         }
-        EntryClassRegistry.DecodingPlan reading = classes.find(packed.type());
+        EntryClassRegistry.DecodingPlan reading = planFor(packed);
         byte[] fields = reading.fields(packed.fields());
         return reading.plan().isRecord()
                 ? unpackRecord(reading.plan(), fields, reading.common() != null)
                 : unpackEntry(reading.plan(), fields);
+    }
+
+    private EntryClassRegistry.DecodingPlan planFor(PackedEntry packed) throws UnusableEntryException {
+        EntryClassRegistry.DecodingPlan reading = classes.find(packed.type());
+        if (reading.common() != null && OpenClass.isOpen(packed.type()) && OpenClass.hidesValues(packed)) {
+            warnings.fieldsDropped(packed.type().className(), List.of(OpenClass.OTHER.name()));
+        }
+        return reading;
     }
 
     private Object unpackRecord(EntryClassMetadata plan, byte[] bytes, boolean mayLackFields)

@@ -230,8 +230,17 @@ public final class FieldValueTextConverter {
     /**
      * Describes each field of an entry, keyed by field name in matching order. If two fields have the same name, the
      * field of the subclass is used. A value that cannot be described becomes a map with the key {@code unreadable}.
+     * An entry of an {@link OpenClass} is described as the JSON object that was written.
      */
     public static Map<String, @Nullable Object> describe(PackedEntry entry) {
+        try {
+            return OpenClass.isOpen(entry.type()) ? OpenClass.unpack(entry) : describeFields(entry);
+        } catch (IllegalArgumentException e) {
+            return describeFields(entry);
+        }
+    }
+
+    private static Map<String, @Nullable Object> describeFields(PackedEntry entry) {
         List<EntryType.Field> fields = entry.type().fields();
         byte[] @Nullable [] values = PackedFields.unpack(entry.fields(), fields.size());
         var described = new LinkedHashMap<String, @Nullable Object>();

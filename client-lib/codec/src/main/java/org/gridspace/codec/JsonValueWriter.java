@@ -64,6 +64,15 @@ final class JsonValueWriter {
             return;
         }
         String stated = tables.typeAt(path);
+        if (JsonValues.JSON.equals(stated)) {
+            Object tree = JsonTree.of(plain, path);
+            Class<?> holder = ofJdk(declared);
+            if (holder != null && holder.isInstance(tree)) {
+                out.putValue(tree);
+                return;
+            }
+            stated = null;
+        }
         boolean isObject = JsonValues.RECORD.equals(stated) || JsonValues.OBJECT.equals(stated);
         String own = stated == null || isObject ? declared : JsonValues.binaryName(stated, path);
         boolean counts = fits(own, declared);
@@ -182,7 +191,7 @@ final class JsonValueWriter {
     private static IllegalArgumentException needsType(ValuePath path, String example) {
         return path.refusal(
                 "the space does not know the type of this value; state it beside \"class\" and \"fields\", as in \"types\":{\""
-                        + path.general() + "\":\"" + example + "\"}");
+                        + path.general() + "\":\"" + example + "\"}, or state json for any JSON value");
     }
 
     private void array(List<?> elements, String type, ValuePath path) {
@@ -241,7 +250,7 @@ final class JsonValueWriter {
         }
         if (members.get("class") != null && !(members.get("class") instanceof String)) {
             throw path.refusal("in a record, the member \"class\" must be the name of its class; for other data, state"
-                    + " \"types\":{\"" + path.general() + "\":\"map\"}");
+                    + " \"types\":{\"" + path.general() + "\":\"json\"}");
         }
         var fields = new TreeMap<String, @Nullable Object>();
         members.forEach((name, value) -> fields.put(name.toString(), value));
@@ -268,13 +277,16 @@ final class JsonValueWriter {
         if (known != null && known.isInstance(plain) && (plain instanceof String || plain instanceof Boolean)) {
             writtenTypes.add(plain.getClass().getName());
             out.putValue(plain);
-        } else if (known != null && plain instanceof Numeral && known.isAssignableFrom(Long.class)) {
-            throw needsType(path, "int");
+        } else if (known != null && plain instanceof Numeral number && known.isAssignableFrom(Long.class)) {
+            Object exact = Objects.requireNonNull(JsonTree.of(number, path));
+            boolean isInt = exact instanceof Long whole && whole == whole.intValue();
+            throw needsType(
+                    path, isInt ? "int" : JsonValues.nameOf(exact.getClass().getName()));
         } else if (plain instanceof Map && isGeneral(type)) {
             throw path.refusal(
                     "the space does not know whether this is a record or a map; for a record, add the member \"class\""
-                            + " with its binary class name, and for a map state \"types\":{\"" + path.general()
-                            + "\":\"map\"}");
+                            + " with its binary class name, and for other data state \"types\":{\"" + path.general()
+                            + "\":\"json\"}");
         } else {
             CollectionForm form = Optional.ofNullable(stated)
                     .flatMap(CollectionForm::named)

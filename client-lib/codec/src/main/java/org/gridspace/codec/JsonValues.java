@@ -27,6 +27,7 @@ public record JsonValues(Map<String, String> types, Map<String, Integer> ordinal
     public static final int MAX_VALUES = 4_000_000;
 
     static final int MAX_DIGITS = 100_000;
+    static final String JSON = "json";
     static final String RECORD = "record";
     static final String OBJECT = "object";
 
@@ -35,14 +36,23 @@ public record JsonValues(Map<String, String> types, Map<String, Integer> ordinal
 
     private static final String AS = " as ";
     private static final Pattern CLASS_NAME = Pattern.compile("(?![a-z0-9]*$)[.\\p{javaJavaIdentifierPart}]+");
-    private static final Map<String, Class<?>> INTERFACES =
-            Map.of("list", List.class, "set", Set.class, "map", Map.class);
+    private static final Map<String, Class<?>> GENERAL_TYPES =
+            Map.of("list", List.class, "set", Set.class, "map", Map.class, JSON, Object.class);
     private static final Map<String, String> PRIMITIVE_ARRAYS = Map.of(
             "boolean", "[Z", "byte", "[B", "char", "[C", "short", "[S", "int", "[I", "long", "[J", "float", "[F",
             "double", "[D");
 
     /** A number as it was written, because only the type of its field says how to read it. */
-    public record Numeral(String text) {}
+    public record Numeral(String text) {
+        /** Returns whether the number is written without a fraction and an exponent. */
+        boolean isWhole() {
+            return text.chars().allMatch(c -> c == '-' || Character.isDigit(c));
+        }
+
+        double nearest() {
+            return Double.parseDouble(text.replace("INF", "Infinity"));
+        }
+    }
 
     /**
      * A value that was stored with fewer digits than it was written with.
@@ -85,8 +95,13 @@ public record JsonValues(Map<String, String> types, Map<String, Integer> ordinal
                 && !field.typeName().equals(declaredType(field.name()))) {
             types.remove(field.name()); // it describes a field of another class
         }
+        return encode(path, out -> new JsonValueWriter(this, out, roundings).value(plain, path, field.typeName()));
+    }
+
+    /** Returns the bytes that the action writes, or refuses a value that exceeds a limit. */
+    static byte[] encode(ValuePath path, Consumer<ValueWriter> action) {
         try (var out = new ValueWriter(EncoderSelector::of)) {
-            new JsonValueWriter(this, out, roundings).value(plain, path, field.typeName());
+            action.accept(out);
             return out.toBytes();
         } catch (KryoBufferOverflowException e) {
             throw path.refusal("the value is larger than the limit of " + PackedFields.MAX_BYTES + " bytes");
@@ -126,9 +141,10 @@ public record JsonValues(Map<String, String> types, Map<String, Integer> ordinal
             return PRIMITIVE_ARRAYS.getOrDefault(element, inner.startsWith("[") ? "[" + inner : "[L" + inner + ";");
         }
         TextParsers.TextType simple = TextParsers.findLenient(name);
-        Class<?> known = simple == null ? INTERFACES.get(name.toLowerCase(Locale.ROOT)) : simple.type();
+        Class<?> known = simple == null ? GENERAL_TYPES.get(name.toLowerCase(Locale.ROOT)) : simple.type();
         if (known == null && !CLASS_NAME.matcher(name).matches()) {
-            throw path.refusal("'" + name + "' is not a type; use one such as string, int, long, double, list or map,"
+            throw path.refusal("'" + name
+                    + "' is not a type; use one such as string, int, long, double, list, map or json,"
                     + " or a binary class name. State the type of elements separately, under \"" + path.general()
                     + "[]\"");
         }

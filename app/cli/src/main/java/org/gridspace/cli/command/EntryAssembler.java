@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.JsonValues;
+import org.gridspace.codec.OpenClass;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedEntry;
@@ -24,11 +25,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes entries from their JSON form. The classes that the space knows decide what an entry may contain, so that a misspelled
- * field is an error and not a new version of the class. Thread-safe.
+ * field is an error and not a new version of the class. Only an {@link OpenClass} takes any fields. Thread-safe.
  */
 final class EntryAssembler {
     private static final int MAX_CONSTANTS = 10_000;
     private static final int MAX_ROUNDINGS = 100;
+    private static final int MAX_HIDDEN_KEYS = 10;
+
+    /** The number of versions of a class that a space relates to each other. */
+    private static final int MAX_VERSIONS = 64;
+
+    /** Leaves the other versions to programs. */
+    private static final int MAX_OPEN_VERSIONS = MAX_VERSIONS / 2;
+
     private static final long CENSUS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Callable<SpaceClient> connector;
@@ -39,6 +48,8 @@ final class EntryAssembler {
     private final Set<EntryType> defined = new LinkedHashSet<>();
 
     private final Map<String, List<EntryType>> versions = new HashMap<>();
+    private final Map<String, OpenClass> openClasses = new HashMap<>();
+    private final Set<List<String>> hiddenKeys = new HashSet<>();
     private final Map<List<Object>, byte[]> constants = new HashMap<>();
     private final Set<JsonValues.Rounding> reported = new HashSet<>();
     private KnownEntryTypes known = new KnownEntryTypes(List.of());
@@ -61,14 +72,99 @@ final class EntryAssembler {
      * @throws IllegalArgumentException if the entry is invalid; the message names the field or member
      */
     Object assemble(JsonEntry entry, WriteTerms terms) throws Exception {
-        return terms.applyTo(pack(entry), entry.members());
+        return assemble(entry, terms, List.of());
     }
 
-    private synchronized PackedEntry pack(JsonEntry entry) throws Exception {
-        EntryType type = typeOf(entry);
-        if (type.equals(EntryType.ANY) || type.isJobEntry()) {
+    /** @param upcoming entries that follow; if an open class needs a new version, that version suits them too */
+    Object assemble(JsonEntry entry, WriteTerms terms, List<JsonEntry> upcoming) throws Exception {
+        return terms.applyTo(pack(entry, upcoming), entry.members());
+    }
+
+    private synchronized PackedEntry pack(JsonEntry entry, List<JsonEntry> upcoming) throws Exception {
+        String name = entry.className();
+        if (entry.defines() && versionsOf(name).isEmpty()) {
+            takeCensus(); // the known versions supply the types that the entry omits
+        }
+        EntryType fitting = newestFor(entry);
+        OpenClass open = fitting == null ? settledFor(entry) : null;
+        if (fitting == null && open == null || System.nanoTime() - censusAtNanos > CENSUS_NANOS) {
+            takeCensus(); // a program may have defined a version in the meantime
+            fitting = newestFor(entry);
+            open = settledFor(entry);
+        }
+        List<EntryType> all = versionsOf(name);
+        if (fitting != null) {
+            return packAs(fitting, entry);
+        } else if (open != null) {
+            return open.pack(entry.fields(), (key, type) -> reportHidden(name, key, type));
+        } else if (entry.isPlain()
+                && (entry.opens() || all.isEmpty() || all.stream().anyMatch(OpenClass::isOpen))) {
+            return packInNewVersion(entry, upcoming);
+        }
+        List<EntryType> declared =
+                all.stream().filter(type -> !OpenClass.isOpen(type)).toList();
+        if (!entry.defines() && !declared.isEmpty()) {
+            throw new IllegalArgumentException(entry.mismatch(declared.get(declared.size() - 1)));
+        }
+        if (all.size() >= MAX_VERSIONS
+                && !entry.tables().types().keySet().containsAll(entry.fields().keySet())) {
+            throw new IllegalArgumentException(name + " already has " + MAX_VERSIONS + " versions; write such entries"
+                    + " to a new class, without \"define\" and \"types\"");
+        }
+        return packAs(entry.statedType(all), entry);
+    }
+
+    /** Returns the open version that an entry gets, or null if the entry needs a new one or a type of another kind. */
+    private @Nullable OpenClass settledFor(JsonEntry entry) {
+        List<EntryType> all = versionsOf(entry.className());
+        if (!entry.isPlain() || all.stream().noneMatch(OpenClass::isOpen)) {
+            return null;
+        }
+        OpenClass open = openClasses.computeIfAbsent(entry.className(), name -> OpenClass.of(name, all));
+        requireApplicationClass(open.type());
+        boolean mayGrow = all.size() < MAX_OPEN_VERSIONS && defined.size() < maxDefined / 2;
+        return mayGrow && open.widenedFor(List.of(entry.fields())) != open ? null : open;
+    }
+
+    private PackedEntry packInNewVersion(JsonEntry entry, List<JsonEntry> upcoming) {
+        String name = JsonEntry.requireClassName(entry.className());
+        OpenClass before = OpenClass.of(name, versionsOf(name));
+        requireApplicationClass(before.type());
+        OpenClass open = before.widenedFor(Stream.concat(Stream.of(entry), upcoming.stream())
+                .filter(each -> each.isPlain() && each.className().equals(name))
+                .map(JsonEntry::fields)
+                .toList());
+        PackedEntry packed = open.pack(entry.fields(), (key, type) -> reportHidden(name, key, type));
+        if (!versionsOf(name).contains(open.type())) {
+            define(open.type());
+        }
+        openClasses.put(name, open);
+        for (String field : open.changedSince(before)) {
+            notes.accept("field '" + field + "' of " + name + " changes from long to double. A condition, consumer or"
+                    + " program sees it only in the entries that have the type it uses. To avoid this in a new class,"
+                    + " give the field's first value a fraction, as in 1.0");
+        }
+        return packed;
+    }
+
+    private void reportHidden(String className, String key, @Nullable String fieldType) {
+        if (hiddenKeys.size() < MAX_HIDDEN_KEYS && hiddenKeys.add(List.of(className, key))) {
+            notes.accept((fieldType == null
+                            ? className + " cannot get a field for the key '" + DeathCertificate.cleaned(key, 100) + "'"
+                            : "field '" + key + "' of " + className + " has the type " + fieldType
+                                    + ", which a value does not fit")
+                    + ". The value is kept and returns in JSON, but conditions and Java programs do not see it");
+        }
+    }
+
+    private static void requireApplicationClass(EntryType type) {
+        if (type.className().equals(EntryType.ANY.className()) || type.isJobEntry()) {
             throw new IllegalArgumentException(type.className() + " is not an application's entry class");
         }
+    }
+
+    private PackedEntry packAs(EntryType type, JsonEntry entry) throws Exception {
+        requireApplicationClass(type);
         List<EntryType.Field> declared = type.fields();
         byte[] @Nullable [] values = new byte[declared.size()][];
         Set<String> hidden = new HashSet<>();
@@ -97,36 +193,21 @@ final class EntryAssembler {
         }
     }
 
-    private EntryType typeOf(JsonEntry entry) throws Exception {
-        String name = entry.className();
-        EntryType fitting = newestFor(entry);
-        if (fitting == null || System.nanoTime() - censusAtNanos > CENSUS_NANOS) {
-            try (SpaceClient client = connector.call()) { // a program may have defined a version in the meantime
-                known = new KnownEntryTypes(FutureAwaiter.await(client.census()));
-            }
-            versions.clear();
-            censusAtNanos = System.nanoTime();
-            fitting = newestFor(entry);
+    private void takeCensus() throws Exception {
+        try (SpaceClient client = connector.call()) {
+            known = new KnownEntryTypes(FutureAwaiter.await(client.census()));
         }
-        List<EntryType> all = versionsOf(name);
-        if (fitting != null) {
-            return fitting;
-        } else if (!entry.defines() && !all.isEmpty()) {
-            throw new IllegalArgumentException(entry.mismatch(all.get(all.size() - 1)));
-        }
-        entry.untypedField().ifPresent(field -> {
-            throw new IllegalArgumentException(
-                    "the space does not know " + (all.isEmpty() ? "the class " : "this version of ")
-                            + name + " yet, so field '" + field + "' needs a type, as in \"types\":{\"" + field
-                            + "\":\"string\"}"
-                            + (all.isEmpty() ? known.hint(name) : ""));
-        });
-        return entry.statedType();
+        versions.clear();
+        openClasses.clear();
+        censusAtNanos = System.nanoTime();
     }
 
+    /** Returns the newest version with declared fields that an entry fits, or null. */
     private @Nullable EntryType newestFor(JsonEntry entry) {
-        EntryType stated = entry.defines() && entry.untypedField().isEmpty() ? entry.statedType() : null;
-        return versionsOf(entry.className()).stream()
+        List<EntryType> all = versionsOf(entry.className());
+        EntryType stated = entry.defines() ? entry.statedType(all) : null;
+        return all.stream()
+                .filter(type -> !OpenClass.isOpen(type) && !(entry.opens() && entry.isPlain()))
                 .filter(type -> entry.defines() ? type.equals(stated) : entry.mismatch(type) == null)
                 .reduce((older, newer) -> newer)
                 .orElse(null);

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.gridspace.cli.output.Json;
 import org.gridspace.codec.JsonValues;
+import org.gridspace.codec.OpenClass;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
@@ -21,7 +23,8 @@ final class EntryJson {
     /** The maximum size of an entry as JSON. */
     static final int MAX_BYTES = 64 << 20;
 
-    private static final ObjectWriter WRITER = new ObjectMapper().writer();
+    private static final ObjectWriter WRITER =
+            new ObjectMapper().writer().without(JsonWriteFeature.WRITE_NAN_AS_STRINGS); // in an open class, as written
 
     private EntryJson() {}
 
@@ -53,6 +56,14 @@ final class EntryJson {
     }
 
     private static Map<String, @Nullable Object> members(PackedEntry entry, boolean defines) {
+        if (OpenClass.isOpen(entry.type())) {
+            Map<String, @Nullable Object> members = Json.object(
+                    "class", entry.type().className(), "fields", OpenClass.unpack(entry), "types", Map.of());
+            if (defines) {
+                members.put("open", true);
+            }
+            return members;
+        }
         List<EntryType.Field> declared = entry.type().fields();
         byte[] @Nullable [] values = PackedFields.unpack(entry.fields(), declared.size());
         var tables = new JsonValues(new LinkedHashMap<>(), new TreeMap<>());

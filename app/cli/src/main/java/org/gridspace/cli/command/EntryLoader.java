@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
@@ -27,13 +26,23 @@ final class EntryLoader {
     private static final int BATCH_ENTRIES = 1_000;
     private static final int BATCH_BYTES = 1 << 20;
 
+    /** The heap for entries that are read ahead, so that a new class gets types that suit many lines. */
+    private static final long AHEAD_BYTES =
+            Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8);
+
+    private static final int AHEAD_ENTRIES = 10_000;
+
     private final SpaceClient space;
     private final EntryAssembler assembler;
     private final WriteTerms terms;
     private final @Nullable PrintWriter confirmations;
+    private final List<JsonEntry> ahead = new ArrayList<>();
+    private final List<Integer> aheadLines = new ArrayList<>();
     private final List<Object> batch = new ArrayList<>();
     private final List<Integer> batchLines = new ArrayList<>();
+    private long aheadBytes;
     private long batchBytes;
+    private long passed;
     private int lastLine;
     private long ofLastLine;
     private long written;
@@ -51,32 +60,74 @@ final class EntryLoader {
      * Returns the number of entries. After a bad line, exactly the entries before it have been written.
      *
      * @param usualClass the class of the lines that have only fields, or null
+     * @param toPass the number of entries at the start that are not written
      */
-    long load(InputStream in, @Nullable String usualClass) throws Exception {
+    long load(InputStream in, @Nullable String usualClass, long toPass) throws IOException {
         var lines = new JsonLines(new FilterInputStream(in) {
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
                 if (available() == 0) { // the next line may be a long time away
-                    flush();
+                    drain();
                 }
                 return super.read(bytes, offset, length);
             }
         });
         try {
             for (Map<?, ?> object = lines.next(); object != null; object = lines.next()) {
-                add(assembler.assemble(JsonEntry.of(object, usualClass), terms), lines.line());
+                if (passed < toPass) {
+                    passed++;
+                    continue;
+                }
+                ahead.add(JsonEntry.of(object, usualClass));
+                aheadLines.add(lines.line());
+                aheadBytes += lines.heapBytes();
+                if (ahead.size() == AHEAD_ENTRIES || aheadBytes >= AHEAD_BYTES) {
+                    drain();
+                }
             }
-        } catch (IllegalArgumentException | IOException | ExecutionException | GridException | OutOfMemoryError e) {
-            flush();
-            throw failure(
-                    e instanceof IllegalArgumentException
-                            ? new FailureReport(ExitCode.FAILED, String.valueOf(e.getMessage()))
-                            : FailureReport.of(e),
-                    lines.line(),
-                    lines.line() == lastLine ? ", including " + ofLastLine + " from this line" : "");
+        } catch (IllegalArgumentException | IOException | OutOfMemoryError e) {
+            drain();
+            throw badLine(
+                    lines.hasStarted() || !(e instanceof IllegalArgumentException)
+                            ? e
+                            : new IllegalArgumentException("the input is not JSON Lines, which would start with {;"
+                                    + " convert CSV and other formats to one JSON object per line"),
+                    lines.line());
+        }
+        drain();
+        return written;
+    }
+
+    /** Writes all entries that have been read. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // the entries before the failed one must be written in any case
+    private void drain() {
+        List<JsonEntry> entries = List.copyOf(ahead);
+        List<Integer> lines = List.copyOf(aheadLines);
+        ahead.clear();
+        aheadLines.clear();
+        aheadBytes = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            Object entry;
+            try {
+                entry = assembler.assemble(entries.get(i), terms, entries.subList(i + 1, entries.size()));
+            } catch (Exception | OutOfMemoryError e) {
+                flush();
+                throw badLine(e, lines.get(i));
+            }
+            add(entry, lines.get(i));
         }
         flush();
-        return written;
+    }
+
+    private CommandFailedException badLine(Throwable cause, int line) {
+        long done = passed + written + skipped;
+        return failure(
+                cause instanceof IllegalArgumentException
+                        ? new FailureReport(ExitCode.FAILED, String.valueOf(cause.getMessage()))
+                        : FailureReport.of(cause),
+                line,
+                (line == lastLine ? ", including " + ofLastLine + " from this line" : "")
+                        + (done == 0 ? "" : "; to continue after them, repeat the command with --skip " + done));
     }
 
     private void add(Object entry, int line) {
@@ -97,7 +148,7 @@ final class EntryLoader {
         List<Boolean> outcomes;
         try {
             outcomes = send();
-        } catch (CompletionException | GridException e) {
+        } catch (CompletionException | GridException | IllegalArgumentException | OutOfMemoryError e) {
             FailureReport report = FailureReport.of(e);
             boolean isRefusal = e instanceof RequestDenied
                     || e.getCause() instanceof RequestRefused

@@ -45,7 +45,9 @@ record EntryPrinter(PackedEntry entry) {
         List<String> names = declared.stream().map(EntryType.Field::name).toList();
         return FieldValueTextConverter.describe(entry).entrySet().stream()
                 .map(field -> cleaned(field.getKey()) + "="
-                        + Optional.ofNullable(values[names.lastIndexOf(field.getKey())])
+                        + Optional.of(names.lastIndexOf(field.getKey()))
+                                .filter(index -> index >= 0)
+                                .map(index -> values[index])
                                 .flatMap(FieldValueFormat::constant)
                                 .map(ValueDescription.Constant::name)
                                 .filter(name -> name.matches("[\\p{L}\\p{N}_$]+"))

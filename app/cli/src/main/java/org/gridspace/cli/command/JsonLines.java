@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * the objects may be the elements of an array. The encoding is UTF-8, UTF-16 or UTF-32. Confined to one thread.
  */
 final class JsonLines {
+    private static final int BYTES_PER_VALUE = 64;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // as Python writes them
@@ -36,6 +37,7 @@ final class JsonLines {
     private int line; // 0 between two objects
     private int values;
     private long chars;
+    private boolean hasStarted;
 
     JsonLines(InputStream in) throws IOException {
         parser = FACTORY.createParser(new JsonTextReader(in));
@@ -44,6 +46,16 @@ final class JsonLines {
     /** Returns the number of the line in which the last object starts, or in which reading has failed before it. */
     int line() {
         return line == 0 ? parser.currentLocation().getLineNr() : line;
+    }
+
+    /** Returns whether the input has begun with an object or an array. */
+    boolean hasStarted() {
+        return hasStarted;
+    }
+
+    /** Returns an estimate of the heap that the last object takes. */
+    long heapBytes() {
+        return chars + (long) BYTES_PER_VALUE * values;
     }
 
     /**
@@ -56,6 +68,7 @@ final class JsonLines {
         try {
             line = 0;
             JsonToken token = parser.nextToken();
+            hasStarted |= token != null && token.isStructStart();
             while (token == JsonToken.END_ARRAY
                     || token == JsonToken.START_ARRAY
                             && parser.getParsingContext().getParent().inRoot()) {

@@ -3,6 +3,7 @@ package org.gridspace.cli.command;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.codec.OpenClass;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Filter;
@@ -107,11 +109,17 @@ final class KnownEntryTypes {
                 .map(name -> name.indexOf('$') < 0 ? name : "'" + name + "'");
     }
 
-    /** Returns the versions of a class with the preferred one first: the oldest, or the newest if it must supply types. */
+    /**
+     * Returns the versions of a class with the preferred one first: the newest if it must supply types, and otherwise the
+     * oldest, or the one with the most fields if the class is open.
+     */
     List<EntryType> versionsFor(String className, List<FieldArgument> fields) {
         List<EntryType> versions = new ArrayList<>(named(className));
         if (!fields.stream().allMatch(FieldArgument::isTyped)) {
             Collections.reverse(versions);
+        } else if (versions.stream().anyMatch(OpenClass::isOpen)) {
+            Collections.reverse(versions);
+            versions.sort(Comparator.comparingInt(type -> -type.fieldCount()));
         }
         return versions;
     }

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
             "Write one entry of CLASS with the given field values. If the space already knows the class,"
                     + " the fields must match it. Otherwise, the given fields and their types define the class.",
             "With --stdin, write an entry for each line of JSON, in the form that `read --all` prints. With CLASS, a line may consist of the fields alone."
+                    + " JSON without types starts a class that takes any fields."
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WriteCommand extends BaseCommand {
@@ -105,6 +106,12 @@ public final class WriteCommand extends BaseCommand {
                             + " space has stored or skipped it, and no summary. Default: off.")
     private boolean confirms;
 
+    @Option(
+            names = "--skip",
+            paramLabel = "COUNT",
+            description = "With --stdin, omit this many entries at the start, to continue after an error. Default: 0.")
+    private long skip;
+
     @Override
     public Integer call() throws Exception {
         if (leaseMillis != null && leaseMillis < 1) {
@@ -113,8 +120,11 @@ public final class WriteCommand extends BaseCommand {
         if (readsJson ? !fields.isEmpty() : named == null) {
             throw UsageErrors.of("specify either CLASS and its fields, or --stdin");
         }
-        if (confirms && !readsJson) {
-            throw UsageErrors.of("--confirm needs --stdin");
+        if (skip < 0) {
+            throw UsageErrors.of("--skip " + skip + ": must not be negative");
+        }
+        if ((confirms || skip > 0) && !readsJson) {
+            throw UsageErrors.of((confirms ? "--confirm" : "--skip") + " needs --stdin");
         }
         if (readsJson ? key != null : key == null && window != null) {
             throw UsageErrors.of(
@@ -137,7 +147,7 @@ public final class WriteCommand extends BaseCommand {
                 SpaceClient client = grid.connect(space)) {
             var assembler = new EntryAssembler(() -> grid.connect(space), this::warn, Integer.MAX_VALUE);
             var loader = new EntryLoader(client, assembler, terms, confirms ? out() : null);
-            long count = loader.load(System.in, named);
+            long count = loader.load(System.in, named, skip);
             var counts = loader.skipped() == 0
                     ? Json.object("space", space, "written", count)
                     : Json.object("space", space, "written", count, "skipped", loader.skipped());

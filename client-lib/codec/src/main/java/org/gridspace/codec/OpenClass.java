@@ -1,0 +1,219 @@
+package org.gridspace.codec;
+
+import com.esotericsoftware.kryo.KryoException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import org.gridspace.codec.JsonValues.Numeral;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version of a class that JSON without types has started. Its entries keep any JSON object exactly. Each key becomes a field
+ * with the type of its first value, so that conditions and Java programs can use it. One further field, {@link #OTHER}, marks
+ * the class as open, and holds the members that the fields do not represent exactly: nulls, values of another type, and keys
+ * without a field. A null field therefore stands for a missing key. Immutable.
+ */
+public final class OpenClass {
+    /** The field for the remaining members. Neither a Java class nor a line with types can declare it. */
+    public static final EntryType.Field OTHER = new EntryType.Field("(other JSON)", Map.class.getName());
+
+    /** Each field costs every entry a byte, even if the entry lacks its key. */
+    private static final int MAX_FIELDS = 256;
+
+    private static final Pattern FIELD_NAME = Pattern.compile("\\P{C}{1,100}");
+    private static final String STRING = String.class.getName();
+    private static final String LONG = Long.class.getName();
+    private static final String DOUBLE = Double.class.getName();
+
+    /** A space treats two types as unrelated classes if only one has a field of this name. */
+    private static final String JOB = "job";
+
+    private final SortedMap<String, String> fieldTypes;
+    private final EntryType type;
+    private final boolean isFirst;
+
+    private OpenClass(String className, SortedMap<String, String> fieldTypes, boolean isFirst) {
+        var fields = new ArrayList<EntryType.Field>();
+        fieldTypes.forEach((name, typeName) -> fields.add(new EntryType.Field(name, typeName)));
+        this.fieldTypes = fieldTypes;
+        this.type = new EntryType(List.of(new EntryType.Level(className, fields)));
+        this.isFirst = isFirst;
+    }
+
+    /** Returns the open one of a class's versions that has the most fields, or else a new version without keys. */
+    public static OpenClass of(String className, List<EntryType> versions) {
+        var fieldTypes = new TreeMap<>(Map.of(OTHER.name(), OTHER.typeName()));
+        if (!versions.isEmpty()
+                && versions.get(0).fields().stream().map(EntryType.Field::name).anyMatch(JOB::equals)) {
+            fieldTypes.put(JOB, STRING);
+        }
+        versions.stream()
+                .filter(OpenClass::isOpen)
+                .reduce((older, newer) -> older.fieldCount() > newer.fieldCount() ? older : newer)
+                .ifPresent(widest -> widest.fields().forEach(field -> fieldTypes.put(field.name(), field.typeName())));
+        return new OpenClass(className, fieldTypes, versions.isEmpty());
+    }
+
+    public static boolean isOpen(EntryType type) {
+        return type.levels().size() == 1 && type.levels().get(0).fields().contains(OTHER);
+    }
+
+    /** Returns the binary name of the type that a {@linkplain JsonValues plain value} gives a new field. */
+    public static String typeOf(Object plain) {
+        if (plain instanceof Numeral number) {
+            return number.isWhole() ? LONG : DOUBLE;
+        }
+        return (plain instanceof Map ? Map.class : plain instanceof List ? List.class : plain.getClass()).getName();
+    }
+
+    public EntryType type() {
+        return type;
+    }
+
+    /** Returns a version with fields for the keys of these objects, and doubles for their fractions, or this version. */
+    public OpenClass widenedFor(List<Map<String, @Nullable Object>> objects) {
+        var changes = new TreeMap<String, String>();
+        int room = MAX_FIELDS + 1 - fieldTypes.size();
+        for (Map<String, @Nullable Object> object : objects) {
+            for (Map.Entry<String, @Nullable Object> member : object.entrySet()) {
+                String key = member.getKey();
+                Object value = member.getValue();
+                String present = changes.getOrDefault(key, fieldTypes.get(key));
+                if (present == null && value != null && room > 0 && canName(key)) {
+                    changes.put(key, typeOf(value));
+                    room--;
+                } else if (LONG.equals(present)
+                        && value instanceof Numeral number
+                        && !number.isWhole()
+                        && (changes.containsKey(key) || inField(LONG, number.nearest()) == null)) {
+                    changes.put(key, DOUBLE);
+                }
+            }
+        }
+        if (changes.isEmpty()) {
+            return this;
+        }
+        fieldTypes.forEach(changes::putIfAbsent);
+        return new OpenClass(type.className(), changes, false);
+    }
+
+    private boolean canName(String key) {
+        return FIELD_NAME.matcher(key).matches() && (isFirst || !key.equals(JOB));
+    }
+
+    /** Returns the fields that have another type in an earlier version. */
+    public List<String> changedSince(OpenClass earlier) {
+        return earlier.fieldTypes.keySet().stream()
+                .filter(name -> !Objects.equals(fieldTypes.get(name), earlier.fieldTypes.get(name)))
+                .toList();
+    }
+
+    /**
+     * Encodes a JSON object.
+     *
+     * @param hidden receives each key whose value no field shows, and the short name of its field's type, or null
+     * @throws IllegalArgumentException if a value exceeds a limit; the message names the field
+     */
+    public PackedEntry pack(Map<String, @Nullable Object> object, BiConsumer<String, @Nullable String> hidden) {
+        var values = new TreeMap<String, Object>();
+        var other = new LinkedHashMap<String, @Nullable Object>();
+        object.forEach((key, plain) -> {
+            Object exact = JsonTree.of(plain, new ValuePath(key.substring(0, Math.min(key.length(), 100))));
+            String fieldType = key.equals(OTHER.name()) ? null : fieldTypes.get(key);
+            Object value = inField(fieldType, exact);
+            if (value != null) {
+                values.put(key, value);
+            } else if (exact != null) {
+                hidden.accept(key, fieldType == null ? null : JsonValues.nameOf(fieldType));
+            }
+            if (value == null || !value.equals(exact)) {
+                other.put(key, exact);
+            }
+        });
+        if (!other.isEmpty()) {
+            values.put(OTHER.name(), other);
+        }
+        byte[] @Nullable [] encoded = fieldTypes.keySet().stream()
+                .map(name -> values.containsKey(name)
+                        ? JsonValues.encode(new ValuePath(name), out -> out.putValue(values.get(name)))
+                        : null)
+                .toArray(byte[][]::new);
+        return new PackedEntry(type, PackedFields.pack(encoded));
+    }
+
+    /** Returns what a field of the given type holds for a value: the value itself, the nearest number, or null. */
+    private static @Nullable Object inField(@Nullable String fieldType, @Nullable Object exact) {
+        if (exact instanceof Double number && LONG.equals(fieldType)) {
+            return number % 1 == 0 && Math.abs(number) < 0x1p63 ? number.longValue() : null;
+        } else if (exact instanceof Number number && DOUBLE.equals(fieldType)) {
+            return number instanceof Double || Double.isFinite(number.doubleValue()) ? number.doubleValue() : null;
+        }
+        return exact != null && typeOf(exact).equals(fieldType) ? exact : null;
+    }
+
+    /**
+     * Returns the JSON object in an entry of an open class. A field that has been edited wins over {@link #OTHER}.
+     *
+     * @throws IllegalArgumentException if a value is malformed; the message names the field
+     */
+    public static Map<String, @Nullable Object> unpack(PackedEntry entry) {
+        List<EntryType.Field> fields = entry.type().fields();
+        byte[] @Nullable [] values = PackedFields.unpack(entry.fields(), fields.size());
+        Map<String, @Nullable Object> other = other(fields, values);
+        var object = new TreeMap<>(other);
+        for (int i = 0; i < values.length; i++) {
+            EntryType.Field field = fields.get(i);
+            if (!field.equals(OTHER)) {
+                Object value = decode(field, values[i]);
+                if (!Objects.equals(value, inField(field.typeName(), other.get(field.name())))) {
+                    object.put(field.name(), value);
+                }
+            }
+        }
+        return object;
+    }
+
+    /** Returns whether an entry of an open class has a value that none of its fields shows to a program. */
+    static boolean hidesValues(PackedEntry entry) {
+        List<EntryType.Field> fields = entry.type().fields();
+        byte[] @Nullable [] values = PackedFields.unpack(entry.fields(), fields.size());
+        try {
+            Map<String, @Nullable Object> other = other(fields, values);
+            for (int i = 0; i < values.length; i++) {
+                if (values[i] != null) {
+                    other.remove(fields.get(i).name());
+                }
+            }
+            return other.values().stream().anyMatch(Objects::nonNull);
+        } catch (IllegalArgumentException e) {
+            return true;
+        }
+    }
+
+    private static Map<String, @Nullable Object> other(List<EntryType.Field> fields, byte[] @Nullable [] values) {
+        var other = new TreeMap<String, @Nullable Object>();
+        if (decode(OTHER, values[fields.indexOf(OTHER)]) instanceof Map<?, ?> members) {
+            members.forEach((key, value) -> other.put(key.toString(), value));
+        }
+        return other;
+    }
+
+    private static @Nullable Object decode(EntryType.Field field, byte @Nullable [] value) {
+        try {
+            return value == null
+                    ? null
+                    : JsonTree.read(new ValueReader(value, new ClassResolver(new AllowList(null), null)));
+        } catch (UnreadableValue | KryoException | ArithmeticException e) {
+            throw new ValuePath(field.name()).refusal("the stored value is malformed: " + e.getMessage());
+        }
+    }
+}
