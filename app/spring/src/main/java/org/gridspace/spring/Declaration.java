@@ -3,20 +3,23 @@ package org.gridspace.spring;
 import java.util.function.Function;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.failure.GridException;
 import org.jspecify.annotations.Nullable;
 
 /** A consumer, schedule or limit that an application wants, and the consumer that runs for it at present. Thread-safe. */
 final class Declaration implements EntryConsumer {
     private final String name;
+    private final boolean isConsumer;
     private final Function<TypedSpace, @Nullable EntryConsumer> action;
     private @Nullable EntryConsumer running; // guarded by this, as are the other fields
     private @Nullable RuntimeException failure;
     private State state = State.STOPPED;
     private boolean isClosed;
 
-    /** @param action returns null if it starts no consumer */
-    Declaration(String name, Function<TypedSpace, @Nullable EntryConsumer> action) {
+    /** @param action returns null unless {@code isConsumer} */
+    Declaration(String name, boolean isConsumer, Function<TypedSpace, @Nullable EntryConsumer> action) {
         this.name = name;
+        this.isConsumer = isConsumer;
         this.action = action;
     }
 
@@ -26,9 +29,36 @@ final class Declaration implements EntryConsumer {
 
     /** Marks this declaration as one that must be applied. */
     synchronized void request() {
-        state = isClosed ? State.STOPPED : State.WAITING;
-        running = null;
-        failure = null;
+        if (!isClosed && (state == State.STOPPED || state == State.FAILED)) {
+            state = State.WAITING;
+            running = null;
+            failure = null;
+            if (isConsumer) {
+                var keeper = new Thread(this::keepAlive, "gridspace-keep-alive");
+                keeper.setDaemon(false);
+                keeper.start();
+            }
+        }
+    }
+
+    /** The threads of a consumer are daemons, so an application without a web server would exit as soon as it has started. */
+    private void keepAlive() {
+        try {
+            EntryConsumer consumer;
+            synchronized (this) {
+                while (isPending()) {
+                    wait();
+                }
+                consumer = running;
+            }
+            if (consumer != null) {
+                consumer.await();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (GridException e) {
+            return; // the consumer has logged its failure
+        }
     }
 
     synchronized boolean isPending() {
@@ -66,6 +96,7 @@ final class Declaration implements EntryConsumer {
     /** Returns the consumer that the caller must end, if there is one. */
     synchronized @Nullable EntryConsumer withdraw() {
         state = State.STOPPED;
+        notifyAll();
         return running;
     }
 
@@ -95,7 +126,6 @@ final class Declaration implements EntryConsumer {
         synchronized (this) {
             isClosed = true;
             consumer = withdraw();
-            notifyAll();
         }
         if (consumer != null) {
             consumer.close();

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.SpaceClients;
@@ -63,9 +64,18 @@ final class Declarations
         return all;
     }
 
-    /** @param action returns null if it starts no consumer */
-    EntryConsumer add(String name, Function<TypedSpace, @Nullable EntryConsumer> action) {
-        var declaration = new Declaration(name, action);
+    EntryConsumer addConsumer(String name, Function<TypedSpace, @Nullable EntryConsumer> starter) {
+        return add(new Declaration(name, true, starter));
+    }
+
+    void addSetting(String name, Consumer<TypedSpace> setter) {
+        add(new Declaration(name, false, space -> {
+            setter.accept(space);
+            return null;
+        }));
+    }
+
+    private Declaration add(Declaration declaration) {
         all.add(declaration);
         if (isRunning) {
             apply(List.of(declaration));

@@ -5,11 +5,14 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClients;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /**
  * Keeps the sessions of an exiting JVM open until Spring has closed the context, so that the last HTTP requests can write. The
  * shutdown hooks of Gridspace and Spring run concurrently. Thread-safe.
  */
+@Order(Ordered.HIGHEST_PRECEDENCE)
 final class ExitOrder implements ApplicationListener<ContextClosedEvent>, AutoCloseable {
     /** The application may have turned Spring's hook off. */
     private static final long BEGIN_SECONDS = 1;

@@ -25,6 +25,7 @@ final class GridTestSupport implements ContextCustomizerFactory, TestExecutionLi
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
             var runs = new TestRuns();
+            context.addBeanFactoryPostProcessor(runs);
             context.getBeanFactory().addBeanPostProcessor(runs);
             context.getBeanFactory().registerSingleton("gridspaceTestRuns", runs);
         }

@@ -67,8 +67,8 @@ public class GridspaceAutoConfiguration {
         @DependsOn(EXIT_ORDER)
         GridConnection gridspaceConnection(
                 GridspaceProperties properties, ObjectProvider<TestRuns> tests, ObjectProvider<LoggingSystem> logging) {
-            if (tests.getIfAvailable() != null) { // a test must not touch the application's real entries
-                return GridConnection.to("of the test", Grid.inProcess(), true);
+            if (tests.getIfAvailable() != null) {
+                return TestRuns.connection();
             } else if (!properties.uri().isEmpty()) {
                 warnOfUnusedFolder(properties);
                 return GridConnection.open(
@@ -116,8 +116,10 @@ public class GridspaceAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @DependsOn(EXIT_ORDER)
-    GridConnection gridspaceConnectionToBean(Grid grid) {
-        return GridConnection.to("of the application's Grid bean", grid, false);
+    GridConnection gridspaceConnectionToBean(ObjectProvider<Grid> grid, ObjectProvider<TestRuns> tests) {
+        return tests.getIfAvailable() != null
+                ? TestRuns.connection()
+                : GridConnection.to("of the application's Grid bean", grid.getObject(), false);
     }
 
     @Configuration(proxyBeanMethods = false)

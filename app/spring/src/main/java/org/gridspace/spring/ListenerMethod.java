@@ -4,6 +4,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -100,6 +101,10 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
 
     /** Returns a handler that calls the method through the bean's proxy, so that {@code @Transactional} applies. */
     EntryHandler<Object> handler(Object bean, ObservationRegistry observations) {
+        if (AopUtils.isCglibProxy(bean) && Modifier.isFinal(method.getModifiers())) { // it would see no fields
+            throw new IllegalStateException(
+                    "invalid @SpaceListener on " + name + ": the method of a proxied bean must not be final");
+        }
         Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         ReflectionUtils.makeAccessible(invocable);
         return entry -> results(Observation.createNotStarted("gridspace.listener", observations)

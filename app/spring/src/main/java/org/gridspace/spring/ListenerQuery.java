@@ -14,9 +14,9 @@ final class ListenerQuery {
     private static final Pattern CONDITION =
             Pattern.compile("\\s*(\\p{javaJavaIdentifierPart}+)\\s*(!=|<=|>=|==?|<|>)\\s*(.*?)\\s*", Pattern.DOTALL);
 
-    /** A value that holds a further condition, as people would write it in SQL. It would silently match nothing. */
-    private static final Pattern COMPOUND =
-            Pattern.compile("(?is).*(\\s(and|or)\\s|&&|\\|\\||,)\\s*\\w+\\s*(!=|[=<>]).*");
+    /** A value that is meant as SQL or as an expression, and would silently match nothing. */
+    private static final Pattern EXPRESSION =
+            Pattern.compile("(?is)([<>='\"]|#\\{).*|.*(\\s(and|or)\\s|&&|\\|\\||,)\\s*\\w+\\s*(!=|[=<>]).*");
 
     private static final Pattern QUOTED = Pattern.compile("'([^']*)'");
 
@@ -27,10 +27,10 @@ final class ListenerQuery {
         Matcher parts = CONDITION.matcher(condition);
         if (!parts.matches()
                 || !QUOTED.matcher(parts.group(3)).matches()
-                        && COMPOUND.matcher(parts.group(3)).matches()) {
+                        && EXPRESSION.matcher(parts.group(3)).matches()) {
             throw new IllegalArgumentException(
                     "'" + condition
-                            + "' is not one condition; write where = \"state=OPEN\", or where = {\"state=OPEN\", \"priority>=3\"}");
+                            + "' is not one condition; write where = \"state=OPEN\", or where = {\"state=OPEN\", \"priority>=3\"}. Put an unusual value in single quotes");
         }
         Query<T>.Field field = query.where(parts.group(1));
         Matcher quoted = QUOTED.matcher(parts.group(3));

@@ -5,10 +5,13 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.gridspace.client.EntryHandler;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
@@ -55,7 +58,10 @@ final class Listeners implements SmartInitializingSingleton {
     }
 
     private @Nullable Class<?> targetClass(String bean) {
-        Class<?> type = AutoProxyUtils.determineTargetClass(beans, bean);
+        Object instance = beans.containsSingleton(bean) ? beans.getSingleton(bean) : null;
+        Class<?> type = AopUtils.isAopProxy(instance)
+                ? AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(instance))
+                : AutoProxyUtils.determineTargetClass(beans, bean);
         return type == null ? null : ClassUtils.getUserClass(type);
     }
 
@@ -81,6 +87,7 @@ final class Listeners implements SmartInitializingSingleton {
         ObservationRegistry observations =
                 beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP);
         EntryHandler<Object> handler = listener.handler(bean, observations);
-        declarations.add(listener.name(), space -> space.consume(listener.query(), listener.options(), handler));
+        declarations.addConsumer(
+                listener.name(), space -> space.consume(listener.query(), listener.options(), handler));
     }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.SessionLost;
@@ -26,8 +27,8 @@ import org.springframework.util.ReflectionUtils;
  * the space is down, and limit the time for which a call waits for it. Thread-safe.
  */
 final class SpaceProxies implements AutoCloseable {
-    private static final Set<String> DECLARATIONS =
-            Set.of("consume", "schedule", "limit", "unlimit", "pause", "resume");
+    private static final Set<String> CONSUMERS = Set.of("consume", "schedule");
+    private static final Set<String> SETTINGS = Set.of("unschedule", "limit", "unlimit", "pause", "resume");
 
     private final GridConnection connection;
     private final Declarations declarations;
@@ -70,9 +71,13 @@ final class SpaceProxies implements AutoCloseable {
 
     private @Nullable Object callSpace(Method method, Object[] arguments) throws Throwable {
         boolean isWrite = method.getName().startsWith("write");
-        if (DECLARATIONS.contains(method.getName()) && declarations.areOpen()) {
-            return declarations.add(method.getName() + "(" + arguments[0] + ")", target ->
+        if (declarations.areOpen() && CONSUMERS.contains(method.getName())) {
+            return declarations.addConsumer(describe(method, arguments), target ->
                     (EntryConsumer) ReflectionUtils.invokeMethod(method, target, arguments));
+        } else if (declarations.areOpen() && SETTINGS.contains(method.getName())) {
+            declarations.addSetting(
+                    describe(method, arguments), target -> ReflectionUtils.invokeMethod(method, target, arguments));
+            return false; // the result of unschedule, which has removed nothing yet
         } else if (method.getReturnType() == CompletableFuture.class) {
             GridConnection.Link link = connection.link();
             if (link == null) {
@@ -96,6 +101,11 @@ final class SpaceProxies implements AutoCloseable {
         } catch (CompletionException e) {
             throw Objects.requireNonNull(e.getCause()).fillInStackTrace(); // shows the caller
         }
+    }
+
+    private static String describe(Method method, Object[] arguments) {
+        Object subject = arguments[0] instanceof Query<?> query ? query.type() : arguments[0];
+        return method.getName() + "(" + (subject instanceof Class<?> type ? type.getSimpleName() : subject) + ")";
     }
 
     /** Throws what the method throws, also an {@link InterruptedException}. */

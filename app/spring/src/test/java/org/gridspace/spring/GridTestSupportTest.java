@@ -9,14 +9,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 import org.gridspace.client.Query;
 import org.gridspace.client.Schedule;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.LocalOptions;
 import org.gridspace.junit.GridClock;
 import org.gridspace.junit.GridTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -102,6 +108,24 @@ class GridTestSupportTest {
         }
     }
 
+    static class OwnGrid {
+        @Bean
+        Grid grid() {
+            return Grid.local(LocalOptions.builder().data(Path.of(FOLDER)).build());
+        }
+    }
+
+    @SpringBootTest(classes = {OwnGrid.class, Shop.class})
+    static class WithOwnGrid {
+        @Autowired
+        Grid bean;
+
+        @GridTest
+        void bean_isTheGridOfTheRun(Grid grid) {
+            assertThat(bean.space()).isEqualTo(grid.space());
+        }
+    }
+
     private static TestExecutionSummary run(Class<?> tests) {
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create(LauncherConfig.builder()
@@ -124,13 +148,18 @@ class GridTestSupportTest {
                         .hasMessageContainingAll("fault seed", "Order[id=1] was lost", "after its handler"));
     }
 
-    @Test
-    void runs_giveTheBeansTheirGridAndClock_andLeaveTheRealFolderAlone() {
-        TestExecutionSummary summary = run(WithClock.class);
+    static Stream<Arguments> passingTests() {
+        return Stream.of(Arguments.of(WithClock.class, 4), Arguments.of(WithOwnGrid.class, 1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("passingTests")
+    void runs_giveTheBeansTheirGridAndClock_andLeaveTheRealFolderAlone(Class<?> tests, int count) {
+        TestExecutionSummary summary = run(tests);
 
         assertThat(summary.getFailures().stream().map(TestExecutionSummary.Failure::getException))
                 .isEmpty();
-        assertThat(summary.getTestsSucceededCount()).isEqualTo(4);
+        assertThat(summary.getTestsSucceededCount()).isEqualTo(count);
         assertThat(Path.of(FOLDER)).doesNotExist();
     }
 }

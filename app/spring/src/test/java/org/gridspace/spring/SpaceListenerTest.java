@@ -19,6 +19,7 @@ import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
 import org.gridspace.client.Reject;
 import org.gridspace.client.Retry;
+import org.gridspace.client.Schedule;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.Write;
 import org.junit.jupiter.api.Test;
@@ -26,9 +27,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
 
 class SpaceListenerTest {
@@ -121,6 +124,8 @@ class SpaceListenerTest {
         "id=, id",
         "state, not one condition",
         "customer=Ada AND id=1, not one condition",
+        "customer<>Ada, not one condition",
+        "customer=\"Ada\", single quotes",
         "${missing}, missing"
     })
     void where_mistake_stopsTheStart(String condition, String part) {
@@ -258,9 +263,68 @@ class SpaceListenerTest {
         }
     }
 
+    interface Shipper {
+        Object ship(Order order);
+    }
+
+    static class PlainShipper implements Shipper {
+        @Override
+        @SpaceListener
+        public final Object ship(Order order) {
+            return new Shipment(order.id());
+        }
+    }
+
+    static class AdvisedByInterface {
+        @Bean
+        Shipper shipping(Environment properties) {
+            var proxy = new ProxyFactory(new PlainShipper());
+            proxy.setProxyTargetClass(properties.containsProperty("subclass"));
+            proxy.addAdvice((MethodInterceptor) call -> List.of(call.proceed(), new Shipment(-1)));
+            return (Shipper) proxy.getProxy();
+        }
+    }
+
     @Test
-    void listener_ofAProxiedBean_isCalledThroughTheProxy() throws Exception {
-        try (var context = Applications.inMemory(Advised.class)) {
+    void listener_finalMethodOfAProxiedClass_stopsTheStart() {
+        assertThatThrownBy(() -> Applications.inMemory(AdvisedByInterface.class, "subclass=true"))
+                .hasMessageContainingAll("shipping.ship", "final");
+    }
+
+    private static long keepAliveThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !thread.isDaemon() && thread.getName().startsWith("gridspace"))
+                .count();
+    }
+
+    @Test
+    void listener_untilTheContextCloses_keepsTheJvmRunning() {
+        long before = keepAliveThreads();
+        try (var context = Applications.inMemory(AnyResult.class)) {
+            assertThat(keepAliveThreads()).isPositive();
+        }
+
+        await().atMost(LONG).until(() -> keepAliveThreads() <= before);
+    }
+
+    static class Unscheduling {
+        Unscheduling(TypedSpace space) {
+            space.schedule("old", Schedule.every(Duration.ofDays(1)), due -> new Order(1));
+            space.unschedule("old");
+        }
+    }
+
+    @Test
+    void declarations_takeEffectInTheirOrder() {
+        try (var context = Applications.inMemory(Unscheduling.class)) {
+            assertThat(context.getBean(TypedSpace.class).unschedule("old")).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Advised.class, AdvisedByInterface.class})
+    void listener_ofAProxiedBean_isCalledThroughTheProxy(Class<?> configuration) throws Exception {
+        try (var context = Applications.inMemory(configuration)) {
             TypedSpace space = context.getBean(TypedSpace.class);
 
             space.write(new Order(1), FOREVER);

@@ -61,9 +61,20 @@ record QuerySet<T>(
                 return type.cast(found);
             }
         }
-        throw new EntryUnusable(
-                "found an entry of class " + found.getClass().getName() + ", which is not a class that was queried",
-                null);
+        Thread thread = Thread.currentThread();
+        ClassLoader context = thread.getContextClassLoader();
+        if (context == types.get(0).getClassLoader()) {
+            throw new EntryUnusable(
+                    "found an entry of class " + found.getClass().getName() + ", which is not a class that was queried",
+                    null);
+        }
+        // The session's threads can outlive a framework's reload of the program, and then find the earlier class.
+        thread.setContextClassLoader(types.get(0).getClassLoader());
+        try {
+            return unpack(entry);
+        } finally {
+            thread.setContextClassLoader(context);
+        }
     }
 
     /**

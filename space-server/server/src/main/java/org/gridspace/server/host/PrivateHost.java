@@ -151,7 +151,11 @@ public final class PrivateHost implements AutoCloseable {
     }
 
     private boolean reopen(Path data) {
+        if (!ProgramDataFolder.has(data, server().address().spaceId())) {
+            return false;
+        }
         try {
+            ProgramDataFolder.prepare(data);
             open(data);
             LOG.log(Level.WARNING, "The space in " + data + " is open again");
             return true;

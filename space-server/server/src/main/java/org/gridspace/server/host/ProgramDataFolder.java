@@ -30,15 +30,16 @@ final class ProgramDataFolder {
         } else if (!Files.isDirectory(folder)) {
             throw refusal(folder, "it is a file; name a folder");
         }
+        OwnFolders.requireBase(folder);
         Path lock = folder.resolve("lock");
-        if (ExclusiveFileLock.isLocked(lock)) {
+        if (Files.isSymbolicLink(lock) || !isOfHost(folder) && hasOtherFiles(folder)) {
+            throw refusal(folder, "the folder has other files, and no space; name a new or empty folder");
+        } else if (ExclusiveFileLock.isLocked(lock)) {
             throw refusal(
                     folder,
                     "another grid" + ExclusiveFileLock.describeOwner(lock)
                             + " keeps its space in this folder. Stop that"
                             + " grid first. To share the space, serve it with `gridspace space NAME --data`, and connect to it");
-        } else if (!Files.isDirectory(folder.resolve("groups")) && hasOtherFiles(folder)) {
-            throw refusal(folder, "the folder has other files, and no space; name a new or empty folder");
         } else if (isReplicated(folder)) {
             throw refusal(
                     folder,
@@ -62,6 +63,15 @@ final class ProgramDataFolder {
                             + " class path; add that dependency in the version of gridspace-local",
                     e);
         }
+    }
+
+    private static boolean isOfHost(Path folder) {
+        return Files.isDirectory(folder.resolve("met")) && Files.isDirectory(folder.resolve("groups"));
+    }
+
+    /** Returns whether the folder still has the given space, which it does not if its volume is gone. */
+    static boolean has(Path folder, UUID space) {
+        return Files.isDirectory(folder.resolve("groups").resolve(space.toString()));
     }
 
     private static boolean hasOtherFiles(Path folder) throws IOException {

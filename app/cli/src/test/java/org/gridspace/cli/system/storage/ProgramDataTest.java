@@ -88,14 +88,25 @@ class ProgramDataTest {
     @Test
     void data_folderWithOtherFiles_isRefusedAndUnchanged() throws Exception {
         Os.setMode(folder, "rwxr-xr-x");
-        Files.writeString(folder.resolve("host"), "mine");
+        Files.writeString(folder.resolve("lock"), "mine");
+        Files.createDirectory(folder.resolve("groups"));
 
         assertThatThrownBy(this::open)
                 .isInstanceOf(GridUnavailable.class)
                 .hasMessageContainingAll(folder.toString(), "other files", "empty folder");
-        assertThat(folder.toFile().list()).containsExactly("host");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("lock", "groups");
+        assertThat(folder.resolve("lock")).hasContent("mine");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)))
                 .isEqualTo("rwxr-xr-x");
+    }
+
+    @Test
+    void data_lockIsALink_isRefusedAndTheTargetUnchanged(@TempDir Path other) throws Exception {
+        Path target = Files.writeString(other.resolve("notes"), "mine");
+        Files.createSymbolicLink(folder.resolve("lock"), target);
+
+        assertThatThrownBy(this::open).isInstanceOf(GridUnavailable.class);
+        assertThat(target).hasContent("mine");
     }
 
     @Test
