@@ -92,14 +92,22 @@ public final class ProcessTree implements AutoCloseable {
     @Override
     public void close() {
         if (shell.isAlive() || INTERRUPTED.contains(shell.exitValue())) {
-            STOPPING.add(this);
-            synchronized (STOPPING) { // commands that end together share the scans of all processes
-                List<ProcessTree> trees = Stream.generate(STOPPING::poll)
-                        .takeWhile(Objects::nonNull)
-                        .toList();
-                stop(trees);
-            }
+            end();
+        } else {
+            forget();
         }
+    }
+
+    /** Ends all processes, also those that a finished command has left behind. */
+    public void end() {
+        STOPPING.add(this);
+        synchronized (STOPPING) { // commands that end together share the scans of all processes
+            stop(Stream.generate(STOPPING::poll).takeWhile(Objects::nonNull).toList());
+        }
+        forget();
+    }
+
+    private void forget() {
         RUNNING.remove(this);
         OrphanKiller.remove(mark);
     }

@@ -1,7 +1,5 @@
 package org.gridspace.cli.command;
 
-import java.io.ByteArrayInputStream;
-import java.io.CharConversionException;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +8,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -19,6 +18,7 @@ import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.EntryHandler;
 import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.Query;
 import org.gridspace.client.ResultOptions;
@@ -32,8 +32,6 @@ import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.OrphanKiller;
 import org.gridspace.disk.ProcessTree;
 import org.gridspace.entry.EntryType;
-import org.gridspace.failure.EntryUnusable;
-import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.LocalOptions;
@@ -55,6 +53,10 @@ import picocli.CommandLine.Parameters;
             "Claim each matching entry, and run COMMAND with it as one line of JSON on standard input. If the exit code is 0,"
                     + " replace the entry by those that COMMAND has printed in the same form. Any other code is a failed attempt,"
                     + " with the end of standard error as its reason. The variable GRIDSPACE_ATTEMPT has the number of the attempt.",
+            "With --stream, COMMAND stays running. Each line of its input is an entry with the further members attempt and ticket."
+                    + " COMMAND answers with one line of JSON, which it must flush. The answer repeats ticket, and has one of"
+                    + " \"results\": [ENTRY, ...], \"fail\": \"reason\", \"reject\": \"reason\" and \"postpone\": \"30s\"."
+                    + " After any other line, an exit or a timeout, the attempt has failed and COMMAND is restarted.",
             "Ctrl-C ends the running commands at once. SIGTERM lets them finish.",
             "COMMAND runs on this machine with your rights and without a sandbox, unless --policy is given."
         })
@@ -78,8 +80,7 @@ public final class ConsumeCommand extends BaseCommand {
 
     private final CountDownLatch exiting = new CountDownLatch(1);
     private final CompletableFuture<EntryConsumer> started = new CompletableFuture<>();
-    private volatile boolean hasSucceeded;
-    private volatile @Nullable String startFailure;
+    private volatile @Nullable StreamHandler streamHandler;
 
     @Mixin
     private LookupOptions network;
@@ -184,6 +185,13 @@ public final class ConsumeCommand extends BaseCommand {
                     "Run each command in a sandbox under this policy file, which must allow programs. Default: no sandbox.")
     private @Nullable Path policy;
 
+    @Option(
+            names = "--stream",
+            description =
+                    "Keep each command running, and exchange one line with it for each entry. Up to a minute of a"
+                            + " command's start does not count toward --timeout. Not with --policy. Default: one process per entry.")
+    private boolean streams;
+
     @Override
     public Integer call() throws Exception {
         List<String> all = spec().commandLine().getParseResult().originalArgs();
@@ -197,6 +205,10 @@ public final class ConsumeCommand extends BaseCommand {
             throw UsageErrors.of("--lease must be at least 1 ms, and --backoff must not be negative");
         } else if (className.equals(EntryType.ANY.className())) {
             throw UsageErrors.of(className + " would match the command's own results; name an entry class");
+        } else if (streams && policy != null) {
+            throw UsageErrors.of(
+                    "--stream cannot be used with --policy, because a sandbox runs one command for each entry;"
+                            + " omit one of them");
         }
         ConditionArguments wanted = ConditionArguments.parse(words.subList(0, words.size() - command.size()))
                 .forTemplate();
@@ -217,10 +229,12 @@ public final class ConsumeCommand extends BaseCommand {
             ChildProcesses.useVfork();
             CommandStartCheck.requireHere(command);
             OrphanKiller.start();
+            streamHandler = streams ? new StreamHandler(handler, StreamHandler.StartTimes.DEFAULT, this::warn) : null;
+            EntryHandler<byte[]> local = Objects.requireNonNullElse(streamHandler, handler);
             consumeWhenReachable(
                     wanted,
                     retry,
-                    (typed, query, options) -> typed.consume(query, options, entry -> runHere(handler, entry)));
+                    (typed, query, options) -> typed.consume(query, options, entry -> runHere(local, entry)));
         } else {
             SandboxProfile.compile(PolicyFile.read(policy)); // names the place of a mistake
             try (Grid grid = Grid.local(
@@ -298,6 +312,9 @@ public final class ConsumeCommand extends BaseCommand {
     }
 
     private void consume(ConditionArguments wanted, Retry retry, Starter starter) throws Exception {
+        var output = new CommandResults(
+                WriteTerms.plain(leaseMillis == null ? Long.MAX_VALUE : leaseMillis),
+                () -> started.join().close()); // does not wait, because the thread is the consumer's
         try (GridLookup lookup = network.lookup(space, this);
                 Grid grid = lookup instanceof TrackerLookup found ? Grid.connect(found.network(), space) : null) {
             PackedTemplate template;
@@ -307,12 +324,11 @@ public final class ConsumeCommand extends BaseCommand {
                         new ConditionChecker(client, known, className, wanted, force.doubts(), this::warn).template();
             }
             var assembler = new EntryAssembler(() -> lookup.connect(space), this::warn, MAX_NEW_CLASSES);
-            WriteTerms terms = WriteTerms.plain(leaseMillis == null ? Long.MAX_VALUE : leaseMillis);
             ResultOptions results = SpaceClients.encoding(
                     leaseMillis == null
                             ? ResultOptions.DEFAULT
                             : ResultOptions.DEFAULT.lease(Duration.ofMillis(leaseMillis)),
-                    returned -> entriesOf(outputOf(returned), assembler, terms));
+                    returned -> output.entriesOf(returned.iterator().next(), assembler));
             var builder = ConsumeOptions.builder().retry(retry).threads(jobs).results(results);
             ConsumeOptions options = (grace == null ? builder : builder.grace(grace)).build();
             TypedSpace typed = grid == null ? lookup.awaitSpace(space).proxy().typed() : grid.typedSpace();
@@ -325,22 +341,23 @@ public final class ConsumeCommand extends BaseCommand {
             err().println("Consuming " + className + "; press Ctrl-C to stop.");
             consumer.await();
         }
-        if (startFailure != null) {
-            throw UsageErrors.of("the command cannot start: " + startFailure
-                    + "; check the names of its programs, and a script's #! line and line ends");
-        }
+        output.throwIfCannotStart();
     }
 
     /**
      * A terminal sends Ctrl-C to the commands too, and they may then exit with any code. Such an outcome is dropped, so that
      * no attempt counts.
      */
-    private List<Object> runHere(PipedCommand handler, byte[] entry) throws Exception {
+    private Collection<?> runHere(EntryHandler<byte[]> handler, byte[] entry) throws Exception {
         boolean hasFailed = true;
         try {
-            List<Object> result = handler.handle(entry);
-            hasFailed = result.get(0) instanceof String;
-            return result;
+            Collection<?> returned = handler.handle(entry);
+            Object result = returned.iterator().next();
+            hasFailed = result instanceof String;
+            if (result instanceof StreamAnswer answer) {
+                answer.throwIfDecided();
+            }
+            return returned;
         } finally {
             if (exiting.await(hasFailed ? SIGNAL_MILLIS : 0, TimeUnit.MILLISECONDS)) {
                 new CountDownLatch(1).await(); // until the consumer gives the entry up
@@ -352,41 +369,10 @@ public final class ConsumeCommand extends BaseCommand {
     private void atExit() {
         exiting.countDown();
         ExitDrain.cutShort();
+        StreamHandler stream = streamHandler;
+        if (stream != null) {
+            stream.endInput();
+        }
         ProcessTree.stopAll();
-    }
-
-    /** Stops the consumer if the command cannot start. Once it has succeeded, the entry is the likelier cause. */
-    private byte[] outputOf(Collection<?> returned) {
-        Object result = returned.iterator().next();
-        if (result instanceof byte[] output) {
-            hasSucceeded = true;
-            return output;
-        } else if (hasSucceeded || !PipedCommand.isStartFailure(result.toString())) {
-            throw new EntryUnusable(result.toString(), null);
-        }
-        startFailure = result.toString();
-        started.join().close(); // does not wait, because this thread is the consumer's
-        throw new GridUnavailable("the command cannot start", null); // postpones the entry
-    }
-
-    @SuppressWarnings("checkstyle:IllegalCatch") // what is not the output's fault postpones the entry
-    private static List<Object> entriesOf(byte[] output, EntryAssembler assembler, WriteTerms terms) {
-        List<Object> entries = new ArrayList<>();
-        JsonLines lines = null;
-        try {
-            lines = new JsonLines(new ByteArrayInputStream(output));
-            for (Map<?, ?> object = lines.next(); object != null; object = lines.next()) {
-                entries.add(assembler.assemble(JsonEntry.of(object, null), terms));
-            }
-            return entries;
-        } catch (IllegalArgumentException | CharConversionException e) {
-            throw new EntryUnusable(
-                    "line " + (lines == null ? 1 : lines.line()) + " of the command's output: " + e.getMessage(), e);
-        } catch (Exception e) {
-            throw new GridUnavailable(
-                    "cannot look up the classes of the command's output: "
-                            + FailureReport.of(e).line(),
-                    e);
-        }
     }
 }

@@ -38,11 +38,11 @@ import org.jspecify.annotations.Nullable;
 public record PipedCommand(String line, long timeoutMillis, Map<String, String> variables, ExitCodes codes)
         implements EntryHandler<byte[]> {
     private static final long serialVersionUID = 1L;
-    private static final int MAX_OUTPUT_BYTES = 32 << 20;
+    static final int MAX_OUTPUT_BYTES = 32 << 20;
     private static final int REASON_BYTES = 900;
 
     /** An input of this size fits into a pipe, so writing it cannot block. */
-    private static final int PIPE_BYTES = 4096;
+    static final int PIPE_BYTES = 4096;
 
     private static final long POLL_MILLIS = 100;
     private static final long END_OF_OUTPUT_MILLIS = 5_000;
@@ -96,17 +96,21 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
         return reason.matches("(?s)exit code 12[67](:.*)?");
     }
 
-    @Override
-    public List<Object> handle(byte[] input) throws Exception {
+    /** Starts a shell that runs the command once it has read an empty line. */
+    ProcessTree startShell(@Nullable RunningAttempt attempt) throws IOException {
         var builder = new ProcessBuilder();
         variables.forEach(
                 (name, value) -> builder.environment().compute(name, (same, old) -> value.isEmpty() ? null : value));
-        RunningAttempt attempt = RunningAttempt.ofThisThread();
         if (attempt != null) {
             builder.environment().put("GRIDSPACE_ATTEMPT", Integer.toString(attempt.number()));
         }
+        return ProcessTree.startInAnyShell(builder, "read -r _; " + line);
+    }
+
+    @Override
+    public List<Object> handle(byte[] input) throws Exception {
         var errorEnd = new AtomicReference<>(new byte[0]);
-        try (ProcessTree tree = ProcessTree.startInAnyShell(builder, "read -r _; " + line)) {
+        try (ProcessTree tree = startShell(RunningAttempt.ofThisThread())) {
             Process process = tree.shell();
             FutureTask<byte[]> output = start(() -> exchange(input, process));
             FutureTask<Boolean> errors = start(() -> forward(process.getErrorStream(), errorEnd));
@@ -174,7 +178,7 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
     }
 
     /** Puts the last line first, because tables shorten a reason. */
-    private static String reason(String failure, byte[] errorEnd) {
+    static String reason(String failure, byte[] errorEnd) {
         String said = new String(errorEnd, StandardCharsets.UTF_8).strip();
         int last = said.lastIndexOf('\n');
         return failure
@@ -195,7 +199,7 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
 
     /** Copies a command's standard error to that of this process, and keeps its end. */
     @SuppressWarnings("checkstyle:RegexpSinglelineJava")
-    private static boolean forward(InputStream errors, AtomicReference<byte[]> end) throws IOException {
+    static boolean forward(InputStream errors, AtomicReference<byte[]> end) throws IOException {
         byte[] buffer = new byte[PIPE_BYTES];
         for (int count = errors.read(buffer); count >= 0; count = errors.read(buffer)) {
             byte[] before = Objects.requireNonNull(end.get());

@@ -1,0 +1,91 @@
+package org.gridspace.cli.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.gridspace.client.Postpone;
+import org.gridspace.client.Reject;
+import org.gridspace.common.DurationParser;
+import org.jspecify.annotations.Nullable;
+
+/** The line with which a command of {@code consume --stream} answers an entry. */
+sealed interface StreamAnswer {
+    /** The members of which an answer has exactly one. */
+    List<String> KINDS = List.of("results", "fail", "reject", "postpone");
+
+    /** These entries, in their JSON form, replace the entry. */
+    record Results(List<Map<?, ?>> entries) implements StreamAnswer {}
+
+    /** The attempt has failed. */
+    record Failed(String reason) implements StreamAnswer {}
+
+    /** The entry is dead at once. */
+    record Rejected(String reason) implements StreamAnswer {
+        @Override
+        public void throwIfDecided() {
+            throw new Reject(reason);
+        }
+    }
+
+    /** The entry returns later, without using an attempt. */
+    record Postponed(Duration delay) implements StreamAnswer {
+        @Override
+        public void throwIfDecided() {
+            throw new Postpone(delay, "the command has postponed the entry");
+        }
+    }
+
+    /** Throws the exception with which a handler rejects or postpones its entry, if this answer does so. */
+    default void throwIfDecided() {}
+
+    /**
+     * Reads the answer to the entry that was sent with the given ticket.
+     *
+     * @throws IllegalArgumentException if the line is anything else
+     */
+    static StreamAnswer parse(InputStream line, String ticket) throws IOException {
+        var objects = new JsonLines(line);
+        Map<?, ?> answer = objects.next();
+        if (answer == null || objects.next() != null) {
+            throw new IllegalArgumentException("a line must have exactly one JSON object");
+        } else if (!ticket.equals(answer.get("ticket"))) {
+            throw new IllegalArgumentException("it does not repeat the \"ticket\" of the entry");
+        }
+        List<String> kinds = new ArrayList<>(KINDS);
+        kinds.removeIf(kind -> answer.get(kind) == null);
+        if (kinds.size() != 1) {
+            throw new IllegalArgumentException("it must have exactly one of the members " + String.join(", ", KINDS));
+        }
+        String kind = kinds.get(0);
+        if (kind.equals("results")) {
+            return new Results(entries(answer.get(kind)));
+        }
+        if (!(answer.get(kind) instanceof String text)) {
+            throw new IllegalArgumentException("\"" + kind + "\" must be a string");
+        }
+        return switch (kind) {
+            case "fail" -> new Failed(text);
+            case "reject" -> new Rejected(text);
+            default -> new Postponed(DurationParser.parse(text));
+        };
+    }
+
+    /** Drops the members that only an input line has, so that a command can change its input and return it. */
+    private static List<Map<?, ?>> entries(@Nullable Object results) {
+        if (!(results instanceof List<?> list) || !list.stream().allMatch(Map.class::isInstance)) {
+            throw new IllegalArgumentException("\"results\" must be an array of entries");
+        }
+        List<Map<?, ?>> entries = new ArrayList<>();
+        for (Object result : list) {
+            Map<?, ?> entry = new LinkedHashMap<>((Map<?, ?>) result);
+            entry.remove("attempt");
+            entry.remove("ticket");
+            entries.add(entry);
+        }
+        return entries;
+    }
+}

@@ -1,0 +1,172 @@
+package org.gridspace.cli.command;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.gridspace.client.EntryHandler;
+import org.gridspace.client.consumer.RunningAttempt;
+import org.gridspace.common.Backoff;
+import org.gridspace.console.each.LineProcess;
+import org.gridspace.console.each.PipedCommand;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The handler of {@code consume --stream}. It sends each entry to an idle command, and starts one if there is none. Its one result
+ * is a {@link StreamAnswer}, or the reason for a failure as a string, after which that command has been ended. Thread-safe.
+ */
+final class StreamHandler implements EntryHandler<byte[]> {
+    private static final long POLL_MILLIS = 100;
+    private static final long EXIT_MILLIS = 2_000;
+    private static final Backoff START_DELAY_MILLIS = new Backoff(100, 5_000);
+    private static final String BUFFERING = "a command must read one line at a time, and flush each answer,"
+            + " as Python does with print(..., flush=True) and jq with --unbuffered";
+
+    private final PipedCommand command;
+    private final StartTimes startTimes;
+    private final Consumer<String> warnings;
+    private final Deque<LineProcess> idle = new ConcurrentLinkedDeque<>();
+    private final AtomicBoolean needsHint = new AtomicBoolean(true); // until the first answer or the hint
+    private final AtomicLong startDelayMillis = new AtomicLong();
+
+    /**
+     * The times that concern a command's first entry.
+     *
+     * @param untimed the longest time before the command reads that entry that does not count toward the timeout
+     * @param hint the time without any answer after which the user is told about buffering
+     */
+    record StartTimes(Duration untimed, Duration hint) {
+        static final StartTimes DEFAULT = new StartTimes(Duration.ofMinutes(1), Duration.ofSeconds(10));
+    }
+
+    /** @param mayBeLate whether the command may have failed before this entry reached it */
+    private record Failure(String reason, boolean mayBeLate) {}
+
+    StreamHandler(PipedCommand command, StartTimes startTimes, Consumer<String> warnings) {
+        this.command = command;
+        this.startTimes = startTimes;
+        this.warnings = warnings;
+    }
+
+    /** A command may exit or print a further line just after an answer. That must not cost the next entry an attempt. */
+    @Override
+    public List<Object> handle(byte[] entry) throws Exception {
+        LineProcess used = idle.pollFirst();
+        Object outcome = used == null ? null : exchange(used, false, entry);
+        if (outcome instanceof Failure failure && failure.mayBeLate()) {
+            warnings.accept("restarting the command without using an attempt: " + failure.reason());
+            outcome = null;
+        }
+        if (outcome == null) {
+            TimeUnit.MILLISECONDS.sleep(startDelayMillis.get());
+            outcome = exchange(new LineProcess(command), true, entry);
+        }
+        return List.of(outcome instanceof Failure failure ? failure.reason() : outcome);
+    }
+
+    /** Returns an answer and keeps the command, or returns a failure and ends it. */
+    private Object exchange(LineProcess process, boolean isNew, byte[] entry) throws Exception {
+        Object outcome = null;
+        try {
+            outcome = isNew || process.poll(0) == null
+                    ? ask(process, isNew, entry)
+                    : new Failure("the command has exited or printed a line while it had no entry", true);
+            if (isNew) { // slows the restarts of a command that fails before it reads anything
+                boolean hasStarted = outcome instanceof StreamAnswer || process.hasRead();
+                startDelayMillis.updateAndGet(delay -> hasStarted ? 0 : START_DELAY_MILLIS.after(delay));
+            }
+            return outcome;
+        } finally {
+            if (outcome instanceof StreamAnswer) {
+                needsHint.set(false);
+                idle.addFirst(process);
+            } else {
+                process.close();
+            }
+        }
+    }
+
+    private Object ask(LineProcess process, boolean isNew, byte[] entry) throws Exception {
+        String ticket = Long.toHexString(ThreadLocalRandom.current().nextLong());
+        process.send(request(entry, ticket));
+        LineProcess.Output output = await(process, isNew);
+        if (output instanceof LineProcess.Line line) {
+            try {
+                return StreamAnswer.parse(line.bytes(), ticket);
+            } catch (IllegalArgumentException e) {
+                return new Failure(
+                        "the command has printed a line that is not an answer: " + e.getMessage()
+                                + "; print messages to standard error",
+                        true);
+            }
+        } else if (output instanceof LineProcess.Overflow overflow) {
+            return new Failure(
+                    "the command has printed a line of more than " + (overflow.limitBytes() >> 20) + " MiB", true);
+        }
+        String reason = output == null ? process.withErrors(timeoutReason(isNew)) : process.endReason();
+        boolean hasRead = process.hasRead();
+        if (isNew || hasRead) {
+            process.throwIfDecided(reason);
+        }
+        return new Failure(reason, !hasRead);
+    }
+
+    private static String timeoutReason(boolean isNew) {
+        return "the command was killed because it timed out" + (isNew ? " before its first answer; " + BUFFERING : "");
+    }
+
+    /** Adds two members to an entry's line. The ticket is last, so that a command cannot answer before it has read the line. */
+    private static byte[] request(byte[] entry, String ticket) {
+        int attempt = Objects.requireNonNull(RunningAttempt.ofThisThread()).number();
+        byte[] end = (",\"attempt\":" + attempt + ",\"ticket\":\"" + ticket + "\"}\n").getBytes(StandardCharsets.UTF_8);
+        int kept = entry.length - "}\n".length();
+        byte[] line = Arrays.copyOf(entry, kept + end.length);
+        System.arraycopy(end, 0, line, kept, end.length);
+        return line;
+    }
+
+    /** Returns the command's next output, or null after the timeout. */
+    private LineProcess.@Nullable Output await(LineProcess process, boolean isNew) throws InterruptedException {
+        long sentNanos = System.nanoTime();
+        long untimedMillis = 0;
+        while (true) {
+            LineProcess.Output output = process.poll(POLL_MILLIS);
+            if (output != null) {
+                return output;
+            }
+            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNanos);
+            if (isNew && !process.hasRead()) {
+                untimedMillis = Math.min(millis, startTimes.untimed().toMillis());
+            }
+            if (command.timeoutMillis() > 0 && millis - untimedMillis >= command.timeoutMillis()) {
+                return null;
+            } else if (millis >= startTimes.hint().toMillis() && needsHint.getAndSet(false)) {
+                warnings.accept("the command has not answered its first entry after "
+                        + startTimes.hint().toSeconds()
+                        + " s. It may still be starting or working; otherwise, note that "
+                        + BUFFERING);
+            }
+        }
+    }
+
+    /** Ends the input of the idle commands, and gives them a moment to exit. */
+    void endInput() {
+        List<CompletableFuture<?>> exits = new ArrayList<>();
+        for (LineProcess process = idle.pollFirst(); process != null; process = idle.pollFirst()) {
+            exits.add(process.endInput());
+        }
+        CompletableFuture.allOf(exits.toArray(CompletableFuture<?>[]::new))
+                .completeOnTimeout(null, EXIT_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+}

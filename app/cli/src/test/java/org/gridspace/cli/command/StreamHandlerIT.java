@@ -1,0 +1,212 @@
+package org.gridspace.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import org.gridspace.cli.command.StreamHandler.StartTimes;
+import org.gridspace.client.Reject;
+import org.gridspace.client.consumer.RunningAttempt;
+import org.gridspace.console.each.PipedCommand;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Gives entries to real commands, without a space. Each entry is a line of shell syntax, which the command runs. */
+class StreamHandlerIT {
+    private static final Duration LONG = Duration.ofMinutes(2);
+
+    /** Answers with "fail", whose text tells the tests which process has answered. */
+    private static final String WORKER = """
+            answer() { printf '{"ticket":"%s","fail":"%s"}\\n' "$ticket" "${1:-$$}"; }
+            while read -r line; do
+                ticket=${line##*:\\"}; ticket=${ticket%\\"*}
+                action=${line#*:\\"}
+                eval "${action%%\\"*}"
+            done
+            : > ended
+            """;
+
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    Path folder;
+
+    private StreamHandler handler;
+
+    @AfterEach
+    void stop() {
+        handler.endInput();
+    }
+
+    private void start(String script, long timeoutMillis, StartTimes times) {
+        var command = PipedCommand.of(
+                List.of("bash", "-c", "cd \"$0\"; " + script, folder.toString()),
+                timeoutMillis,
+                Map.of(),
+                new PipedCommand.ExitCodes(Set.of(65), Set.of(), 0));
+        handler = new StreamHandler(command, times, warnings::add);
+    }
+
+    private void start() {
+        start(WORKER, 0, StartTimes.DEFAULT);
+    }
+
+    private Object handle(String action) throws Exception {
+        byte[] entry = ("{\"action\":\"" + action + "\"}\n").getBytes(StandardCharsets.UTF_8);
+        return new RunningAttempt(1, false).call(() -> handler.handle(entry)).get(0);
+    }
+
+    private FutureTask<Object> handling(String action) {
+        return new FutureTask<>(() -> handle(action));
+    }
+
+    private long answeringProcess(String action) throws Exception {
+        Object outcome = handle(action);
+        assertThat(outcome).isInstanceOf(StreamAnswer.Failed.class);
+        return Long.parseLong(((StreamAnswer.Failed) outcome).reason());
+    }
+
+    private static void awaitEnd(long pid) {
+        await().atMost(LONG)
+                .until(() -> ProcessHandle.of(pid)
+                        .flatMap(process -> process.info().command())
+                        .isEmpty());
+    }
+
+    private long child() throws Exception {
+        return Long.parseLong(Files.readString(folder.resolve("child")).strip());
+    }
+
+    @Test
+    void handle_smallAndLargeEntries_usesOneProcess() throws Exception {
+        start();
+
+        long first = answeringProcess("answer");
+
+        assertThat(answeringProcess("answer # " + "x".repeat(100_000))).isEqualTo(first);
+        assertThat(answeringProcess("answer")).isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            echo no such street >&2; exit 3 | exit code 3: no such street
+            kill -KILL $$                   | exit code 137
+            printf '{'; exit 0              | exited without an answer
+            exec >&-                        | closed its standard output
+            echo working; answer            | not an answer: malformed JSON
+            ticket=1; answer                | ticket
+            yes                             | not an answer
+            cat /dev/zero                   | more than 32 MiB
+            """)
+    void handle_commandMisbehaves_failsThatEntryAndRestarts(String action, String reason) throws Exception {
+        start();
+        long first = answeringProcess("answer");
+
+        assertThat(handle(action)).asString().contains(reason);
+
+        awaitEnd(first);
+        assertThat(answeringProcess("answer")).isNotEqualTo(first);
+    }
+
+    @Test
+    void handle_crash_runsTheEntryOnceAndEndsWhatIsLeft() throws Exception {
+        start();
+        answeringProcess("answer");
+
+        assertThat(handle("echo >> runs; tail -f /dev/null & echo $! > child; exit 1"))
+                .isEqualTo("exit code 1");
+
+        assertThat(Files.readAllLines(folder.resolve("runs"))).hasSize(1);
+        awaitEnd(child());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "answer; exit 0",
+                "answer; answer",
+                "answer; until read -t 0; do :; done; exit 65",
+                "answer; read -r next; answer",
+                "answer; read -r next; echo done"
+            })
+    void handle_commandMisbehavesAfterItsAnswer_doesNotFailTheNextEntry(String action) throws Exception {
+        start();
+
+        long first = answeringProcess(action);
+
+        assertThat(answeringProcess("answer")).isNotEqualTo(first);
+        assertThat(warnings).singleElement().asString().contains("without using an attempt");
+    }
+
+    @Test
+    void handle_exitCodeThatRejects_throwsReject() {
+        start();
+
+        assertThatThrownBy(() -> handle("exit 65")).isInstanceOf(Reject.class);
+    }
+
+    @Test
+    void handle_commandThatBuffersItsInput_timesOutWithAdvice() throws Exception {
+        start("cat > /dev/null", 300, StartTimes.DEFAULT);
+
+        assertThat(handle("answer")).asString().contains("timed out", "flush=True");
+    }
+
+    @Test
+    void handle_commandThatNeverReadsALargeEntry_timesOut() throws Exception {
+        start("tail -f /dev/null", 100, new StartTimes(Duration.ofMillis(100), LONG));
+
+        assertThat(handle("x".repeat(1 << 20))).asString().contains("timed out");
+    }
+
+    @Test
+    void handle_startThatOutlastsTheTimeout_warnsOnceAndSucceeds() throws Exception {
+        start("until test -e go; do sleep 0.1; done; " + WORKER, 2_000, new StartTimes(LONG, Duration.ofSeconds(3)));
+        FutureTask<Object> outcome = handling("answer");
+        new Thread(outcome).start();
+
+        await().atMost(LONG).until(() -> !warnings.isEmpty() || outcome.isDone());
+        Files.createFile(folder.resolve("go"));
+
+        assertThat(outcome.get()).isInstanceOf(StreamAnswer.class);
+        assertThat(warnings).singleElement().asString().contains("3 s", "flush=True");
+    }
+
+    @Test
+    void handle_interruptedBecauseTheClaimIsLost_endsAllProcesses() throws Exception {
+        start();
+        FutureTask<Object> outcome = handling("tail -f /dev/null & echo $! > child; : > started; wait");
+        var thread = new Thread(outcome);
+        thread.start();
+        await().atMost(LONG).until(() -> Files.exists(folder.resolve("started")));
+
+        thread.interrupt();
+
+        assertThatThrownBy(outcome::get).hasCauseInstanceOf(InterruptedException.class);
+        awaitEnd(child());
+    }
+
+    @Test
+    void endInput_idleCommand_letsItFinish() throws Exception {
+        start();
+        long process = answeringProcess("answer");
+
+        handler.endInput();
+
+        awaitEnd(process);
+        assertThat(folder.resolve("ended")).exists();
+    }
+}
