@@ -1,6 +1,7 @@
 package org.gridspace.benchmarks.grid;
 
 import static org.gridspace.benchmarks.order.MeasuredQuantity.BUSY;
+import static org.gridspace.benchmarks.order.MeasuredQuantity.ENTRIES;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.GAP;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.OF_EACH;
 import static org.gridspace.benchmarks.order.MeasuredQuantity.OF_PARALLEL_STREAM;
@@ -98,6 +99,13 @@ public enum TaskRow {
             10_000,
             OF_EACH,
             SECONDS),
+    /** Passes the entries of a space on this machine to two Python workers that stay running, if Python is installed. */
+    CONSUME_STREAM(
+            "consume-stream",
+            "200,000 entries for a trivial Python worker with gridspace consume --stream",
+            200_000,
+            ENTRIES,
+            SECONDS),
     /** Runs one trivial task at a time on a new grid, before the JIT compilers have warmed up. */
     FIRST_TRIPS("first-trips", "the first 5,000 round trips of a new program, without warm-up", 5_000, P50, P99),
     /** Runs a long stream of trivial tasks on a new grid. */
@@ -171,6 +179,7 @@ public enum TaskRow {
             case START, EXIT -> system != PeerName.LOCAL; // the column of Gridspace shows Grid.local
             case NEW_PROGRAM -> system != PeerName.LOCAL && system != PeerName.THREADS;
             case EACH -> system == PeerName.GRIDSPACE && Files.isExecutable(Path.of("/usr/bin/parallel"));
+            case CONSUME_STREAM -> system == PeerName.GRIDSPACE && Files.isExecutable(Path.of("/usr/bin/python3"));
             case MAP, MAP_LOOP, K_MEANS, STRAGGLER, THUMBNAILS, FOLDER ->
                 system == PeerName.GRIDSPACE || system == PeerName.LOCAL;
             case STREAM, DELAY, CONSUME_COMMAND -> system == PeerName.GRIDSPACE;

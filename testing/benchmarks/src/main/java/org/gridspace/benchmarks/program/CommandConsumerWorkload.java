@@ -13,9 +13,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Compares {@code gridspace consume} of a trivial command with {@code gridspace each}. Confined to one thread. */
+/** Measures {@code gridspace consume} with trivial commands. Confined to one thread. */
 final class CommandConsumerWorkload {
     private static final String JOBS = "-j2";
+    private static final String WORKER = """
+            import json, sys
+            for line in sys.stdin:
+                entry = json.loads(line)
+                result = {"class": "O", "fields": entry["fields"], "types": entry["types"]}
+                print(json.dumps({"ticket": entry["ticket"], "results": [result]}), flush=True)
+            """;
 
     private final List<String> gridspace;
     private final List<Process> started = new ArrayList<>();
@@ -28,15 +35,28 @@ final class CommandConsumerWorkload {
     /** Returns the rate as a percentage of that of {@code each}, and the seconds. Both times include the start of the command. */
     double[] run(int count, Path folder, TaskWorkloads.PartListener parts) throws IOException, InterruptedException {
         Path files = Files.write(folder.resolve("files"), Collections.nCopies(count, "/dev/null"));
+        long start = System.nanoTime();
+        await(start("each", JOBS, "cat", "::::", files.toString()));
+        double baseline = System.nanoTime() - start;
+        double nanos = consume(count, folder, parts, "--", "tr", "I", "O"); // with cat, the entries would never end
+        return new double[] {100 * baseline / nanos, nanos / 1e9};
+    }
+
+    /** Returns the entries per second of a Python worker with {@code --stream}, and the seconds, including the command's start. */
+    double[] stream(int count, Path folder, TaskWorkloads.PartListener parts) throws IOException, InterruptedException {
+        double seconds = consume(count, folder, parts, "--stream", "--", "/usr/bin/python3", "-c", WORKER) / 1e9;
+        return new double[] {count / seconds, seconds};
+    }
+
+    /** Returns the nanoseconds in which a command replaces entries of class I by entries of class O. */
+    private double consume(int count, Path folder, TaskWorkloads.PartListener parts, String... command)
+            throws IOException, InterruptedException {
         Path entries = Files.write(
                 folder.resolve("entries"),
                 IntStream.range(0, count)
                         .mapToObj(n -> "{\"class\":\"I\",\"fields\":{\"n\":" + n + "},\"types\":{\"n\":\"int\"}}")
                         .toList());
         try {
-            long start = System.nanoTime();
-            await(start("each", JOBS, "cat", "::::", files.toString()));
-            double baseline = System.nanoTime() - start;
             String tracker = "--tracker="
                     + firstLine(start("tracker", "--port=0").getInputStream())
                             .split(" ")[3]
@@ -50,14 +70,13 @@ final class CommandConsumerWorkload {
             Process last = start("read", "bench", tracker, "O", "n=" + (count - 1), "--timeout=1h");
             firstLine(last.getErrorStream()); // it waits for the class
             parts.start();
-            start = System.nanoTime();
-            start(
-                    "consume", "bench", tracker, "I", JOBS, "--", "tr", "I",
-                    "O"); // with cat, the entries would never end
+            long start = System.nanoTime();
+            start(Stream.concat(Stream.of("consume", "bench", tracker, "I", JOBS), Stream.of(command))
+                    .toArray(String[]::new));
             firstLine(last.getInputStream());
             double nanos = System.nanoTime() - start;
             parts.end(count);
-            return new double[] {100 * baseline / nanos, nanos / 1e9};
+            return nanos;
         } finally {
             started.forEach(Process::destroyForcibly);
         }

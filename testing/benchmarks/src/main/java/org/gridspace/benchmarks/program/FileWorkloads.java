@@ -50,6 +50,7 @@ final class FileWorkloads {
                 case "thumbnails" -> files.thumbnails(count);
                 case "folder" -> files.folder(count);
                 case "consume-command" -> new CommandConsumerWorkload(gridspace()).run(count, files.folder, parts);
+                case "consume-stream" -> new CommandConsumerWorkload(gridspace()).stream(count, files.folder, parts);
                 default -> files.commands(count);
             };
         } catch (IOException e) {

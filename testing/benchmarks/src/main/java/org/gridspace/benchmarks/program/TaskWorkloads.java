@@ -86,7 +86,7 @@ public final class TaskWorkloads {
             case "broadcast" -> largeInput(count, true);
             case "results" -> largeResults(count);
             case "chain" -> reply(measured(count, () -> timeChain(count)));
-            case "thumbnails", "folder", "each", "consume-command" ->
+            case "thumbnails", "folder", "each", "consume-command", "consume-stream" ->
                 replies.accept(FileWorkloads.run(workload, count, system, parts));
             case "stream" -> stream(count);
             case "delay" -> busy(count);

@@ -36,6 +36,7 @@ class BenchTasksIT {
                         "thumbnails",
                         "folder",
                         "consume-command",
+                        "consume-stream",
                         "captured"))
                 .containsPattern("^grid: .* gridspace +threads\n")
                 .containsPattern("(?m)^trivial, task/s .*\n  speed-up of gridspace +[0-9.]+ ×$")
