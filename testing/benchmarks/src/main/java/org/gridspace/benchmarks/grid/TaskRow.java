@@ -99,7 +99,7 @@ public enum TaskRow {
             10_000,
             OF_EACH,
             SECONDS),
-    /** Passes the entries of a space on this machine to two Python workers that stay running, if Python is installed. */
+    /** Passes the entries of a space on this machine to four Python workers that stay running, if Python is installed. */
     CONSUME_STREAM(
             "consume-stream",
             "200,000 entries for a trivial Python worker with gridspace consume --stream",

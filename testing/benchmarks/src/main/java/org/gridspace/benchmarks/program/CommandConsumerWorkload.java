@@ -38,13 +38,14 @@ final class CommandConsumerWorkload {
         long start = System.nanoTime();
         await(start("each", JOBS, "cat", "::::", files.toString()));
         double baseline = System.nanoTime() - start;
-        double nanos = consume(count, folder, parts, "--", "tr", "I", "O"); // with cat, the entries would never end
+        double nanos =
+                consume(count, folder, parts, JOBS, "--", "tr", "I", "O"); // with cat, the entries would never end
         return new double[] {100 * baseline / nanos, nanos / 1e9};
     }
 
     /** Returns the entries per second of a Python worker with {@code --stream}, and the seconds, including the command's start. */
     double[] stream(int count, Path folder, TaskWorkloads.PartListener parts) throws IOException, InterruptedException {
-        double seconds = consume(count, folder, parts, "--stream", "--", "/usr/bin/python3", "-c", WORKER) / 1e9;
+        double seconds = consume(count, folder, parts, "-j4", "--stream", "--", "/usr/bin/python3", "-c", WORKER) / 1e9;
         return new double[] {count / seconds, seconds};
     }
 
@@ -71,7 +72,7 @@ final class CommandConsumerWorkload {
             firstLine(last.getErrorStream()); // it waits for the class
             parts.start();
             long start = System.nanoTime();
-            start(Stream.concat(Stream.of("consume", "bench", tracker, "I", JOBS), Stream.of(command))
+            start(Stream.concat(Stream.of("consume", "bench", tracker, "I"), Stream.of(command))
                     .toArray(String[]::new));
             firstLine(last.getInputStream());
             double nanos = System.nanoTime() - start;

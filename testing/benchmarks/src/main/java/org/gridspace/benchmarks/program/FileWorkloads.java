@@ -32,6 +32,11 @@ final class FileWorkloads {
     private static final int SHRINKING = 8;
     private static final int TENTH = 10;
 
+    /** The levels of the JIT compilers that the launcher selects for short commands, and for {@code consume --stream}. */
+    private static final int QUICK_COMPILER = 1;
+
+    private static final int ALL_COMPILERS = 4;
+
     private final Path folder = GridFile.tempFolder();
     private final TaskSystem system;
     private final TaskWorkloads.PartListener parts;
@@ -50,7 +55,8 @@ final class FileWorkloads {
                 case "thumbnails" -> files.thumbnails(count);
                 case "folder" -> files.folder(count);
                 case "consume-command" -> new CommandConsumerWorkload(gridspace()).run(count, files.folder, parts);
-                case "consume-stream" -> new CommandConsumerWorkload(gridspace()).stream(count, files.folder, parts);
+                case "consume-stream" ->
+                    new CommandConsumerWorkload(gridspace(ALL_COMPILERS)).stream(count, files.folder, parts);
                 default -> files.commands(count);
             };
         } catch (IOException e) {
@@ -178,9 +184,13 @@ final class FileWorkloads {
     }
 
     private static List<String> gridspace() throws IOException {
+        return gridspace(QUICK_COMPILER);
+    }
+
+    private static List<String> gridspace(int compilerLevel) throws IOException {
         return List.of(
                 Os.java(Path.of(System.getProperty("java.home"))).toString(),
-                "-XX:TieredStopAtLevel=1",
+                "-XX:TieredStopAtLevel=" + compilerLevel,
                 "-XX:+UseSerialGC",
                 "-cp",
                 libraries(),
