@@ -152,6 +152,15 @@ class StreamHandlerIT {
     }
 
     @Test
+    void handle_commandThatCrashesAtOnce_startsItOnceForEachEntry() throws Exception {
+        start("echo >> starts; echo no model >&2; exit 1", 0, StartTimes.DEFAULT);
+
+        assertThat(List.of(handle("answer"), handle("answer"))).containsOnly("exit code 1: no model");
+
+        assertThat(Files.readAllLines(folder.resolve("starts"))).hasSize(2);
+    }
+
+    @Test
     void handle_exitCodeThatRejects_throwsReject() {
         start();
 

@@ -5,16 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.cli.system.Launched;
+import org.gridspace.cli.system.Unpacked;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code gridspace consume --stream} and the Python module as processes, against a space in this process. */
 class ConsumeStreamIT extends ShopWithCommands {
@@ -158,6 +161,37 @@ class ConsumeStreamIT extends ShopWithCommands {
         assertThat(consumer.awaitExit(LONG)).isEqualTo(2);
         assertThat(consumer.err()).anyMatch(line -> line.matches(".*cannot start: exit code 127.*no-such-shipper.*"));
         assertThat(space.dead(WORK)).isEmpty();
+    }
+
+    @Test
+    void producer_repeatedKeyAndBadEntry_confirmsEachAndContinues(@TempDir Path home) throws Exception {
+        Files.writeString(folder.resolve("producer.py"), """
+                import gridspace, sys
+                program, tracker, done = sys.argv[1:]
+                with gridspace.Producer("shop", "--tracker", tracker, program=program) as shop:
+                    print(shop.write(done, {"number": 1, "sum": 1}, once="first"))
+                    print(shop.write(done, {"number": 2, "sum": 2}, once="first"))
+                    try:
+                        shop.write(done, {"total": 3})
+                    except OSError:
+                        print("refused")
+                    print(shop.write(done, {"number": 4, "sum": 4}))
+                """);
+
+        Launched producer = Launched.byLauncher(
+                Path.of(PYTHON),
+                Path.of(System.getProperty("java.home")),
+                folder,
+                "producer.py",
+                Unpacked.into(home).launcher().toString(),
+                tracker.address().toString(),
+                Done.class.getName());
+        all.add(producer);
+
+        assertThat(producer.awaitExit(LONG)).as("%s", producer.err()).isZero();
+        assertThat(producer.out()).containsExactly("True", "False", "refused", "True");
+        assertThat(String.join("\n", producer.err())).contains("total");
+        assertThat(space.contents(DONE)).containsExactly(new Done(1, 1), new Done(4, 4));
     }
 
     @Test
