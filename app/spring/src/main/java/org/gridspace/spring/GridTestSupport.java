@@ -24,10 +24,7 @@ final class GridTestSupport implements ContextCustomizerFactory, TestExecutionLi
     private record WithTestRuns() implements ContextCustomizer {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
-            var runs = new TestRuns();
-            context.addBeanFactoryPostProcessor(runs);
-            context.getBeanFactory().addBeanPostProcessor(runs);
-            context.getBeanFactory().registerSingleton("gridspaceTestRuns", runs);
+            context.getBeanFactory().registerSingleton("gridspaceTestRuns", new TestRuns());
         }
     }
 

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.failure.GridException;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.LocalOptions;
 import org.springframework.beans.factory.ObjectProvider;
@@ -28,6 +29,7 @@ import org.springframework.context.annotation.DependsOn;
 @AutoConfiguration
 @EnableConfigurationProperties(GridspaceProperties.class)
 public class GridspaceAutoConfiguration {
+    private static final System.Logger LOG = System.getLogger(GridspaceAutoConfiguration.class.getName());
     private static final String EXIT_ORDER = "gridspaceExitOrder";
     private static final String HEALTH = "management.health.gridspace.enabled";
     private static final String RATIS_LOGGER = "org.apache.ratis";
@@ -67,20 +69,27 @@ public class GridspaceAutoConfiguration {
         @DependsOn(EXIT_ORDER)
         GridConnection gridspaceConnection(
                 GridspaceProperties properties, ObjectProvider<TestRuns> tests, ObjectProvider<LoggingSystem> logging) {
-            if (tests.getIfAvailable() != null) {
-                return TestRuns.connection();
-            } else if (!properties.uri().isEmpty()) {
+            try {
+                return tests.getIfAvailable() != null ? TestRuns.connection() : open(properties, logging);
+            } catch (GridException | IllegalArgumentException e) {
+                throw new StartRefused(e.getMessage(), e);
+            }
+        }
+
+        private static GridConnection open(GridspaceProperties properties, ObjectProvider<LoggingSystem> logging) {
+            if (!properties.uri().isEmpty()) {
                 warnOfUnusedFolder(properties);
                 return GridConnection.open(
                         properties.uri(),
                         () -> Grid.connect(properties.uri(), properties.connectOptions()),
                         properties.writeTimeout());
             } else if (properties.data().isEmpty()) {
-                throw new IllegalStateException("set gridspace.data to a folder for the application's own space,"
+                throw new IllegalArgumentException("set gridspace.data to a folder for the application's own space,"
                         + " or gridspace.uri to an address such as jini://tracker/shop");
             }
             logging.ifAvailable(ConfiguredGrid::silenceRatis);
             Path folder = Path.of(properties.data()).toAbsolutePath();
+            LOG.log(Level.INFO, "Opening the space in " + folder);
             return GridConnection.to(
                     "in " + folder,
                     Grid.local(LocalOptions.builder().data(folder).build()),
@@ -89,12 +98,11 @@ public class GridspaceAutoConfiguration {
 
         private static void warnOfUnusedFolder(GridspaceProperties properties) {
             if (!properties.data().isEmpty() && Files.isDirectory(Path.of(properties.data()))) {
-                System.getLogger(GridspaceAutoConfiguration.class.getName())
-                        .log(
-                                Level.WARNING,
-                                "Using the space " + properties.uri() + ". The entries in the folder "
-                                        + properties.data()
-                                        + " are not handled, unless that space was started from it");
+                LOG.log(
+                        Level.WARNING,
+                        "Using the space " + properties.uri() + ". The entries in the folder "
+                                + properties.data()
+                                + " are not handled, unless that space was started from it");
             }
         }
 

@@ -2,6 +2,7 @@ package org.gridspace.spring;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -9,14 +10,19 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryHandler;
+import org.gridspace.client.Postpone;
 import org.gridspace.client.Query;
+import org.gridspace.client.Reject;
 import org.gridspace.client.Retry;
 import org.gridspace.client.Write;
 import org.gridspace.common.DurationParser;
+import org.gridspace.common.StackTraces;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ResolvableType;
@@ -36,7 +42,7 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
      * Checks a method and its annotation.
      *
      * @param placeholders replaces the placeholders in an attribute
-     * @throws IllegalStateException with the name of the method, if it cannot be a listener
+     * @throws StartRefused with the name of the method, if it cannot be a listener
      */
     static ListenerMethod of(
             String bean,
@@ -62,7 +68,7 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
                     group.isEmpty() ? query : query.oneAtATime(group),
                     (grace == null ? options : options.grace(grace)).build());
         } catch (IllegalArgumentException e) {
-            throw new IllegalStateException(
+            throw new StartRefused(
                     "invalid @SpaceListener on " + type.getName() + "." + method.getName() + ": " + e.getMessage(), e);
         }
     }
@@ -102,15 +108,36 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
     /** Returns a handler that calls the method through the bean's proxy, so that {@code @Transactional} applies. */
     EntryHandler<Object> handler(Object bean, ObservationRegistry observations) {
         if (AopUtils.isCglibProxy(bean) && Modifier.isFinal(method.getModifiers())) { // it would see no fields
-            throw new IllegalStateException(
-                    "invalid @SpaceListener on " + name + ": the method of a proxied bean must not be final");
+            throw new StartRefused(
+                    "invalid @SpaceListener on " + name + ": the method of a proxied bean must not be final", null);
         }
         Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
         ReflectionUtils.makeAccessible(invocable);
-        return entry -> results(Observation.createNotStarted("gridspace.listener", observations)
-                .contextualName(name)
-                .lowCardinalityKeyValue("listener", name)
-                .observeChecked(() -> invoke(invocable, bean, entry)));
+        Set<Class<?>> traced = ConcurrentHashMap.newKeySet();
+        return entry -> {
+            try {
+                return results(Observation.createNotStarted("gridspace.listener", observations)
+                        .contextualName(name)
+                        .lowCardinalityKeyValue("listener", name)
+                        .observeChecked(() -> invoke(invocable, bean, entry)));
+            } catch (Exception e) {
+                traceOnce(e, traced);
+                throw e;
+            }
+        };
+    }
+
+    /** The consumer logs a stack trace only for an entry's last attempt, which may be a day away. */
+    private void traceOnce(Exception failure, Set<Class<?>> traced) {
+        boolean isDecision = StackTraces.causes(failure).stream()
+                .anyMatch(cause -> cause instanceof Reject || cause instanceof Postpone);
+        if (!isDecision && traced.add(failure.getClass())) {
+            System.getLogger(SpaceListener.class.getName())
+                    .log(
+                            Level.WARNING,
+                            name + " has failed; further exceptions of this class are logged without a stack trace",
+                            failure);
+        }
     }
 
     private static @Nullable Object invoke(Method method, Object bean, Object entry) throws Exception {

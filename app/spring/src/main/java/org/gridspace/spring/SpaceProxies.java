@@ -8,14 +8,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.SessionLost;
 import org.gridspace.grid.Grid;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +33,15 @@ final class SpaceProxies implements AutoCloseable {
     private static final Set<String> CONSUMERS = Set.of("consume", "schedule");
     private static final Set<String> SETTINGS = Set.of("unschedule", "limit", "unlimit", "pause", "resume");
 
+    /** Calls without an effect, which can be abandoned. A take could still remove an entry afterwards. */
+    private static final Set<String> READS = Set.of("read", "readIfExists", "count");
+
     private final GridConnection connection;
     private final Declarations declarations;
     private final Duration timeout;
 
-    /** A write cannot be interrupted, so it runs on another thread than the one that waits for it. */
-    private final ExecutorService writers = Executors.newCachedThreadPool(DaemonThreads.numbered("gridspace-write-"));
+    /** A call that has reached the session cannot be cut short, so it runs on another thread than the one that waits for it. */
+    private final ExecutorService callers = Executors.newCachedThreadPool(DaemonThreads.numbered("gridspace-call-"));
 
     private final TypedSpace space =
             proxy(TypedSpace.class, (proxy, method, arguments) -> callSpace(method, arguments));
@@ -89,17 +95,47 @@ final class SpaceProxies implements AutoCloseable {
         }
         long startNanos = System.nanoTime();
         TypedSpace target = connection.await(timeout).space();
-        if (!isWrite) {
+        if (READS.contains(method.getName())) {
+            return read(method, target, arguments);
+        } else if (!isWrite) {
             return invoke(method, target, arguments);
         }
         try {
             return limited(
                             CompletableFuture.supplyAsync(
-                                    () -> ReflectionUtils.invokeMethod(method, target, arguments), writers),
+                                    () -> ReflectionUtils.invokeMethod(method, target, arguments), callers),
                             timeout.toNanos() - (System.nanoTime() - startNanos))
                     .join();
         } catch (CompletionException e) {
             throw Objects.requireNonNull(e.getCause()).fillInStackTrace(); // shows the caller
+        }
+    }
+
+    /** Waits for the read's own timeout, and then for as long as for a write. */
+    private @Nullable Object read(Method method, TypedSpace target, Object[] arguments) throws Throwable {
+        long ownMillis =
+                arguments[arguments.length - 1] instanceof Duration own ? TimeUnit.MILLISECONDS.convert(own) : 0;
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        Future<?> answer = callers.submit(() -> {
+            Thread.currentThread().setContextClassLoader(loader);
+            return method.invoke(target, arguments);
+        });
+        try {
+            return answer.get(
+                    Math.max(ownMillis, ownMillis + timeout.toMillis()), TimeUnit.MILLISECONDS); // the sum can overflow
+        } catch (ExecutionException e) {
+            throw Objects.requireNonNull(Objects.requireNonNull(e.getCause()).getCause())
+                    .fillInStackTrace();
+        } catch (TimeoutException e) {
+            throw connection.unavailable();
+        } catch (InterruptedException e) {
+            if (method.getExceptionTypes().length > 0) {
+                throw e;
+            }
+            Thread.currentThread().interrupt();
+            throw new GridUnavailable("interrupted while waiting for the space " + connection.name(), e);
+        } finally {
+            answer.cancel(true);
         }
     }
 
@@ -126,6 +162,6 @@ final class SpaceProxies implements AutoCloseable {
 
     @Override
     public void close() {
-        writers.shutdown();
+        callers.shutdown();
     }
 }

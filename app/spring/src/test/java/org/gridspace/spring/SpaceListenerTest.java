@@ -263,6 +263,26 @@ class SpaceListenerTest {
         }
     }
 
+    @Test
+    void listener_throws_reasonNamesOnlyItsOwnCode() {
+        try (var context = Applications.inMemory(Failing.class)) {
+            TypedSpace space = context.getBean(TypedSpace.class);
+            space.write(new Order(1), FOREVER);
+
+            await().atMost(LONG).until(() -> space.count(ORDERS).dead() == 1);
+            assertThat(space.dead(ORDERS).findAny().orElseThrow().reason())
+                    .containsPattern("bad release, at SpaceListenerTest.java:\\d+")
+                    .doesNotContain(", from ");
+        }
+    }
+
+    static class Failing {
+        @SpaceListener(attempts = 1)
+        void ship(Order order) {
+            throw new IllegalStateException("bad release");
+        }
+    }
+
     interface Shipper {
         Object ship(Order order);
     }

@@ -2,6 +2,7 @@ package org.gridspace.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.client.TypedSpace.FOREVER;
 
@@ -108,8 +109,11 @@ class StarterTest {
     }
 
     @Test
-    void start_withoutASpace_namesBothProperties() {
-        assertThatThrownBy(() -> Applications.of().run()).hasMessageContainingAll("gridspace.data", "gridspace.uri");
+    void start_withoutASpace_namesBothPropertiesInSpringsReport() {
+        Throwable failure = catchThrowable(() -> Applications.of().run());
+
+        assertThat(new StartRefused.Analyzer().analyze(failure).getDescription())
+                .contains("gridspace.data", "gridspace.uri");
     }
 
     @Test

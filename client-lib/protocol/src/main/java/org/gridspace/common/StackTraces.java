@@ -17,7 +17,9 @@ public final class StackTraces {
     private static final Pattern TERMINAL_CONTROL =
             Pattern.compile("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069&&[^\\r\\n\\t]]|\\r(?!\\n)");
 
-    private static final Pattern JDK = Pattern.compile("(javax?|jdk|sun)\\.");
+    /** The classes of the JDK, and those that stand between a consumer and a listener of a Spring application. */
+    private static final Pattern PLATFORM = Pattern.compile(
+            "(javax?|jdk|sun|io\\.micrometer\\.observation)\\.|org\\.gridspace\\.spring\\.ListenerMethod|.*\\$\\$SpringCGLIB");
 
     /** The length at which a summary's text is cut, so that its frames fit into the reason for a failed attempt. */
     private static final int MAX_SUMMARY = 1_004;
@@ -104,13 +106,16 @@ public final class StackTraces {
     private static String placeOf(Throwable root, @Nullable Class<?> caller) {
         List<StackTraceElement> frames = Stream.of(root.getStackTrace())
                 .filter(frame -> frame.getFileName() != null
-                        && !JDK.matcher(frame.getClassName()).lookingAt())
+                        && !PLATFORM.matcher(frame.getClassName()).lookingAt())
                 .toList();
         int called = 0;
         while (caller != null
                 && called + 1 < frames.size()
                 && !frames.get(called + 1).getClassName().startsWith(caller.getName())) {
             called++;
+        }
+        while (called > 0 && frames.get(called).getClassName().startsWith("org.springframework.")) {
+            called--; // the interceptors of a proxy
         }
         var place = new StringBuilder();
         for (int i = 0, shown = 0; i <= called && i < frames.size() && shown < MAX_FRAMES; i++) {

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,17 +21,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonTextReader extends Reader {
     private static final int BUFFER_SIZE = 8192;
+    private static final int MIN_BUFFER_SIZE = 16;
     private static final int UNICODE_ESCAPE_CHARS = 6;
     private static final Pattern SURROGATE = Pattern.compile("\\\\u[dD][89a-fA-F]\\p{XDigit}{2}");
 
     private final InputStream in;
-    private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_SIZE).limit(0);
-    private final CharBuffer text = CharBuffer.allocate(BUFFER_SIZE).limit(0);
+    private final ByteBuffer bytes;
+    private final CharBuffer text;
     private @Nullable CharsetDecoder decoder;
     private boolean hasEnded;
 
     JsonTextReader(InputStream in) {
         this.in = in;
+        int size = in instanceof ByteArrayInputStream line
+                ? Math.min(BUFFER_SIZE, line.available() + MIN_BUFFER_SIZE)
+                : BUFFER_SIZE;
+        this.bytes = ByteBuffer.allocate(size).limit(0);
+        this.text = CharBuffer.allocate(size).limit(0);
     }
 
     /** @param length must leave room for one escape */
@@ -96,6 +103,9 @@ final class JsonTextReader extends Reader {
     private Charset detect() throws IOException {
         while (bytes.remaining() < Integer.BYTES && !hasEnded && !startsAsUtf8()) {
             fill();
+        }
+        if (startsAsUtf8()) {
+            return StandardCharsets.UTF_8;
         }
         for (String name : new String[] {"UTF-32BE", "UTF-32LE", "UTF-16BE", "UTF-16LE", "UTF-8"}) {
             Charset charset = Charset.forName(name);

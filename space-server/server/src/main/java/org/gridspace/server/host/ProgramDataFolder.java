@@ -17,7 +17,7 @@ final class ProgramDataFolder {
     private static final List<String> RATIS_CLASSES =
             List.of("org.apache.ratis.server.impl.RaftServerProxy", "org.apache.ratis.grpc.GrpcConfigKeys");
 
-    /** What a host creates before {@code groups}, and the folder that a file system has of its own. */
+    /** The names that a host creates before {@code groups}, and that of a file system's own folder. */
     private static final String FIRST_FILES = "lock|met|lost\\+found";
 
     private ProgramDataFolder() {}

@@ -120,13 +120,19 @@ class SpringServiceIT {
 
     @Test
     void newProject_buildsPassesItsTestsAndShipsAnOrder() throws Exception {
-        assertThat(maven(0, "-f order-service package")).contains("Tests run: 10, Failures: 0, Errors: 0, Skipped: 0");
+        assertThat(maven(0, "-f order-service package"))
+                .contains("Tests run: 10, Failures: 0, Errors: 0, Skipped: 0")
+                .doesNotContain("BeanPostProcessor");
 
         Launched service = startJar("order-service/target/order-service.jar", "");
         call("/orders", "{\"id\": \"A-1\", \"customer\": \"Ada\"}");
 
         await().atMost(PATIENCE).until(() -> call("/shipments", "").body().equals("[{\"order\":\"A-1\"}]"));
         assertThat(service.out()).noneMatch(line -> line.matches(".*( WARN | ERROR |ratis).*"));
+        assertThat(finish(1, startJar("order-service/target/order-service.jar", "")))
+                .contains("APPLICATION FAILED TO START")
+                .anyMatch(line -> line.startsWith("Gridspace: ")
+                        && line.contains("pid " + service.process().pid()));
     }
 
     @ParameterizedTest
@@ -182,14 +188,15 @@ class SpringServiceIT {
         String address =
                 gridspace("tracker --port 0 --http 0").awaitReady().get(3).substring("jini://".length());
         String tracker = " --tracker " + address;
-        startJar("shop/target/shop.jar", "--gridspace.uri=jini://" + address + "/shop");
+        Launched service = startJar("shop/target/shop.jar", "--gridspace.uri=jini://" + address + "/shop");
         assertThat(call("/actuator/health", "").statusCode()).isEqualTo(503);
         place(ORDERS + 2);
 
         List<Launched> spares =
                 List.of(gridspace("space a --data a" + tracker), gridspace("space b --data b" + tracker));
         spares.forEach(Launched::awaitReady);
-        gridspace("space shop --replicas 3 " + source + tracker).awaitReady();
+        Launched leader = gridspace("space shop --replicas 3 " + source + tracker);
+        leader.awaitReady();
 
         await().atMost(PATIENCE).until(() -> call("/actuator/health", "").statusCode() == 200);
         List<String> committed = IntStream.rangeClosed(1, ORDERS + 2)
@@ -204,6 +211,12 @@ class SpringServiceIT {
             shipped.add(new ObjectMapper().readTree(line).at("/fields/order").asText());
         }
         assertThat(shipped).containsExactlyInAnyOrderElementsOf(committed);
+
+        for (Launched host : List.of(leader, spares.get(0), spares.get(1))) {
+            host.signal("STOP");
+        }
+        assertThat(call("/orders/1/shipment", "").statusCode()).isEqualTo(500);
+        await().atMost(PATIENCE).until(() -> service.out().toString().contains("it does not answer"));
     }
 
     /** A carrier that books a parcel for each call makes the example's test fail. */
