@@ -14,10 +14,7 @@ class Reject(Exception):
 
 
 class Postpone(Exception):
-    """Raised by a handler to get its entry again later, without using an attempt."""
-
-    def __init__(self, delay):
-        super().__init__(delay)  # such as "30s" or "5m"
+    """Raised by a handler to get its entry again later, without using an attempt. The argument is a delay such as "30s"."""
 
 
 def entry(class_name, fields, **members):
@@ -47,8 +44,9 @@ def serve(handler):
 def _answer(handler, request):
     ticket = request.pop("ticket")
     try:
-        results = handler(request) or []
-        return json.dumps({"ticket": ticket, "results": [results] if isinstance(results, dict) else list(results)})
+        results = handler(request)
+        results = [] if results is None else [results] if isinstance(results, dict) else list(results)
+        return json.dumps({"ticket": ticket, "results": results})
     except Reject as reject:
         return json.dumps({"ticket": ticket, "reject": str(reject)})
     except Postpone as postpone:
@@ -63,14 +61,16 @@ class Producer(contextlib.AbstractContextManager):
 
     def __init__(self, space, *options, program="gridspace"):
         self._command = [program, "write", space, *options, "--stdin", "--confirm"]
-        self._process = None
-        self._lock = threading.RLock()
+        self._forget()
+        if hasattr(os, "register_at_fork"):  # a forked child must start a process of its own
+            os.register_at_fork(after_in_child=self._forget)
+
+    def _forget(self):
+        self._process, self._lock = None, threading.RLock()
 
     def write(self, class_name, fields, **members):
         """Returns True once the space has stored the entry, or False if it has skipped it because of `once`.
-
-        After an exception, the entry may or may not be stored, and the next call starts a new process.
-        """
+        After an exception, the entry may or may not be stored, and the next call starts a new process."""
         line = json.dumps(entry(class_name, fields, **members)).encode() + b"\n"
         with self._lock:
             if self._process is None or self._process.poll() is not None:
@@ -89,7 +89,6 @@ class Producer(contextlib.AbstractContextManager):
                 raise
 
     def close(self):
-        """Ends the process."""
         with self._lock:
             process, self._process = self._process, None
             if process is not None:

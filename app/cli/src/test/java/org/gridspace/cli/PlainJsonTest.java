@@ -183,14 +183,14 @@ class PlainJsonTest extends JsonCommandFixture {
     }
 
     @Test
-    void write_fractionAfterTheClassHasStarted_saysSoAndKeepsBoth() throws Exception {
+    void write_fractionAfterTheClassHasStarted_saysSoAndLeavesLaterEntriesVisible() throws Exception {
         String name = newClass();
         loaded("{\"n\":1}", "shop", name);
 
-        assertThat(loaded("{\"n\":1.5}", "shop", name).err()).contains("field 'n'", "long to double", "1.0");
-        assertThat(fields("shop", name)).isEqualTo(parse("{\"n\":1} {\"n\":1.5}"));
-        assertThat(fields("shop", name, "n=long:1")).hasSize(1);
-        assertThat(fields("shop", name, "n>1")).hasSize(1);
+        assertThat(loaded("{\"n\":1.5}", "shop", name).err()).contains("field 'n'", "type long", "1.0");
+        loaded("{\"n\":2,\"more\":true}", "shop", name);
+        assertThat(fields("shop", name)).isEqualTo(parse("{\"n\":1} {\"n\":1.5} {\"n\":2,\"more\":true}"));
+        assertThat(fields("shop", name, "n>=1")).hasSize(2);
     }
 
     @Test

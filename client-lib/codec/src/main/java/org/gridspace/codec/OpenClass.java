@@ -79,7 +79,10 @@ public final class OpenClass {
         return type;
     }
 
-    /** Returns a version with fields for the keys of these objects, and doubles for their fractions, or this version. */
+    /**
+     * Returns a version with fields for the new keys of these objects, or this version. An existing field keeps its type, because the
+     * conditions of running consumers would otherwise match none of the later entries.
+     */
     public OpenClass widenedFor(List<Map<String, @Nullable Object>> objects) {
         var changes = new TreeMap<String, String>();
         int room = MAX_FIELDS + 1 - fieldTypes.size();
@@ -91,10 +94,7 @@ public final class OpenClass {
                 if (present == null && value != null && room > 0 && canName(key)) {
                     changes.put(key, typeOf(value));
                     room--;
-                } else if (LONG.equals(present)
-                        && value instanceof Numeral number
-                        && !number.isWhole()
-                        && (changes.containsKey(key) || inField(LONG, number.nearest()) == null)) {
+                } else if (LONG.equals(changes.get(key)) && value instanceof Numeral number && !number.isWhole()) {
                     changes.put(key, DOUBLE);
                 }
             }
@@ -108,13 +108,6 @@ public final class OpenClass {
 
     private boolean canName(String key) {
         return FIELD_NAME.matcher(key).matches() && (isFirst || !key.equals(JOB));
-    }
-
-    /** Returns the fields that have another type in an earlier version. */
-    public List<String> changedSince(OpenClass earlier) {
-        return earlier.fieldTypes.keySet().stream()
-                .filter(name -> !Objects.equals(fieldTypes.get(name), earlier.fieldTypes.get(name)))
-                .toList();
     }
 
     /**

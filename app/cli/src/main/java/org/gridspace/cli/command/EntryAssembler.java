@@ -139,11 +139,6 @@ final class EntryAssembler {
             define(open.type());
         }
         openClasses.put(name, open);
-        for (String field : open.changedSince(before)) {
-            notes.accept("field '" + field + "' of " + name + " changes from long to double. A condition, consumer or"
-                    + " program sees it only in the entries that have the type it uses. To avoid this in a new class,"
-                    + " give the field's first value a fraction, as in 1.0");
-        }
         return packed;
     }
 
@@ -153,7 +148,10 @@ final class EntryAssembler {
                             ? className + " cannot get a field for the key '" + DeathCertificate.cleaned(key, 100) + "'"
                             : "field '" + key + "' of " + className + " has the type " + fieldType
                                     + ", which a value does not fit")
-                    + ". The value is kept and returns in JSON, but conditions and Java programs do not see it");
+                    + ". The value is kept and returns in JSON, but conditions and Java programs do not see it"
+                    + ("long".equals(fieldType)
+                            ? ". For fractions, use a new class, and give the field's first value one, as in 1.0"
+                            : ""));
         }
     }
 

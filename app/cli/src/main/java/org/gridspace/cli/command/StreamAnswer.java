@@ -39,6 +39,15 @@ sealed interface StreamAnswer {
         }
     }
 
+    /** Refuses a line that has the entry's ticket, and therefore belongs to no other entry. */
+    final class Malformed extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        Malformed(IllegalArgumentException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+
     /** Throws the exception with which a handler rejects or postpones its entry, if this answer does so. */
     default void throwIfDecided() {}
 
@@ -55,6 +64,14 @@ sealed interface StreamAnswer {
         } else if (!ticket.equals(answer.get("ticket"))) {
             throw new IllegalArgumentException("it does not repeat the \"ticket\" of the entry");
         }
+        try {
+            return of(answer);
+        } catch (IllegalArgumentException e) {
+            throw new Malformed(e);
+        }
+    }
+
+    private static StreamAnswer of(Map<?, ?> answer) {
         List<String> kinds = new ArrayList<>(KINDS);
         kinds.removeIf(kind -> answer.get(kind) == null);
         if (kinds.size() != 1) {

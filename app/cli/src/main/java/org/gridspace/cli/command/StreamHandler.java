@@ -38,6 +38,7 @@ final class StreamHandler implements EntryHandler<byte[]> {
     private final Deque<LineProcess> idle = new ConcurrentLinkedDeque<>();
     private final AtomicBoolean needsHint = new AtomicBoolean(true); // until the first answer or the hint
     private final AtomicLong startDelayMillis = new AtomicLong();
+    private volatile boolean hasAnswered;
 
     /**
      * The times that concern a command's first entry.
@@ -89,6 +90,7 @@ final class StreamHandler implements EntryHandler<byte[]> {
         } finally {
             if (outcome instanceof StreamAnswer) {
                 needsHint.set(false);
+                hasAnswered = true;
                 idle.addFirst(process);
             } else {
                 process.close();
@@ -103,6 +105,8 @@ final class StreamHandler implements EntryHandler<byte[]> {
         if (output instanceof LineProcess.Line line) {
             try {
                 return StreamAnswer.parse(line.bytes(), ticket);
+            } catch (StreamAnswer.Malformed e) {
+                return new Failure("the command's answer is invalid: " + e.getMessage(), false);
             } catch (IllegalArgumentException e) {
                 return new Failure(
                         "the command has printed a line that is not an answer: " + e.getMessage()
@@ -113,7 +117,7 @@ final class StreamHandler implements EntryHandler<byte[]> {
             return new Failure(
                     "the command has printed a line of more than " + (overflow.limitBytes() >> 20) + " MiB", true);
         }
-        String reason = output == null ? process.withErrors(timeoutReason(isNew)) : process.endReason();
+        String reason = output == null ? process.withErrors(timeoutReason()) : process.endReason();
         boolean hasRead = process.hasRead();
         if (isNew || hasRead) {
             process.throwIfDecided(reason);
@@ -121,8 +125,9 @@ final class StreamHandler implements EntryHandler<byte[]> {
         return new Failure(reason, !hasRead);
     }
 
-    private static String timeoutReason(boolean isNew) {
-        return "the command was killed because it timed out" + (isNew ? " before its first answer; " + BUFFERING : "");
+    private String timeoutReason() {
+        return "the command was killed because it timed out"
+                + (hasAnswered ? "" : " before its first answer; " + BUFFERING);
     }
 
     /** Adds two members to an entry's line. The ticket is last, so that a command cannot answer before it has read the line. */

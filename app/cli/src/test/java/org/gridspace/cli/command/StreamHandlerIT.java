@@ -107,6 +107,7 @@ class StreamHandlerIT {
             printf '{'; exit 0              | exited without an answer
             exec >&-                        | closed its standard output
             echo working; answer            | not an answer: malformed JSON
+            answer $'x\\42,\\42reject\\42:\\42y' | answer is invalid
             ticket=1; answer                | ticket
             yes                             | not an answer
             cat /dev/zero                   | more than 32 MiB

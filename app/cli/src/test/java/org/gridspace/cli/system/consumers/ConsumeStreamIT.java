@@ -164,9 +164,9 @@ class ConsumeStreamIT extends ShopWithCommands {
     }
 
     @Test
-    void producer_repeatedKeyAndBadEntry_confirmsEachAndContinues(@TempDir Path home) throws Exception {
+    void producer_repeatedKeyBadEntryAndFork_confirmsEachAndContinues(@TempDir Path home) throws Exception {
         Files.writeString(folder.resolve("producer.py"), """
-                import gridspace, sys
+                import gridspace, os, sys
                 program, tracker, done = sys.argv[1:]
                 with gridspace.Producer("shop", "--tracker", tracker, program=program) as shop:
                     print(shop.write(done, {"number": 1, "sum": 1}, once="first"))
@@ -175,7 +175,12 @@ class ConsumeStreamIT extends ShopWithCommands {
                         shop.write(done, {"total": 3})
                     except OSError:
                         print("refused")
-                    print(shop.write(done, {"number": 4, "sum": 4}))
+                    print(shop.write(done, {"number": 4, "sum": 4}), flush=True)
+                    if os.fork() == 0:
+                        shop.write(done, {"number": 5, "sum": 5})
+                        sys.exit(0)
+                    os.wait()
+                    shop.write(done, {"number": 6, "sum": 6})
                 """);
 
         Launched producer = Launched.byLauncher(
@@ -191,7 +196,8 @@ class ConsumeStreamIT extends ShopWithCommands {
         assertThat(producer.awaitExit(LONG)).as("%s", producer.err()).isZero();
         assertThat(producer.out()).containsExactly("True", "False", "refused", "True");
         assertThat(String.join("\n", producer.err())).contains("total");
-        assertThat(space.contents(DONE)).containsExactly(new Done(1, 1), new Done(4, 4));
+        assertThat(space.contents(DONE))
+                .containsExactly(new Done(1, 1), new Done(4, 4), new Done(5, 5), new Done(6, 6));
     }
 
     @Test
