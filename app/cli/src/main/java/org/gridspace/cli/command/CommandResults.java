@@ -82,7 +82,7 @@ final class CommandResults {
         }
     }
 
-    /** What is not the output's fault postpones the entry. */
+    /** A failure that the output has not caused postpones the entry. */
     private static RuntimeException translate(Exception e, String place) {
         return e instanceof IllegalArgumentException || e instanceof CharConversionException
                 ? new EntryUnusable(place + ": " + e.getMessage(), e)

@@ -36,7 +36,7 @@ public final class LineProcess implements AutoCloseable {
 
     private volatile boolean isSent;
 
-    /** What the command has done with its standard output. */
+    /** An event on the standard output of the command. */
     public sealed interface Output {}
 
     /** The command has printed this line, which lacks its line end. */
