@@ -78,6 +78,7 @@ class BadWeekIT extends SecuredShop {
                 EntryConsumer consumer = args[1].equals("pool")
                         ? grid.executor("shipping").consume(Query.of(Order.class), options, handler)
                         : grid.typedSpace().consume(Query.of(Order.class), options, handler);
+                System.out.println("CONSUMING");
                 consumer.await();
             }
         }
@@ -185,11 +186,14 @@ class BadWeekIT extends SecuredShop {
                 .noneMatch(line -> line.contains(" lost "));
     }
 
+    /** On a busy machine, the other program could ship all orders before the broken one has started. */
     private void badRelease() throws Exception {
         deploy("threads", "broken");
+        programs.values().forEach(program -> program.awaitOut("CONSUMING"));
         order(30);
         await().atMost(LONG)
-                .until(() -> programs.get("threads").err().toString().contains("steps aside"));
+                .untilAsserted(
+                        () -> assertThat(programs.get("threads").err()).anyMatch(line -> line.contains("steps aside")));
         awaitShipments(0);
         deploy("threads", "good");
         assertNoRunWasRepeated();
