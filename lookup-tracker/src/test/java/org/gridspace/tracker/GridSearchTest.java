@@ -1,5 +1,14 @@
 package org.gridspace.tracker;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import org.gridspace.discovery.FoundSpace;
+import org.gridspace.discovery.NodeCard;
+import org.gridspace.disk.ExclusiveFileLock;
+import org.junit.jupiter.api.io.TempDir;
+import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -133,6 +142,27 @@ class GridSearchTest {
             assertThatThrownBy(() -> search.space("rendr"))
                     .isInstanceOf(GridUnavailable.class)
                     .hasMessage("no space named 'rendr' is registered; registered spaces: render");
+        }
+    }
+
+    @Test
+    void space_ofThisMachinesNodeThatRegistersLate_isWaitedFor(@TempDir Path home) throws Exception {
+        Files.createDirectories(NodeCard.folderIn(home));
+        new NodeCard(List.of(), List.of(), null, "attic", "", true, false).write(home);
+        System.setProperty("gridspace.directory", home.toString());
+        try (ExclusiveFileLock unusedLock = ExclusiveFileLock.tryAcquire(NodeCard.claimIn(home)).orElseThrow();
+                TrackerServer tracker = TrackerServer.start(TrackerConfig.loopback());
+                ServerSocket host = listener();
+                GridSearch search = GridSearch.open(GridNetwork.loopback(tracker.address()), PATIENT)) {
+            var found = new FutureTask<FoundSpace>(() -> search.space("attic"));
+            OWN_THREAD.execute(found);
+            await().during(SHORT.multipliedBy(5)).until(() -> !found.isDone());
+
+            try (GridMember unusedSpace = Members.space("attic", host.getLocalPort(), tracker.address())) {
+                assertThat(found.get().address().name()).isEqualTo("attic");
+            }
+        } finally {
+            System.clearProperty("gridspace.directory");
         }
     }
 

@@ -118,7 +118,12 @@ public final class GridSearch implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted while waiting
      */
     public FoundSpace space(@Nullable String name) throws InterruptedException {
+        long start = System.nanoTime();
         Optional<FoundSpace> found = discovery.awaitSpace(name, limit);
+        // A node that has just started, and finds no tracker, is ready before the other members know its space.
+        if (found.isEmpty() && NodeCard.find().filter(node -> node.space().equals(name)).isPresent()) {
+            found = discovery.awaitSpace(name, limit.longest().minusNanos(System.nanoTime() - start));
+        }
         if (found.isEmpty()) {
             throw new GridUnavailable(missing(name));
         }
