@@ -1,5 +1,6 @@
 package org.gridspace.cli;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
@@ -30,12 +31,14 @@ import org.gridspace.testkit.ArchitectureRules;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.Test;
 
+/** Has all rules that span modules, because importing the whole product takes long. */
 class ArchitectureTest extends ArchitectureRules {
     /** The examples use only the public API, and the test tools also run against the previous release's jars. */
     private static final String[] NOT_THE_PRODUCT = {
         "org.gridspace.examples..", "org.gridspace.benchmarks..", "org.gridspace.verify.."
     };
 
+    private static final String SESSION = "org.gridspace.client.session";
     private static final String OWN_BYTES = "reads what this process, or one that it has started, has written";
     private static final Map<String, String> WITHOUT_FILTER = Map.of(
             "sandbox.runtime.Preloader",
@@ -56,6 +59,61 @@ class ArchitectureTest extends ArchitectureRules {
     @Override
     protected JavaClasses classesToCheck() {
         return product();
+    }
+
+    /** Selects the classes of the modules whose folders match a regular expression. */
+    private static DescribedPredicate<JavaClass> comeFrom(String modules) {
+        Pattern folder = Pattern.compile("/(" + modules + ")/([\\w-]+/)?target/");
+        return DescribedPredicate.describe(
+                "come from " + modules,
+                type -> folder.matcher(type.getSource().orElseThrow().getUri().toString()).find());
+    }
+
+    /** A bundled logging library would conflict with that of the user's program, or print warnings if there is none. */
+    @Test
+    void whatProgramsGet_logsByTheJdkOnly() {
+        noClasses()
+                .that(comeFrom("client-lib|policy|space-server/(engine|server)|lookup-tracker|worker|app/embedded"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage("org.apache.logging..", "org.slf4j..")
+                .check(product());
+    }
+
+    @Test
+    void sessions_always_knowNothingOfWhatTheyCarry() {
+        classes()
+                .that()
+                .resideInAPackage(SESSION)
+                .should()
+                .onlyDependOnClassesThat()
+                .resideInAnyPackage(
+                        SESSION,
+                        "org.gridspace.annotation",
+                        "org.gridspace.common",
+                        "org.gridspace.entry",
+                        "org.gridspace.failure",
+                        "org.gridspace.keys",
+                        "org.gridspace.vocabulary",
+                        "org.gridspace.wire",
+                        "net.jini.core..",
+                        "com.google.errorprone.annotations.concurrent",
+                        "org.jspecify..",
+                        "javax.net.ssl",
+                        "java..")
+                .check(product());
+    }
+
+    @Test
+    void sessions_inTheLibrary_areUsedByTheirClientsOnly() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("org.gridspace.client..")
+                .and(comeFrom("client-lib"))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(SESSION)
+                .check(product());
     }
 
     /**
