@@ -1,5 +1,6 @@
 package org.gridspace.testkit;
 
+import java.util.function.Predicate;
 import java.io.File;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,10 +22,18 @@ public final class SmallClassPath implements BeforeAllCallback, AfterAllCallback
 
     /** Removes the large libraries from the system property. Call this from programs that are not test classes. */
     public static void apply() {
-        String small = Stream.of(ORIGINAL.split(File.pathSeparator))
-                .filter(entry -> !LARGE.matcher(new File(entry).getName()).find())
-                .collect(Collectors.joining(File.pathSeparator));
-        System.setProperty(PROPERTY, small);
+        keep(entry -> !LARGE.matcher(new File(entry).getName()).find());
+    }
+
+    /** Leaves only the client library and the module's tests, until the end of a class that has this extension. */
+    public static void keepOnlyTheClient() {
+        keep(entry -> new File(entry).getName().matches("gridspace-(client|river)-.*|test-classes"));
+    }
+
+    private static void keep(Predicate<String> isKept) {
+        System.setProperty(
+                PROPERTY,
+                Stream.of(ORIGINAL.split(File.pathSeparator)).filter(isKept).collect(Collectors.joining(File.pathSeparator)));
     }
 
     @Override

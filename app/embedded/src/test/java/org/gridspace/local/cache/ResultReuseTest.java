@@ -78,6 +78,7 @@ class ResultReuseTest {
 
     @BeforeAll
     static void start() {
+        SmallClassPath.keepOnlyTheClient(); // each job digests the class path
         grid = Grid.inProcess();
     }
 

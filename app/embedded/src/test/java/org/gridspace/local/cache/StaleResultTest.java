@@ -57,6 +57,7 @@ class StaleResultTest {
 
     @BeforeAll
     void runTheOriginal(@TempDir Path temporary) throws Exception {
+        SmallClassPath.keepOnlyTheClient(); // each run digests the class path
         folder = temporary;
         try (InputStream in = StaleResultTest.class.getResourceAsStream(PROGRAM)) {
             files.put(PROGRAM, new String(in.readAllBytes(), StandardCharsets.UTF_8));
