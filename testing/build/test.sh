@@ -7,11 +7,13 @@ cd "$(dirname "$0")/../.."
 
 usage() {
   cat << END
-Usage: ./gridspace test [--ci | --all] [-DNAME=VALUE...] [CLASS | MODULE...]
+Usage: ./gridspace test [--ci | --all | --release] [-DNAME=VALUE...] [CLASS | MODULE...]
        ./gridspace test --lint [MODULE...]
 Runs the unit and component tests of every module, and one end-to-end test each of the demo, a durable space and the sandbox.
   --ci           also run all linters and the system tests in testing/build/core-system-tests.txt
-  --all          also run all linters, all system tests (*IT), and all seeds of the randomized tests
+  --all          also run all linters, the system tests (*IT), and all seeds of the randomized tests; leave out the classes in
+                 testing/build/slow-tests.txt that have passed before with the same inputs
+  --release      like --all, but leave out nothing
   --lint         run only the linters, on the modules with uncommitted changes or on the named modules
   -DNAME=VALUE   set a system property in the tests; -Dforks=N sets how many JVMs run tests at a time
   CLASS          run only this class, such as EngineModelTest or DemoIT
@@ -37,10 +39,12 @@ changed_modules() {
   done
 }
 
+cache=${XDG_CACHE_HOME:-${HOME:-}/.cache}/gridspace-tests
+start=$(date +%s)
 mode='' system_tests='' forks='' selected=''
 for word in "$@"; do
   case "$word" in
-    --ci | --all | --lint)
+    --ci | --all | --release | --lint)
       [ -z "$mode" ] || refuse "$mode and $word cannot be combined"
       mode=$word
       [ "$word" = --lint ] || system_tests=yes
@@ -137,7 +141,7 @@ install_packages() {
 
 # Installs a Kubernetes API server from conda-forge, because Debian has none.
 install_kubernetes() {
-  prefix=${XDG_CACHE_HOME:-$HOME/.cache}/gridspace-tests/kubernetes
+  prefix=$cache/kubernetes
   [ ! -x "$prefix/bin/kube-apiserver" ] || return 0
   echo "Installing a Kubernetes API server in $prefix for the tests"
   micromamba create -q -y -p "$prefix" --override-channels -c conda-forge kubernetes-server=1.34.3 kubernetes-client=1.34.3 etcd > /dev/null ||
@@ -193,7 +197,7 @@ with_linters() {
 run_tests() {
   rm -rf "$logs/reports"
   umask 022 # tests create files for processes of other users
-  exec "$JAVA_HOME/bin/java" "@$logs/test-jvm.args" $forks org.gridspace.testkit.queue.TestRun "$@"
+  exec "$JAVA_HOME/bin/java" "@$logs/test-jvm.args" $forks org.gridspace.testkit.queue.TestRun "$cache/passed" "$start" "$@"
 }
 
 if [ "$mode" = --lint ]; then
@@ -207,10 +211,10 @@ if [ "$mode" = --lint ]; then
 fi
 
 wants_cluster='' wants_signing='' wants_manual=''
-case " $* " in *' --all '* | *' ReleaseIT '* | *' ManualSiteIT '*) wants_manual=yes ;; esac
-case " $* " in *' --all '* | *' ReleaseIT '*) wants_signing=yes ;; esac
-case " $* " in *' --all '* | *' SshIT '* | *' SlurmIT '* | *' TutorialIT '*) wants_cluster=yes ;; esac
-case " $* " in *' --all '* | *' KubernetesIT '*) install_kubernetes ;; esac
+case " $* " in *' --all '* | *' --release '* | *' ReleaseIT '* | *' ManualSiteIT '*) wants_manual=yes ;; esac
+case " $* " in *' --all '* | *' --release '* | *' ReleaseIT '*) wants_signing=yes ;; esac
+case " $* " in *' --all '* | *' --release '* | *' SshIT '* | *' SlurmIT '* | *' TutorialIT '*) wants_cluster=yes ;; esac
+case " $* " in *' --all '* | *' --release '* | *' KubernetesIT '*) install_kubernetes ;; esac
 install_packages
 start=$(date +%s)
 touch "$logs/build.started"

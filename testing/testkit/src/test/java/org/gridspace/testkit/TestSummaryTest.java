@@ -1,5 +1,6 @@
 package org.gridspace.testkit;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -78,7 +79,8 @@ class TestSummaryTest {
         }
         var output = new ByteArrayOutputStream();
         int exitCode = TestRun.run(
-                checkout, List.of(arguments), isSkipFailure, new PrintStream(output, true, StandardCharsets.UTF_8));
+                new TestRun.Setting(checkout, checkout.resolve("passes"), Instant.now(), isSkipFailure),
+                List.of(arguments), new PrintStream(output, true, StandardCharsets.UTF_8));
         return new Run(exitCode, output.toString(StandardCharsets.UTF_8).strip());
     }
 

@@ -1,5 +1,8 @@
 package org.gridspace.testkit.queue;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -47,11 +50,22 @@ public final class TestRun {
     private final List<String> jvmOptions;
     private final TestQueue queue;
     private final TestReport report;
+    private final PassRecords passes;
 
-    private TestRun(Path checkout, List<TestClass> classes, List<String> jvmOptions, PrintStream out)
+    /**
+     * The circumstances of a run.
+     *
+     * @param passes the folder that remembers which slow classes have passed
+     * @param buildStart when the build has begun
+     * @param isSkipFailure whether a skipped test fails a run with {@code --ci}, {@code --all} or {@code --release}
+     */
+    public record Setting(Path checkout, Path passes, Instant buildStart, boolean isSkipFailure) {}
+
+    private TestRun(Path checkout, List<TestClass> classes, List<String> jvmOptions, PassRecords passes, PrintStream out)
             throws IOException {
         this.checkout = checkout;
         this.jvmOptions = jvmOptions;
+        this.passes = passes;
         Map<String, Double> known = durations(checkout.resolve(DURATIONS));
         this.queue = new TestQueue(
                 classes,
@@ -60,21 +74,30 @@ public final class TestRun {
         this.report = new TestReport(out, classes.size());
     }
 
-    /** Runs the tests. The arguments are those of {@code ./gridspace test}. */
+    /**
+     * Runs the tests. The arguments are the folder for passes, the start of the build in seconds since 1970, and then
+     * those of {@code ./gridspace test}.
+     */
     public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
-        System.exit(run(SourceCheckout.root(), List.of(arguments), "true".equals(System.getenv("CI")), System.out));
+        var setting = new Setting(
+                SourceCheckout.root(),
+                Path.of(arguments[0]),
+                Instant.ofEpochSecond(Long.parseLong(arguments[1]) + 1), // rounded up, as Maven needs seconds to start
+                "true".equals(System.getenv("CI")));
+        System.exit(run(setting, List.of(arguments).subList(2, arguments.length), System.out));
     }
 
     /**
      * Runs the tests of a checkout that has been built, and returns the exit code.
      *
-     * @param arguments {@code --ci} or {@code --all}, system properties for the tests, and simple class names or module
-     *     directories
-     * @param isSkipFailure whether a skipped test fails a run with {@code --ci} or {@code --all}
+     * @param arguments {@code --ci}, {@code --all} or {@code --release}, system properties for the tests, and simple
+     *     class names or module directories
      */
-    public static int run(Path checkout, List<String> arguments, boolean isSkipFailure, PrintStream out)
+    public static int run(Setting setting, List<String> arguments, PrintStream out)
             throws IOException, InterruptedException, ExecutionException {
-        boolean all = arguments.contains("--all");
+        Path checkout = setting.checkout();
+        boolean release = arguments.contains("--release");
+        boolean all = release || arguments.contains("--all");
         boolean ci = arguments.contains("--ci");
         List<String> core = ci ? coreSystemTests(checkout) : List.of();
         List<String> names = arguments.stream()
@@ -99,11 +122,22 @@ public final class TestRun {
                         Stream.of("-Dgridspace.test.sample=" + !all),
                         arguments.stream().filter(word -> word.startsWith("-D")))
                 .toList();
-        TestReport report = new TestRun(checkout, classes, options, out).runAll();
+        var passes = new PassRecords(
+                setting.passes(), new SlowTests(checkout).inputsOf(classes, options), setting.buildStart());
+        List<TestClass> unchanged = classes.stream()
+                .filter(test -> !release && !names.contains(test.simpleName()) && passes.hasPassed(test))
+                .toList();
+        List<TestClass> due = new ArrayList<>(classes);
+        due.removeAll(unchanged);
+        if (!unchanged.isEmpty()) {
+            out.println("These slow classes have passed with the same inputs, so only --release runs them again: "
+                    + unchanged.stream().map(TestClass::simpleName).sorted().collect(Collectors.joining(" ")));
+        }
+        TestReport report = new TestRun(checkout, due, options, passes, out).runAll();
         out.println("Logs, times and test ids are in " + checkout.resolve(REPORTS));
         report.printOutcomes();
-        if ((all || ci) && isSkipFailure && report.count(Outcome.SKIPPED) > 0) {
-            out.println("gridspace test: tests were skipped, which is not allowed with --ci or --all when CI=true");
+        if ((all || ci) && setting.isSkipFailure() && report.count(Outcome.SKIPPED) > 0) {
+            out.println("gridspace test: tests were skipped, which is not allowed with this option when CI=true");
             return 1;
         }
         return report.count(Outcome.FAILED) == 0 && report.count(Outcome.PASSED) > 0 ? 0 : 1;
@@ -156,7 +190,9 @@ public final class TestRun {
             try {
                 for (Optional<TestClass> next = queue.take(module); next.isPresent(); next = queue.take(module)) {
                     try {
-                        report.add(next.get(), run(next.get()));
+                        TestClassResult result = run(next.get());
+                        report.add(next.get(), result);
+                        passes.update(next.get(), result);
                     } finally {
                         queue.finished(next.get());
                     }

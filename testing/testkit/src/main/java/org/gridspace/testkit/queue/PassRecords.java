@@ -1,0 +1,43 @@
+package org.gridspace.testkit.queue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import org.gridspace.testkit.queue.SlowTests.Inputs;
+import org.gridspace.testkit.queue.TestClassResult.Outcome;
+
+/**
+ * Remembers the inputs with which slow classes have passed, as one empty file for each fingerprint. Immutable.
+ *
+ * @param buildStart when the build has begun to read the sources
+ */
+record PassRecords(Path folder, Map<TestClass, Inputs> inputs, Instant buildStart) {
+    /** Returns whether a class is slow, and has passed with its present inputs. */
+    boolean hasPassed(TestClass test) {
+        Inputs present = inputs.get(test);
+        return present != null && Files.exists(folder.resolve(present.fingerprint()));
+    }
+
+    /** Records a pass only if no test was skipped, and if no input was edited after the build had begun. */
+    void update(TestClass test, TestClassResult result) {
+        Inputs present = inputs.get(test);
+        if (present == null) {
+            return;
+        }
+        Path marker = folder.resolve(present.fingerprint());
+        try {
+            Files.deleteIfExists(marker);
+            if (!result.tests().isEmpty()
+                    && result.count(Outcome.PASSED) == result.tests().size()
+                    && present.files().stream()
+                            .allMatch(file -> file.toFile().lastModified() < buildStart.toEpochMilli())) {
+                Files.createDirectories(folder);
+                Files.write(marker, new byte[0]);
+            }
+        } catch (IOException e) {
+            // Without a record, the class only runs again.
+        }
+    }
+}
