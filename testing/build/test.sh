@@ -105,8 +105,8 @@ install_packages() {
   if [ -n "$system_tests" ]; then
     need ip iproute2 # only root can create network namespaces
     need nft nftables
+    need curl curl
     if [ -n "$wants_cluster" ]; then
-      need curl curl
       need ps procps
       need ssh openssh-client
       need /usr/sbin/sshd openssh-server

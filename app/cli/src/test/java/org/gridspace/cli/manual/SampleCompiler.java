@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
  * <p>A block with {@code import} lines is a complete file and is compiled as it is. Any other block gets the usual
  * imports, and may consist of types, class members or statements. Members and statements can use the variables {@code
  * grid}, {@code pool} and {@code space}, and whatever a comment {@code <!-- given: int count; -->} directly above the
- * block declares.
+ * block declares. Above a complete file, such a comment declares types.
  */
 final class SampleCompiler {
     private static final Pattern BLOCK =
@@ -102,7 +102,7 @@ final class SampleCompiler {
 
     private Source source(long line, String code, String given) throws IOException {
         if (IMPORT.matcher(code).find()) {
-            return new Source(line, code);
+            return new Source(line, code + given);
         }
         var types = new Source(line, IMPORTS + code);
         if (given.isEmpty() && declaresOnlyTypes(types)) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
 import org.gridspace.cli.system.Lab;
 import org.gridspace.cli.system.Launched;
-import org.gridspace.cli.system.examples.Tutorial.Command;
+import org.gridspace.cli.system.examples.Walkthrough.Command;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,13 +26,13 @@ class TutorialIT {
     private final Map<Integer, Launched> terminals = new HashMap<>();
     private final List<Command> followed = new ArrayList<>();
     private final SoftAssertions outputs = new SoftAssertions();
-    private Tutorial tutorial;
+    private Walkthrough tutorial;
     private Lab lab;
 
     @BeforeEach
     void saveFiles(@TempDir Path folder) throws Exception {
         lab = new Lab(folder, false);
-        tutorial = Tutorial.read();
+        tutorial = Walkthrough.read("docs/tutorial.md");
         tutorial.saveFiles(lab.work());
     }
 

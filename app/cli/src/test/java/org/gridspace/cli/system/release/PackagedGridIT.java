@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.cli.system.DebianMachines;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.cli.system.Machines;
 import org.gridspace.cli.system.NearProgram;
@@ -23,59 +22,20 @@ import org.junit.jupiter.api.io.TempDir;
  * file system. The nodes are started as root would start them without systemd.
  */
 class PackagedGridIT {
-    private static final String OWN_FILES = """
-            mount -t tmpfs none "$0"
-            # Whiteouts hide the host's Gridspace folders. Deleting them would fail while other tests write to them.
-            for parent in var/lib var/cache; do
-              mkdir -p -m 755 "$0/var" "$0/$parent"
-              mknod "$0/$parent/gridspace" c 0 0
-            done
-            for place in etc usr var; do
-              mkdir -p "$0/$place" "$0/$place.work"
-              mount -t overlay none -o "lowerdir=/$place,upperdir=$0/$place,workdir=$0/$place.work" "/$place"
-            done
-            mount -t tmpfs none /run
-            mkdir -p ~root/.gridspace
-            mount -t tmpfs -o mode=700 none ~root/.gridspace
-            """;
-
     @TempDir
     private Path folder;
 
-    private final Machines machines = new Machines();
-    private final List<Launched> all = new ArrayList<>();
+    private final DebianMachines machines = new DebianMachines();
 
     @AfterEach
     void stop() {
-        all.forEach(Launched::close);
         machines.close();
     }
 
-    private Launched start(List<String> machine, String script) {
-        Launched launched = Launched.shell(
-                machine,
-                "unset GRIDSPACE_KEYS; export JAVA_HOME=" + System.getProperty("java.home")
-                        + " JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1; " + script);
-        all.add(launched);
-        return launched;
-    }
-
-    private String outcome(Launched launched) throws InterruptedException {
-        assertThat(launched.awaitExit(Launched.LONGEST))
-                .as("%s %s", launched.out(), launched.err())
-                .isZero();
-        return String.join("\n", launched.out());
-    }
-
-    private String run(List<String> machine, String script) throws InterruptedException {
-        return outcome(start(machine, script));
-    }
-
     private List<String> machine(String name, String deb) throws Exception {
-        List<String> machine = machines.add(
-                OWN_FILES, Files.createDirectory(folder.resolve(name)).toString());
-        run(machine, "dpkg --force-depends -i " + deb);
-        assertThat(run(machine, "dpkg -L gridspace"))
+        List<String> machine = machines.add(folder.resolve(name), "");
+        machines.run(machine, "dpkg --force-depends -i " + deb);
+        assertThat(machines.run(machine, "dpkg -L gridspace"))
                 .contains("\n/usr/lib/systemd/system/gridspace.service")
                 .doesNotContain("\n/lib");
         return machine;
@@ -84,9 +44,9 @@ class PackagedGridIT {
     /** Builds the test program and the Debian package, and returns the package's path. */
     private String pack() throws InterruptedException {
         Path packaging = SourceCheckout.file("packaging");
-        String deb = run(List.of(), "GRIDSPACE_BUILT=yes " + packaging + "/deb.sh " + folder);
+        String deb = machines.run(List.of(), "GRIDSPACE_BUILT=yes " + packaging + "/deb.sh " + folder);
         String program = NearProgram.class.getName();
-        run(
+        machines.run(
                 List.of(),
                 "\"$JAVA_HOME/bin/jar\" -c -f " + folder + "/near.jar -e " + program + " -C target/test-classes "
                         + program.replace('.', '/') + ".class");
@@ -95,7 +55,7 @@ class PackagedGridIT {
 
     /** Starts a job that finishes once the given number of workers have each run one of its tasks. */
     private Launched job(List<String> machine, int workers) {
-        return start(machine, "cd " + folder + " && exec gridspace run near.jar everywhere " + workers);
+        return machines.start(machine, "cd " + folder + " && exec gridspace run near.jar everywhere " + workers);
     }
 
     @Test
@@ -106,48 +66,48 @@ class PackagedGridIT {
         List<String> first = machine("first", deb);
         List<String> second = machine("second", deb);
         List<String> behind = machine("behind", deb);
-        List<String> router = machines.add();
-        List<String> lan = machines.add();
+        List<String> router = machines.addNetworkOnly();
+        List<String> lan = machines.addNetworkOnly();
         Machines.bridge(lan, "lan", "10.0.0.254");
         Machines.plug(lan, "lan", first, "10.0.0.1");
         Machines.plug(lan, "lan", second, "10.0.0.2");
         Machines.plug(lan, "lan", router, "10.0.0.3");
         Machines.hide(router, behind);
 
-        run(first, "gridspace keys init lab");
-        Launched tracker = start(first, "exec gridspace node");
-        Launched box = start(second, "exec gridspace node"); // like the package: before it has credentials
+        machines.run(first, "gridspace keys init lab");
+        Launched tracker = machines.start(first, "exec gridspace node");
+        Launched box = machines.start(second, "exec gridspace node"); // like the package: before it has credentials
         tracker.awaitReady();
-        assertThat(run(second, run(first, "gridspace keys issue box --role node")))
+        assertThat(machines.run(second, machines.run(first, "gridspace keys issue box --role node")))
                 .contains("node has joined the grid")
                 .doesNotContain("problem:");
-        run(behind, run(first, "gridspace keys issue home --role node"));
-        Launched home = start(behind, "exec gridspace node");
+        machines.run(behind, machines.run(first, "gridspace keys issue home --role node"));
+        Launched home = machines.start(behind, "exec gridspace node");
         home.awaitReady();
         await().atMost(Launched.LONGEST)
-                .until(() -> run(behind, "gridspace node status").contains("through a relay, at 10.0.0.1:"));
+                .until(() -> machines.run(behind, "gridspace node status").contains("through a relay, at 10.0.0.1:"));
 
         for (Launched job : List.of(job(first, 3), job(second, 3), job(behind, 3))) {
-            assertThat(outcome(job)).isEqualTo("workers 3");
+            assertThat(machines.outcome(job)).isEqualTo("workers 3");
         }
-        run(second, "! setpriv --reuid 65534 --regid 65534 --clear-groups env HOME=/ gridspace node pause");
+        machines.run(second, "! setpriv --reuid 65534 --regid 65534 --clear-groups env HOME=/ gridspace node pause");
 
         Machines.on(second, "ip addr flush dev eth0; ip addr add 10.0.0.7/24 dev eth0");
         await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(5))
-                .until(() -> run(first, "gridspace peers").contains(" 10.0.0.7:"));
+                .until(() -> machines.run(first, "gridspace peers").contains(" 10.0.0.7:"));
         // The node behind NAT cannot be contacted, so it must learn the new address while the tracker is running.
         String remembered = "grep -rhs 10.0.0.7 /var/lib/gridspace/peers || true";
         await().atMost(Duration.ofMinutes(3))
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> run(behind, remembered).contains("10.0.0.7"));
+                .until(() -> machines.run(behind, remembered).contains("10.0.0.7"));
 
         tracker.kill();
         home.signal("TERM");
         assertThat(home.awaitExit(Launched.LONGEST)).isZero();
-        Launched again = start(behind, "exec gridspace node");
+        Launched again = machines.start(behind, "exec gridspace node");
         again.awaitReady();
-        assertThat(outcome(job(behind, 2)))
+        assertThat(machines.outcome(job(behind, 2)))
                 .as("with the tracker and its relay gone")
                 .isEqualTo("workers 2");
 
@@ -156,11 +116,11 @@ class PackagedGridIT {
             node.signal("TERM");
             node.awaitExit(Launched.LONGEST);
         }
-        run(
+        machines.run(
                 second,
                 "dpkg --force-depends -i " + deb
                         + " && dpkg -r gridspace && test -f /var/lib/gridspace/keys/member.key");
-        assertThat(run(
+        assertThat(machines.run(
                         second,
                         "dpkg -P gridspace > /dev/null; getent passwd gridspace; getent group gridspace; find " + folder
                                 + "/second -name '*gridspace*' ! -type c"))

@@ -1,5 +1,7 @@
 package org.gridspace.cli.system.examples;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,20 +13,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.testkit.SourceCheckout;
 
-/** Reads the files and commands of {@code docs/tutorial.md}. Immutable. */
-record Tutorial(String text) {
+/** Reads the files and commands of a page whose numbered steps a reader follows. Immutable. */
+record Walkthrough(String text) {
     private static final Pattern SOURCE = Pattern.compile("```java\n([^`]*?(?:record|class) (\\w+)(?s:.*?))```");
     private static final Pattern POLICY = Pattern.compile("`(\\w+\\.policy)`[^`]*```text\n(grant [^`]*)```");
     private static final Pattern COMMAND =
-            Pattern.compile("(?m)^\\$ \\./gridspace (.*?)(?: +# terminal (\\d))?\n((?:[^$`\n].*\n)*)");
+            Pattern.compile("(?m)^([a-z,]*)\\$ (?:\\./gridspace )?(.*?)(?: +# terminal (\\d))?\n((?:(?![a-z,]*\\$ )[^`\n].*\n)*)");
 
     /**
-     * A command of the tutorial.
+     * A command of the page.
      *
+     * @param prompt the machines on which the command runs, separated by commas; empty if the page has only one
+     * @param line the command, without a leading {@code ./gridspace}
      * @param terminal the terminal in which the command keeps running, or 0 if the command exits
      * @param output the lines below the command, in which an ellipsis stands for any text
      */
-    record Command(String line, int terminal, String output) {
+    record Command(String prompt, String line, int terminal, String output) {
         String[] words() {
             return line.split(" ");
         }
@@ -37,8 +41,8 @@ record Tutorial(String text) {
         }
     }
 
-    static Tutorial read() throws IOException {
-        return new Tutorial(Files.readString(SourceCheckout.file("docs/tutorial.md")));
+    static Walkthrough read(String page) throws IOException {
+        return new Walkthrough(Files.readString(SourceCheckout.file(page)));
     }
 
     void saveFiles(Path folder) throws IOException {
@@ -51,16 +55,23 @@ record Tutorial(String text) {
     }
 
     /** Returns the part of the page below the heading with the given number. */
-    Tutorial step(int number) {
+    Walkthrough step(int number) {
         int start = text.indexOf("\n## " + number + ". ");
-        return new Tutorial(text.substring(start, text.indexOf("\n## ", start + 1)));
+        return new Walkthrough(text.substring(start, text.indexOf("\n## ", start + 1)));
+    }
+
+    /** Returns the first code block after the given words. */
+    String blockAfter(String words) {
+        Matcher block = Pattern.compile(Pattern.quote(words) + "(?s).*?```\\w+\n(.*?)```").matcher(text);
+        assertThat(block.find()).as("a block after %s", words).isTrue();
+        return block.group(1);
     }
 
     List<Command> commands() {
         List<Command> commands = new ArrayList<>();
         for (Matcher command = COMMAND.matcher(text); command.find(); ) {
-            int terminal = command.group(2) == null ? 0 : Integer.parseInt(command.group(2));
-            commands.add(new Command(command.group(1), terminal, command.group(3)));
+            int terminal = command.group(3) == null ? 0 : Integer.parseInt(command.group(3));
+            commands.add(new Command(command.group(1), command.group(2), terminal, command.group(4)));
         }
         return commands;
     }
