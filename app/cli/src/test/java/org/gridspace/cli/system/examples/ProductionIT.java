@@ -62,14 +62,16 @@ class ProductionIT {
     void createMachines(@TempDir Path folder) throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can make machines");
         assumeTrue(
-                debian.start(List.of(), "command -v promtool && command -v curl").awaitExit(PATIENCE) == 0,
+                debian.start(List.of(), "command -v promtool && command -v curl")
+                                .awaitExit(PATIENCE)
+                        == 0,
                 "needs promtool and curl");
         page = Walkthrough.read("docs/operations/production.md");
         clone = Files.createDirectory(folder.resolve("clone"));
         List<String> lan = debian.addNetworkOnly();
         Machines.bridge(lan, "lan", "10.0.0.254");
-        String setup =
-                SETUP.formatted(SourceCheckout.file("app/cli/src/test/resources/org/gridspace/cli/system/stand-ins.sh"));
+        String setup = SETUP.formatted(
+                SourceCheckout.file("app/cli/src/test/resources/org/gridspace/cli/system/stand-ins.sh"));
         for (String name : List.of("attic", "elm", "oak", "laptop", "prometheus")) {
             machines.put(name, debian.add(folder.resolve(name), setup));
             Machines.plug(lan, "lan", machines.get(name), "10.0.0." + machines.size());
@@ -84,7 +86,8 @@ class ProductionIT {
     void stopMachines() throws Exception {
         try (debian) {
             for (String name : machines.keySet()) {
-                Launched stop = start(name, "systemctl kill gridspace; tail -n 40 /run/units/*.log ~gridspace/node/node.log");
+                Launched stop =
+                        start(name, "systemctl kill gridspace; tail -n 40 /run/units/*.log ~gridspace/node/node.log");
                 stop.awaitExit(PATIENCE);
                 stop.out().forEach(line -> System.out.println(name + ": " + line));
             }
@@ -121,10 +124,13 @@ class ProductionIT {
 
     private void createCredentials() throws Exception {
         List<Command> commands = page.step(2).commands();
+        Command issue = commands.get(1);
+        Command join = commands.get(2);
         follow(commands.get(0));
-        for (String name : commands.get(2).prompt().split(",", -1)) {
-            String printed = follow(commands.get(1), "attic", "NAME", name);
-            follow(commands.get(2), name, "TOKEN", printed.substring(printed.lastIndexOf(' ') + 1));
+        for (String name : join.prompt().split(",", -1)) {
+            String printed = outputOf(issue, start(issue.prompt(), issue.line().replace("NAME", name)));
+            String token = printed.substring(printed.lastIndexOf(' ') + 1);
+            outputOf(join, start(name, join.line().replace("TOKEN", token)));
         }
     }
 
@@ -149,7 +155,7 @@ class ProductionIT {
         List<Command> commands = page.step(5).commands();
         follow(commands.get(0));
         eventually(() -> run("attic", "grep ^READY /run/units/gridspace-console.log"));
-        return follow(commands.get(1), "attic", "", "");
+        return followOn("attic", commands.get(1));
     }
 
     private void getAlerts() throws Exception {
@@ -159,8 +165,8 @@ class ProductionIT {
 
         assertThat(run("prometheus", "promtool check config " + PROMETHEUS)).containsPattern("[1-9]\\d* rules found");
         String target = config.replaceFirst("(?s).*targets: \\[\"(.*?)\".*", "$1");
-        String scrape =
-                CURL + "-H \"Authorization: Bearer $(cat /etc/prometheus/metrics-token)\" https://" + target + "/metrics";
+        String scrape = CURL + "-H \"Authorization: Bearer $(cat /etc/prometheus/metrics-token)\" https://" + target
+                + "/metrics";
         eventually(() -> assertThat(run("prometheus", scrape).lines())
                 .contains(
                         "gridspace_space_up{space=\"shop\"} 1.0",
@@ -201,7 +207,7 @@ class ProductionIT {
         follow(install.get(1));
         for (String node : NODES) {
             String before = Files.readString(file(node, "/run/units/gridspace.pid"));
-            assertThat(follow(install.get(2), node, "", "")).contains("(2) over (1)");
+            assertThat(followOn(node, install.get(2))).contains("(2) over (1)");
             assertThat(file(node, "/run/units/gridspace.pid")).content().isNotEqualTo(before);
             assertThat(file(node, "/run/units/shipping.pid")).doesNotExist();
             assertThreeReplicas();
@@ -219,7 +225,9 @@ class ProductionIT {
         try (Launched restoring = start("attic", script)) {
             restoring.awaitReady();
         }
-        run("attic", "sed -i 's,^data = .*,data = /var/lib/gridspace/restored,; s,^space = .*,space = shop-2,' " + SETTINGS);
+        run(
+                "attic",
+                "sed -i 's,^data = .*,data = /var/lib/gridspace/restored,; s,^space = .*,space = shop-2,' " + SETTINGS);
         run("attic", "systemctl start gridspace");
 
         assertThat(run("attic", "gridspace read shop-2 Shipment --all"))
@@ -265,9 +273,9 @@ class ProductionIT {
         }
     }
 
-    private String follow(Command command, String machine, String placeholder, String value) throws Exception {
+    private String followOn(String machine, Command command) throws Exception {
         assertThat(command.prompt()).contains(machine);
-        return outputOf(command, start(machine, command.line().replace(placeholder, value)));
+        return outputOf(command, start(machine, command.line()));
     }
 
     private String outputOf(Command command, Launched started) throws Exception {
@@ -301,6 +309,9 @@ class ProductionIT {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(PATIENCE).pollInSameThread().pollInterval(Duration.ofSeconds(1)).untilAsserted(assertion);
+        await().atMost(PATIENCE)
+                .pollInSameThread()
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(assertion);
     }
 }

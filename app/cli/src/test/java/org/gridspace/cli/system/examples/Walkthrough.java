@@ -17,8 +17,8 @@ import org.gridspace.testkit.SourceCheckout;
 record Walkthrough(String text) {
     private static final Pattern SOURCE = Pattern.compile("```java\n([^`]*?(?:record|class) (\\w+)(?s:.*?))```");
     private static final Pattern POLICY = Pattern.compile("`(\\w+\\.policy)`[^`]*```text\n(grant [^`]*)```");
-    private static final Pattern COMMAND =
-            Pattern.compile("(?m)^([a-z,]*)\\$ (?:\\./gridspace )?(.*?)(?: +# terminal (\\d))?\n((?:(?![a-z,]*\\$ )[^`\n].*\n)*)");
+    private static final Pattern COMMAND = Pattern.compile(
+            "(?m)^([a-z,]*)\\$ (?:\\./gridspace )?(.*?)(?: +# terminal (\\d))?\n((?:(?![a-z,]*\\$ )[^`\n].*\n)*)");
 
     /**
      * A command of the page.
@@ -62,7 +62,8 @@ record Walkthrough(String text) {
 
     /** Returns the first code block after the given words. */
     String blockAfter(String words) {
-        Matcher block = Pattern.compile(Pattern.quote(words) + "(?s).*?```\\w+\n(.*?)```").matcher(text);
+        Matcher block = Pattern.compile(Pattern.quote(words) + "(?s).*?```\\w+\n(.*?)```")
+                .matcher(text);
         assertThat(block.find()).as("a block after %s", words).isTrue();
         return block.group(1);
     }
