@@ -5,7 +5,7 @@
  * completes futures. Each grid has one thread, {@code gridspace-leases}, that renews leases.
  *
  * <p>This package may import every other package of the client library; none of them imports this package. Its
- * subpackages are the stages of a task's path; see {@code docs/internals/architecture.md}.
+ * subpackages are the stages of a task's path; see {@code docs/internals/walkthroughs/task.md}.
  */
 @NullMarked
 package org.gridspace.grid;
