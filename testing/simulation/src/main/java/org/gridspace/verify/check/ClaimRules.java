@@ -21,6 +21,14 @@ import org.gridspace.verify.history.RecordedRequest.ClaimStep.Kind;
 /**
  * Checks the attempts, due times, deaths and results of claimed entries, one entry at a time. A revival resets an
  * entry, so two of its states are compared only if no revival can have happened between them.
+ *
+ * <ul>
+ *   <li>An entry ends with exactly one result or is dead, unless it is still delayed or claimed.
+ *   <li>Its attempts rise only with a failure or with a session that can have expired, fall only with a revival, and
+ *       never exceed the limit.
+ *   <li>No claim receives it before the delay of its write or retry has passed.
+ *   <li>Until a dead entry is revived, no claim receives it, and every listing has it with the same reason and attempts.
+ * </ul>
  */
 final class ClaimRules {
     private final History history;

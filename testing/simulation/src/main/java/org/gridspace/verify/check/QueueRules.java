@@ -18,6 +18,13 @@ import org.gridspace.verify.history.RecordedRequest.QueueStep.Kind;
 /**
  * Checks conditional writes, the order within groups, limits and pauses. An entry exists from its write to its commit. A request
  * with an unknown outcome can take effect at any time after its invocation.
+ *
+ * <ul>
+ *   <li>A key of {@code once} gives one entry. A write with {@code unless} is skipped only if a match can have existed,
+ *       and is written only if none must have existed.
+ *   <li>An entry is claimed only after the older ones of its group can have been committed, and no group stays blocked.
+ *   <li>The claims in any span of time fit into the token bucket, and none falls into a pause.
+ * </ul>
  */
 final class QueueRules {
     private final History history;
