@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace access SPACE [FILE]}, which shows or replaces the access rules of a space. */
 @Command(
         name = "access",
-        mixinStandardHelpOptions = true,
         header = "Show or replace the access rules of a space.",
         description = {
             "Print the access rules of SPACE. If FILE is given, replace the rules with its contents"

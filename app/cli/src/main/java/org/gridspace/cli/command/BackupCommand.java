@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace backup SPACE FILE}, which saves the contents of a space to a file. */
 @Command(
         name = "backup",
-        mixinStandardHelpOptions = true,
         header = "Back up the contents of a space to a file.",
         description = {
             "Write a point-in-time snapshot of the entries of SPACE to FILE. This works for"

@@ -3,15 +3,17 @@ package org.gridspace.cli.command;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import org.gridspace.failure.DeathCertificate;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
- * Base class of the commands; provides {@code --verbose} and the output streams. {@code call} returns the exit code,
- * and any exception that it throws is reported to the user.
+ * Base class of the commands; provides the help options, {@code --verbose} and the output streams. {@code call} returns
+ * the exit code, and any exception that it throws is reported to the user.
  */
+@Command(mixinStandardHelpOptions = true)
 public abstract class BaseCommand implements Callable<Integer> {
     private static final String VERBOSE = "--verbose";
     private static final String LOG_LEVEL = "gridspace.log.level"; // read by log4j2.xml

@@ -38,7 +38,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace bench}, which benchmarks Gridspace against other spaces and compute grids in one run. */
 @Command(
         name = "bench",
-        mixinStandardHelpOptions = true,
         header = "Benchmark the space and the grid against other systems.",
         description = {
             "Each benchmark is called a row. The rows that measure a space run the same workloads against several servers in turn, each in its own process:"

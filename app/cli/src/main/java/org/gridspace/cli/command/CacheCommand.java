@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace cache}, which manages the results that programs keep on this machine. */
 @Command(
         name = "cache",
-        mixinStandardHelpOptions = true,
         header = "List or clear the caches of results.",
         description = {
             "Manage the results that `run --cache`, `each --cache` and the job option cache keep on this machine.",

@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace cancel}, which cancels a job or stops a background program. */
 @Command(
         name = "cancel",
-        mixinStandardHelpOptions = true,
         header = "Cancel a job.",
         description = {
             "Cancel JOB from any machine, even if the program that submitted it is no"

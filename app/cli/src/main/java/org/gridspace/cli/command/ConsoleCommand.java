@@ -32,7 +32,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code gridspace console}, which serves the web console for the spaces of a grid. */
 @Command(
         name = "console",
-        mixinStandardHelpOptions = true,
         header = "Start the web console for the spaces of a grid.",
         description = {
             "Serve web pages that show the health and contents of each space, and which clients are"

@@ -46,7 +46,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace consume}, a consumer whose handler is a command. */
 @Command(
         name = ConsumeCommand.NAME,
-        mixinStandardHelpOptions = true,
         header = "Run a command for each matching entry.",
         customSynopsis = "gridspace consume [OPTIONS] SPACE CLASS [CONDITION...] -- COMMAND...",
         description = {

@@ -9,7 +9,6 @@ import picocli.CommandLine.Command;
 /** Implements {@code gridspace count}. */
 @Command(
         name = "count",
-        mixinStandardHelpOptions = true,
         header = "Count the entries in a space.",
         description = "Print how many matching entries are ready, held, delayed and dead.")
 public final class CountCommand extends QueryCommand {

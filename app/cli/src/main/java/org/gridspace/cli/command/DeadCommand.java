@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace dead}, which lists, revives or removes the dead entries of a space. */
 @Command(
         name = "dead",
-        mixinStandardHelpOptions = true,
         header = "List dead entries, or retry or remove them.",
         description = {
             "List the entries in SPACE that have used up their attempts or were rejected, oldest first, each with the"

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace demo}, which runs an example on an embedded grid. */
 @Command(
         name = "demo",
-        mixinStandardHelpOptions = true,
         header = "Run an example on a temporary grid on this machine.",
         description = {
             "Start a space and a worker with sandbox processes, run an" + " example on them, and then stop them all."

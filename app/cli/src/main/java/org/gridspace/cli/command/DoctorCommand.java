@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code gridspace doctor}, which checks this machine and its way to the grid. */
 @Command(
         name = "doctor",
-        mixinStandardHelpOptions = true,
         header = "Check this machine and its way to the grid.",
         description = {
             "Check Java, the disks, the address, the node, the sandbox, the trackers, the clock, the ports in both"

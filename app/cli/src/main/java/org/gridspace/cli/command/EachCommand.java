@@ -39,7 +39,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace each}, which runs a command for each argument in the notation of GNU parallel. */
 @Command(
         name = EachCommand.NAME,
-        mixinStandardHelpOptions = true,
         preprocessor = EachPreprocessor.class,
         header = "Run a command for each argument, as GNU parallel does.",
         description = {

@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace history}, which prints what has happened to entries. */
 @Command(
         name = "history",
-        mixinStandardHelpOptions = true,
         header = "Show what has happened to entries, even removed ones.",
         description = {
             "Print who wrote, claimed and took the matching entries of SPACE, why they returned, and which entries"

@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code gridspace jobs}, which lists the jobs of a grid. */
 @Command(
         name = "jobs",
-        mixinStandardHelpOptions = true,
         header = "List the jobs of a grid.",
         description = {
             "List the active jobs with the number of completed, running, waiting and failed tasks."

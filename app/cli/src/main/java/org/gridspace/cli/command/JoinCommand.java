@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace join HOST TOKEN}, which obtains credentials for this machine. */
 @Command(
         name = "join",
-        mixinStandardHelpOptions = true,
         header = "Join this machine to a secured grid.",
         description = {
             "Obtain credentials for this machine with a one-time token. Run the command exactly"

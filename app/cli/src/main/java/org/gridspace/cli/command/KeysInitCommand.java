@@ -14,7 +14,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace keys init GRID}, which creates a grid's certificate authority. */
 @Command(
         name = "init",
-        mixinStandardHelpOptions = true,
         header = "Create a secured grid.",
         description = "Create the grid's certificate authority. This machine becomes the first member,"
                 + " with the admin role. Run the grid's tracker on this machine.")

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace keys issue NAME}, which creates a join token or credentials for a new member. */
 @Command(
         name = "issue",
-        mixinStandardHelpOptions = true,
         header = "Create a token that lets another machine join the grid.",
         description = "Print the `gridspace join` command to run on the new machine."
                 + " The token in the command can be used once. Also print what the new member will be trusted with.")

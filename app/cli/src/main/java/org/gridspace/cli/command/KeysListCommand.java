@@ -19,7 +19,6 @@ import picocli.CommandLine.Mixin;
 /** Implements {@code gridspace keys list}, which lists the members that were admitted to the grid. */
 @Command(
         name = "list",
-        mixinStandardHelpOptions = true,
         header = "List the members of the grid.",
         description = "Show each member's roles, owner and state, when its certificate or"
                 + " token expires, and when it last contacted the tracker.")

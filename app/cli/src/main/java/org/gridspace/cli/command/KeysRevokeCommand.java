@@ -9,7 +9,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace keys revoke NAME}, which revokes a member's credentials. */
 @Command(
         name = "revoke",
-        mixinStandardHelpOptions = true,
         header = "Permanently revoke the credentials of a member.",
         description = "Revoke the credentials of the member NAME. Hosts receive the"
                 + " revocation from this machine's tracker within seconds and close the"

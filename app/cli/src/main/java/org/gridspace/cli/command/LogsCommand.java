@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace logs}, which shows the output of a job's tasks. */
 @Command(
         name = "logs",
-        mixinStandardHelpOptions = true,
         header = "Show the output of a job's tasks.",
         description = {
             "Show what the tasks of JOB have printed and logged, in the same format as the"

@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace ls}, which lists the spaces of a grid or the entry classes of one space. */
 @Command(
         name = "ls",
-        mixinStandardHelpOptions = true,
         header = "List the spaces of a grid, or the entry classes in one.",
         description = {
             "List the registered spaces. If SPACE is given, list its entry"

@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace new DIR}, which creates a starter project. */
 @Command(
         name = "new",
-        mixinStandardHelpOptions = true,
         header = "Create a starter Maven project.",
         description = {
             "Create a ready-to-build Maven project in DIR. It contains a program that runs tasks on a"

@@ -118,7 +118,6 @@ abstract class NodeAdminCommand extends BaseCommand {
 
     @Command(
             name = "status",
-            mixinStandardHelpOptions = true,
             header = "Show the status of this machine's node.",
             description = "Show the node's grid, trackers, space, worker and files, as well as errors in its"
                     + " settings and the reason why any of its services is not running. The node asks each tracker"
@@ -137,7 +136,6 @@ abstract class NodeAdminCommand extends BaseCommand {
 
     @Command(
             name = "pause",
-            mixinStandardHelpOptions = true,
             header = "Pause this machine's node, so that it runs no tasks.",
             description = "Return the node's running tasks to the grid, so that other workers"
                     + " run them, and take no new tasks. The node's space keeps"
@@ -162,7 +160,6 @@ abstract class NodeAdminCommand extends BaseCommand {
 
     @Command(
             name = "resume",
-            mixinStandardHelpOptions = true,
             header = "Let a paused node run tasks again.",
             description =
                     "Resume taking tasks. The node's settings and any limit set with `gridspace node limit` still apply.")
@@ -175,7 +172,6 @@ abstract class NodeAdminCommand extends BaseCommand {
 
     @Command(
             name = "limit",
-            mixinStandardHelpOptions = true,
             header = "Limit the resources that tasks may use on this node.",
             description = "Restrict tasks to fewer slots or less memory than the node's"
                     + " settings allow. The limit replaces any previous limit and persists"

@@ -29,7 +29,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code gridspace node}, which runs a host and a worker in one long-running process. */
 @Command(
         name = "node",
-        mixinStandardHelpOptions = true,
         header = "Run a host and a worker as one long-running service.",
         description = {
             "Run a space and a worker, if the roles in this machine's credentials allow them. On the"

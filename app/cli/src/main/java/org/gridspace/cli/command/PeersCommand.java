@@ -17,7 +17,6 @@ import picocli.CommandLine.Mixin;
 /** Implements {@code gridspace peers}, which lists the registered members of a grid. */
 @Command(
         name = "peers",
-        mixinStandardHelpOptions = true,
         header = "List the trackers, spaces and workers of a grid.",
         description = {
             "List the members that are registered with the trackers. A member that"

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "explain",
-        mixinStandardHelpOptions = true,
         header = "Show what a policy allows and how it is enforced.",
         description = {
             "Read a Java policy file and open a sandbox with it, as a worker would. For each action,"

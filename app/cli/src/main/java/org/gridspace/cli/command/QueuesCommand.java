@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace queues}, which lists queues, and whose subcommands change how their entries are claimed. */
 @Command(
         name = "queues",
-        mixinStandardHelpOptions = true,
         header = "List, pause, resume or limit the queues of a space.",
         description = {
             "Sample SPACE, or all registered spaces, for one second. Print any problems, each class as a queue, and the"
@@ -105,7 +104,6 @@ public final class QueuesCommand extends BaseCommand {
     /** Implements {@code gridspace queues pause}. */
     @Command(
             name = "pause",
-            mixinStandardHelpOptions = true,
             header = "Stop the claims of a class.",
             description = "Entries that have been claimed are still handled. Writes, reads and plain takes go on.")
     public static final class Pause extends Change {
@@ -118,7 +116,6 @@ public final class QueuesCommand extends BaseCommand {
     /** Implements {@code gridspace queues resume}. */
     @Command(
             name = "resume",
-            mixinStandardHelpOptions = true,
             header = "End the pause of a class.",
             description = "The limit of the class stays.")
     public static final class Resume extends Change {
@@ -131,7 +128,6 @@ public final class QueuesCommand extends BaseCommand {
     /** Implements {@code gridspace queues limit}. */
     @Command(
             name = "limit",
-            mixinStandardHelpOptions = true,
             header = "Limit the claims of a class per time.",
             description = "The limit holds for all consumers together. Each attempt is a claim.")
     public static final class Limit extends Change {

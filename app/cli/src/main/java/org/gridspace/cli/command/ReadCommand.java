@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code gridspace read}, which prints a matching entry without removing it. */
 @Command(
         name = "read",
-        mixinStandardHelpOptions = true,
         header = "Read an entry from a space without removing it.",
         description = {"Print one matching entry and leave it in the space. The exit code is 1 if no entry matches."})
 public final class ReadCommand extends MatchCommand {

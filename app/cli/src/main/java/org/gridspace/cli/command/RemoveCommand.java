@@ -10,7 +10,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code gridspace remove}. */
 @Command(
         name = "remove",
-        mixinStandardHelpOptions = true,
         header = "Remove entries from a space.",
         description =
                 "Remove the matching entries that are ready or delayed, without printing them. Held and dead entries"

@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace replay}, which runs a failed task again on this machine. */
 @Command(
         name = "replay",
-        mixinStandardHelpOptions = true,
         header = "Run a failed task again on this machine.",
         description = {
             "Run a saved failure with the values that it had, without a grid and without a sandbox, and print its result or exception. Without ID, list the saved failures.",

@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace replicas SPACE}, which lists or replaces the replica hosts of a space. */
 @Command(
         name = "replicas",
-        mixinStandardHelpOptions = true,
         header = "List the replica hosts of a space, or replace one.",
         description = {
             "List the hosts that store a replica of SPACE, leader first, with the time"

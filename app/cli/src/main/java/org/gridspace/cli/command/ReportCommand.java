@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace report}, which saves a job's report or timeline to a file. */
 @Command(
         name = "report",
-        mixinStandardHelpOptions = true,
         header = "Save a report of a job as an HTML file.",
         description = {
             "Write the advice, task stream, durations, failures and output of JOB to one HTML file that needs"

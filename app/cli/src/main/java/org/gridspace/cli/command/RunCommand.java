@@ -37,7 +37,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Implements {@code gridspace run}, which runs a program whose tasks execute on a grid. */
 @Command(
         name = "run",
-        mixinStandardHelpOptions = true,
         header = "Run a program whose tasks execute on a grid.",
         description = {
             "Run a Java source file, the main class of a jar, or a bundled example.",

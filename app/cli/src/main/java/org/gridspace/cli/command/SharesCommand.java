@@ -23,7 +23,6 @@ import picocli.CommandLine.Mixin;
  */
 @Command(
         name = "shares",
-        mixinStandardHelpOptions = true,
         header = "Show how much worker CPU time each owner has used.",
         description = {
             "List the CPU time that each worker has spent on each owner's tasks. OF LATE is recent"

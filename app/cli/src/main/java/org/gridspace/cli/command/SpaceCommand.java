@@ -36,7 +36,6 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "space",
-        mixinStandardHelpOptions = true,
         header = "Start a host that serves a space.",
         description = {
             "Serve the space NAME and register it with every tracker that is specified"

@@ -15,7 +15,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace stack JOB}, which prints where the running tasks of a job are. */
 @Command(
         name = "stack",
-        mixinStandardHelpOptions = true,
         header = "Print where the running tasks of a job are.",
         description =
                 "Print the stacks of the job's running tasks, and of the threads that they have started. A task answers once it has run for a second.")

@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace stats}, which shows alerts and statistics for spaces. */
 @Command(
         name = "stats",
-        mixinStandardHelpOptions = true,
         header = "Show alerts and statistics for a space.",
         description = {
             "Sample SPACE, or all registered spaces, for one second. Print any alerts,"

@@ -12,7 +12,6 @@ import picocli.CommandLine.Mixin;
 /** Implements {@code gridspace take}, which removes a matching entry and prints it. */
 @Command(
         name = "take",
-        mixinStandardHelpOptions = true,
         header = "Take an entry from a space.",
         description = {"Remove one matching entry from the space and print it. The exit code is 1 if no entry matches."
         })

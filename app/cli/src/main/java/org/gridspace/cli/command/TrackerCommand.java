@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code gridspace tracker}, which starts a Jini lookup service that lists the members of a grid. */
 @Command(
         name = "tracker",
-        mixinStandardHelpOptions = true,
         header = "Start a tracker, through which members find each other.",
         description = {
             "Start a Jini lookup service with which hosts and workers register."

@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace transactions}, which lists the open transactions of a space or aborts one. */
 @Command(
         name = "transactions",
-        mixinStandardHelpOptions = true,
         header = "List the open transactions of a space, or abort one.",
         description = {
             "List the open transactions in SPACE, oldest first. For each one, show the client that"

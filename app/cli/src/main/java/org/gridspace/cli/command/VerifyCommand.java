@@ -24,7 +24,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "verify",
-        mixinStandardHelpOptions = true,
         header = "Check the space's guarantees under simulated faults.",
         subcommands = {VerifyProcessesCommand.class, VerifyOutagesCommand.class, VerifySoakCommand.class},
         description = {

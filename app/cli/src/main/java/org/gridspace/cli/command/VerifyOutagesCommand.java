@@ -20,7 +20,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "outages",
-        mixinStandardHelpOptions = true,
         header = "Check that taken entries stay taken across host outages.",
         description = {
             "Kill the hosts of a space 0 to 20 ms after a client has taken an entry, restart them"

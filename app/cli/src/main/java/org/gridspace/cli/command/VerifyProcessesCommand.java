@@ -28,7 +28,6 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "processes",
-        mixinStandardHelpOptions = true,
         header = "Check the space's guarantees with real processes and faults.",
         description = {
             "Start a tracker, three hosts that replicate one space, and several clients, each"

@@ -14,7 +14,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code gridspace verify soak}, which checks that a job survives the ordinary troubles of its nodes. */
 @Command(
         name = "soak",
-        mixinStandardHelpOptions = true,
         header = "Check that a long job survives faults of its nodes.",
         description = {
             "Run one job with a known answer on four nodes, while nodes are killed, restarted, cut off,"

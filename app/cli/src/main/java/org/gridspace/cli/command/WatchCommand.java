@@ -14,7 +14,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace watch}, which prints matching entries as they appear in a space. */
 @Command(
         name = "watch",
-        mixinStandardHelpOptions = true,
         header = "Print entries as they appear in a space.",
         description = {"Print each matching entry when it becomes visible, without removing it. Press Ctrl-C to stop."})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call

@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace why}, which explains why a take blocks or would block. */
 @Command(
         name = "why",
-        mixinStandardHelpOptions = true,
         header = "Explain why a take is blocked or would block.",
         description = {
             "Explain why a take of CLASS with the given conditions would block,"

@@ -18,7 +18,6 @@ import picocli.CommandLine.Mixin;
 /** Implements {@code gridspace worker}, which takes tasks, runs them in a sandbox and writes their results. */
 @Command(
         name = "worker",
-        mixinStandardHelpOptions = true,
         header = "Start a worker that runs tasks in a sandbox.",
         description = {
             "Take tasks from the spaces of the grid, run them in a sandbox under a"

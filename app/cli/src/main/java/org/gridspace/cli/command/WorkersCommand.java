@@ -15,7 +15,6 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "workers",
         subcommands = WorkersUpCommand.class,
-        mixinStandardHelpOptions = true,
         header = "List the workers of a grid.",
         description = {
             "List each worker with its machine, owner, state, busy slots and sandbox level. Also show why a worker is"

@@ -12,7 +12,6 @@ import picocli.CommandLine.Option;
 /** Implements {@code gridspace workers up}, which keeps launched workers running for several programs. */
 @Command(
         name = "up",
-        mixinStandardHelpOptions = true,
         header = "Start workers on other machines, for several programs.",
         description = {
             "Start workers by ssh, Slurm or Kubernetes, and keep them until Ctrl-C. Only your own programs on this machine can use them."

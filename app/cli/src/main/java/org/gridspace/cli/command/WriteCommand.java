@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace write}, which writes an entry to a space without needing its class file. */
 @Command(
         name = "write",
-        mixinStandardHelpOptions = true,
         header = "Write an entry to a space.",
         description = {
             "Write one entry of CLASS with the given field values. If the space already knows the class,"
