@@ -27,11 +27,9 @@ import picocli.CommandLine.Spec;
         })
 final class CompletionCommand implements Callable<Integer> {
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before call
     private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "bash|zsh|fish", description = "Shell to print the script for.")
-    @SuppressWarnings("NullAway.Init") // picocli sets it before call
     private String shell;
 
     @Override

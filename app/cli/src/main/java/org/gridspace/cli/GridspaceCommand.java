@@ -110,7 +110,6 @@ public final class GridspaceCommand implements Runnable {
     private static final String LEAK_DETECTION = "io.netty.leakDetection.level";
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before run
     private CommandSpec spec;
 
     /** Runs the command given by {@code args} and exits the process with the command's exit code. */

@@ -18,7 +18,6 @@ import picocli.CommandLine.Spec;
         description = "Show the arguments and options of COMMAND, or list all commands.")
 final class HelpCommand implements Callable<Integer> {
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before call
     private CommandSpec spec;
 
     @Parameters(

@@ -30,7 +30,6 @@ import picocli.CommandLine.Parameters;
                     + " them next to the rights, as in `role user entries=100k bytes=256m *`. To limit"
                     + " all members together, use `in all`, as in `in all rate=50k *`."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class AccessCommand extends BaseCommand {
     @Mixin
     private ConnectionOptions network;

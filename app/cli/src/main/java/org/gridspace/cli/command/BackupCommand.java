@@ -33,7 +33,6 @@ import picocli.CommandLine.Parameters;
                     + " the backup. FILE is written completely or not at all.",
             "To restore the backup into a new space, run `gridspace space NAME --restore FILE`."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class BackupCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;

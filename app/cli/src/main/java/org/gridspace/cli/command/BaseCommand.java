@@ -19,7 +19,6 @@ public abstract class BaseCommand implements Callable<Integer> {
     private static final String LOG_LEVEL = "gridspace.log.level"; // read by log4j2.xml
 
     @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before call
     private CommandSpec spec;
 
     /** Raises the log level. Called by picocli before anything is logged. */

@@ -59,7 +59,6 @@ import picocli.CommandLine.Parameters;
                     + " takes about three minutes for each number of nodes.",
             "Without --check, the exit code is 0 even if a server was unavailable."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class BenchCommand extends BaseCommand implements HelpFooterProvider {
     private static final int MAX_ROUNDS = 100;
     private static final int DEFAULT_ROUNDS = 3;

@@ -20,7 +20,6 @@ import picocli.CommandLine.Parameters;
             "Manage the results that `run --cache`, `each --cache` and the job option cache keep on this machine.",
             "The action list shows the caches, and clear deletes one. After accept, the next run reuses the results of the previous code although the code has changed; values and settings must still be the same."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class CacheCommand extends BaseCommand {
     private enum Action {
         LIST,

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
             "If JOB is a program that was started on this machine with `gridspace"
                     + " run --detach`, its process is stopped as well."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class CancelCommand extends BaseCommand {
     /** The time that a program gets to exit, beyond the grace period of its consumers. */
     private static final long EXIT_MILLIS = 5_000;

@@ -40,7 +40,6 @@ import picocli.CommandLine.Option;
             "It then prints a URL with an access key that also allows changes from the browser. With"
                     + " credentials and --host, the console uses HTTPS, and members log in with --link."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class ConsoleCommand extends BaseCommand {
     private static final int DEFAULT_PORT = 8470;
 

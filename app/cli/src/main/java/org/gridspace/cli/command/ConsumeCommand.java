@@ -59,7 +59,6 @@ import picocli.CommandLine.Parameters;
             "Ctrl-C ends the running commands at once. SIGTERM lets them finish.",
             "COMMAND runs on this machine with your rights and without a sandbox, unless --policy is given."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class ConsumeCommand extends BaseCommand {
     /** The name of the command. */
     public static final String NAME = "consume";

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
             "List the entries in SPACE that have used up their attempts or were rejected, oldest first, each with the"
                     + " reason. The options --retry and --remove change the entries that the command would list."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class DeadCommand extends EntriesCommand {
     private static final long POLL_MILLIS = 250;
     private static final int ROWS_PER_TABLE = 1000;

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
         description = {
             "Start a space and a worker with sandbox processes, run an" + " example on them, and then stop them all."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class DemoCommand extends BaseCommand implements ExampleRunningCommand {
     private static final String DEFAULT_EXAMPLE = "raytracer";
     private static final String PREVIEW = "--preview";

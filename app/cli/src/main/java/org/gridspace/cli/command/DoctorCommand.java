@@ -31,7 +31,6 @@ import picocli.CommandLine.Option;
                     + " node on another machine connects back to this one. The command also works without a node or a"
                     + " grid. It exits with code 1 if it finds a problem; warnings do not change the exit code."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class DoctorCommand extends BaseCommand {
     private static final long DEFAULT_TIMEOUT_MILLIS = 10_000;
 

@@ -46,7 +46,6 @@ import picocli.CommandLine.Parameters;
             "In COMMAND, {} is the argument, {.} is without its extension, {/} its file name, {//} its folder, {/.} its file name without extension, {1} the argument from the first list or column, {#} the number of the command, and {%%} its job slot.",
             "Commands run on this machine unless --ssh, --slurm, --kubernetes, --launch-with, --grid, --tracker or --space is given. The exit code is the number of failed commands, up to 101, or 255 after another error."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class EachCommand extends BaseCommand {
     /** The name of the command. */
     public static final String NAME = "each";

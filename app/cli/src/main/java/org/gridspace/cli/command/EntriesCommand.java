@@ -6,7 +6,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Base class of the commands that select entries with {@code SPACE CLASS [CONDITION...]}. Each declares its own CLASS. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 abstract class EntriesCommand extends BaseCommand {
     @Mixin
     LookupOptions network;

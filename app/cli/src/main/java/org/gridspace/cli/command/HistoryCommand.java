@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
                     + " replaced them. The last line says how far back the history reaches. Showing and matching the"
                     + " values of removed entries requires the right 'administer'."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class HistoryCommand extends EntriesCommand {
     private static final long POLL_MILLIS = 250;
 

@@ -29,7 +29,6 @@ import picocli.CommandLine.Option;
                     + " For a job that makes no progress, also show what it is waiting for.",
             "You can pass a job's name or a prefix of its ID to" + " `gridspace logs` and `gridspace cancel`."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class JobsCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
                     + " as `gridspace keys issue` printed it. Afterwards, this user's commands and"
                     + " programs find the tracker and the credentials automatically."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class JoinCommand extends BaseCommand {
     @Parameters(
             index = "0",

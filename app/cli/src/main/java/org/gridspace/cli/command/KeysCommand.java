@@ -18,7 +18,6 @@ import picocli.CommandLine.Spec;
                     + " ~/.gridspace/keys, or in the directory named by GRIDSPACE_KEYS."
         },
         subcommands = {KeysInitCommand.class, KeysIssueCommand.class, KeysListCommand.class, KeysRevokeCommand.class})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class KeysCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
         header = "Create a secured grid.",
         description = "Create the grid's certificate authority. This machine becomes the first member,"
                 + " with the admin role. Run the grid's tracker on this machine.")
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class KeysInitCommand extends BaseCommand {
     @Parameters(paramLabel = "GRID", description = "Name of the grid.")
     private String grid;

@@ -35,7 +35,6 @@ import picocli.CommandLine.Parameters;
         header = "Create a token that lets another machine join the grid.",
         description = "Print the `gridspace join` command to run on the new machine."
                 + " The token in the command can be used once. Also print what the new member will be trusted with.")
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class KeysIssueCommand extends BaseCommand {
     @Mixin
     private OutputOptions output;

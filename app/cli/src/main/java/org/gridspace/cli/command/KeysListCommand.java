@@ -22,7 +22,6 @@ import picocli.CommandLine.Mixin;
         header = "List the members of the grid.",
         description = "Show each member's roles, owner and state, when its certificate or"
                 + " token expires, and when it last contacted the tracker.")
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class KeysListCommand extends BaseCommand {
     @Mixin
     private OutputOptions output;

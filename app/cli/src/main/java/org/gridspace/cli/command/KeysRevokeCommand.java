@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
         description = "Revoke the credentials of the member NAME. Hosts receive the"
                 + " revocation from this machine's tracker within seconds and close the"
                 + " member's connections. The name cannot be reused.")
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class KeysRevokeCommand extends BaseCommand {
     @Parameters(paramLabel = "NAME", description = "Name of the member.")
     private String name;

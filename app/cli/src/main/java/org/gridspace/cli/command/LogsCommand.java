@@ -37,7 +37,6 @@ import picocli.CommandLine.Parameters;
             "For a program that was started on this machine with `gridspace run"
                     + " --detach`, the program's complete output is shown."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class LogsCommand extends BaseCommand {
     private static final long POLL_SECONDS = 5;
 

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 
 /** Declares the options of the commands that inspect a grid, which may also be one that a program has started for itself. */
-@SuppressWarnings("NullAway.Init") // picocli sets the mixin
 final class LookupOptions extends ConnectionOptions {
     @Mixin
     private LocalGridOptions local;

@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
             "List the registered spaces. If SPACE is given, list its entry"
                     + " classes with their fields and number of available entries."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class LsCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;

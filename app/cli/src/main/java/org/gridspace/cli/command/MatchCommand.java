@@ -9,7 +9,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Base class of {@code read} and {@code take}; builds a template from the arguments and prints one matching entry. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 abstract class MatchCommand extends EntriesCommand {
     @Parameters(
             index = "1",

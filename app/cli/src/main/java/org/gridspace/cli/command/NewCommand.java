@@ -19,7 +19,6 @@ import picocli.CommandLine.Parameters;
                     + " grid, a program whose workers take entries from a space, and tests for both.",
             "The command also installs the Gridspace libraries into your local Maven repository."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class NewCommand extends BaseCommand {
     @Parameters(
             index = "0",

@@ -26,7 +26,6 @@ import picocli.CommandLine.Option;
  * Base class of {@code gridspace node status|pause|resume|limit}. Sends an admin command to the running node and prints
  * the resulting status.
  */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 abstract class NodeAdminCommand extends BaseCommand {
     private static final Set<String> NUMERIC_FIELDS = Set.of("pid", "members", "slots", "tasks", "done");
     private static final List<String> LIST_FIELDS = List.of("trackers", "problems");

@@ -45,7 +45,6 @@ import picocli.CommandLine.Option;
             NodeAdminCommand.Resume.class,
             NodeAdminCommand.Limit.class
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class NodeCommand extends BaseCommand {
     private static final String UNTIL_EOF = "--until-eof";
 

@@ -22,7 +22,6 @@ import picocli.CommandLine.Mixin;
             "List the members that are registered with the trackers. A member that"
                     + " has crashed stays listed for up to 30 seconds."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class PeersCommand extends BaseCommand {
     @Mixin
     private ConnectionOptions network;

@@ -13,7 +13,6 @@ import picocli.CommandLine.Spec;
         header = "Inspect a sandbox policy file.",
         description = "Inspect the Java policy files that define what tasks may do.",
         subcommands = PolicyExplainCommand.class)
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class PolicyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

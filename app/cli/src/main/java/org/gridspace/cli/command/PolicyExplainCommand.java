@@ -42,7 +42,6 @@ import picocli.CommandLine.Parameters;
             "If the policy is invalid or cannot be enforced, the command prints each"
                     + " error with its file:line:column and exits with code 3."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class PolicyExplainCommand extends BaseCommand {
     @Mixin
     private OutputOptions output;

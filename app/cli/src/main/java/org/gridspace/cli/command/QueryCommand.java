@@ -11,7 +11,6 @@ import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Parameters;
 
 /** Base class of {@code count} and {@code remove}, which apply one query to the entries in all states. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 abstract class QueryCommand extends EntriesCommand {
     @Parameters(
             index = "1",

@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
                     + " schedules. A pause or a limit binds all consumers of the class and its subclasses, and stays in the space."
         },
         subcommands = {QueuesCommand.Pause.class, QueuesCommand.Resume.class, QueuesCommand.Limit.class})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class QueuesCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;

@@ -30,7 +30,6 @@ import picocli.CommandLine.Parameters;
             "Run a saved failure with the values that it had, without a grid and without a sandbox, and print its result or exception. Without ID, list the saved failures.",
             "Programs under `gridspace run`, and jobs with a cache, save up to three failures of each job for seven days."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class ReplayCommand extends BaseCommand {
     @Parameters(arity = "0..1", paramLabel = "ID", description = "The failure, such as 3f2a/1.")
     private @Nullable String id;

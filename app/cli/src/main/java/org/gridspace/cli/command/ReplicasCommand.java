@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
                     + " since each follower last responded. To identify a HOST, use the name of"
                     + " its own space, its address, or a prefix of its ID."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class ReplicasCommand extends BaseCommand {
     @Mixin
     private ConnectionOptions network;

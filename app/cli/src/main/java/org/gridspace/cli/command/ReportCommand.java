@@ -26,7 +26,6 @@ import picocli.CommandLine.Parameters;
                     + " no network, and print the advice. This works from any machine, while the job runs and for"
                     + " about an hour after it finishes."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class ReportCommand extends BaseCommand {
     /** The time after the end of a job within which its workers write their last timings. */
     private static final long LAST_TIMINGS_MILLIS = 2_000;

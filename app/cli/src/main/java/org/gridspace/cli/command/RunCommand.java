@@ -51,7 +51,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "With --ssh, --slurm, --kubernetes or --launch-with, Grid.connect() gets a temporary grid whose workers run on other machines.",
             "The options --cache, --console, --data, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class RunCommand extends BaseCommand implements ExampleRunningCommand {
     private static final String CONSOLE = "--console";
 

@@ -30,7 +30,6 @@ import picocli.CommandLine.Mixin;
                     + " owner's percentage of recent usage. IN ALL is total usage. OWED is the time that the"
                     + " worker owes the owner in return for the elapsed time of tasks on that owner's workers."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class SharesCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;

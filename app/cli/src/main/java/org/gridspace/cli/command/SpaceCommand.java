@@ -44,7 +44,6 @@ import picocli.CommandLine.Parameters;
             "READY space NAME HOST:PORT [http://HOST:PORT]",
             "The command exits with code 0 when an administrator destroys the space (DestroyAdmin)."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class SpaceCommand extends BaseCommand {
     @Mixin
     private NetworkOptions network;

@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
         header = "Print where the running tasks of a job are.",
         description =
                 "Print the stacks of the job's running tasks, and of the threads that they have started. A task answers once it has run for a second.")
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class StackCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;

@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
             "Sample SPACE, or all registered spaces, for one second. Print any alerts,"
                     + " followed by the number, size and throughput of entries per class."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class StatsCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;

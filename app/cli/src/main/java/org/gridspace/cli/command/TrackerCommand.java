@@ -31,7 +31,6 @@ import picocli.CommandLine.Option;
                     + " JSON. When the tracker is listening, it prints:",
             "READY tracker - jini://HOST:PORT http://HOST:PORT"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class TrackerCommand extends BaseCommand {
     @Mixin
     private BindOptions network;

@@ -23,7 +23,6 @@ import picocli.CommandLine.Parameters;
             "List the open transactions in SPACE, oldest first. For each one, show the client that"
                     + " owns it, when that client was last active, and which entries it holds."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class TransactionsCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;

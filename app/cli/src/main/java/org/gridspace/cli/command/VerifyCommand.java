@@ -43,7 +43,6 @@ import picocli.CommandLine.Option;
                     + " the seed, the violation and the command that reproduces it, writes"
                     + " the history as an HTML page, and exits with code 1."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class VerifyCommand extends BaseCommand implements HelpFooterProvider {
     private static final Pattern RANGE = Pattern.compile("(-?\\d{1,18})\\.\\.(-?\\d{1,18})");
     private static final long DEFAULT_MINUTES = 1;

@@ -29,7 +29,6 @@ import picocli.CommandLine.Option;
                     + " a client has one thread or twenty. Some clients are also killed before"
                     + " they can confirm a take; those entries must reappear."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class VerifyOutagesCommand extends BaseCommand implements HelpFooterProvider {
     @Option(
             names = "--seed",

@@ -36,7 +36,6 @@ import picocli.CommandLine.Option;
                     + " `gridspace verify`. When the command runs as root and iproute2 is"
                     + " installed, each host gets its own network namespace."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class VerifyProcessesCommand extends BaseCommand implements HelpFooterProvider {
     private static final int MEDIAN_PERCENTILE = 50;
 

@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
                     + " must be right, each task must count once, and all nodes must work again in the end."
                     + " Each node has its own network namespace, so the command needs root, iproute2 and nftables."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class VerifySoakCommand extends BaseCommand implements HelpFooterProvider {
     @Option(
             names = "--seed",

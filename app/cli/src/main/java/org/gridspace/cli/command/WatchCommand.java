@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
         name = "watch",
         header = "Print entries as they appear in a space.",
         description = {"Print each matching entry when it becomes visible, without removing it. Press Ctrl-C to stop."})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WatchCommand extends EntriesCommand {
     private static final long LEASE_MILLIS = 60_000;
 

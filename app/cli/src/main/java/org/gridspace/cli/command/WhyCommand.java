@@ -29,7 +29,6 @@ import picocli.CommandLine.Parameters;
                     + " and show the closest entries. Without CLASS, list the requests"
                     + " that are waiting in SPACE, each with the reason."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WhyCommand extends EntriesCommand {
     @Parameters(
             index = "1",

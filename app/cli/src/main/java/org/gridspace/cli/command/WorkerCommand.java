@@ -25,7 +25,6 @@ import picocli.CommandLine.Mixin;
                     + " registered, or if no tracker is running yet, it prints:",
             "READY worker ID HOST:PID"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WorkerCommand extends BaseCommand {
 
     @Mixin

@@ -16,7 +16,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Declares the options that configure a worker, shared by {@code gridspace worker} and {@code gridspace node}. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields
 final class WorkerOptions {
     private static final String AUTO = "auto";
 

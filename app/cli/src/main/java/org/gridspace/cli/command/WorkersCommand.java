@@ -20,7 +20,6 @@ import picocli.CommandLine.Mixin;
             "List each worker with its machine, owner, state, busy slots and sandbox level. Also show why a worker is"
                     + " paused, and what its machine lacks for a stronger sandbox."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WorkersCommand extends BaseCommand {
     /** The time to wait for the spaces, whose task leases show which slots are busy. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -18,7 +18,6 @@ import picocli.CommandLine.Option;
                     + " The command prints the options that those programs need, after the line:",
             "READY workers local jini://HOST:PORT/local"
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WorkersUpCommand extends BaseCommand {
     @Mixin
     private LaunchOptions launch;

@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
             "With --stdin, write an entry for each line of JSON, in the form that `read --all` prints. With CLASS, a line may consist of the fields alone."
                     + " JSON without types starts a class that takes any fields."
         })
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call
 public final class WriteCommand extends BaseCommand {
     @Mixin
     private LookupOptions network;
