@@ -19,7 +19,6 @@ import org.gridspace.server.backup.BackupReader;
 import org.gridspace.server.host.BackupDownloader;
 import org.gridspace.server.replication.disk.DirectorySync;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -33,16 +32,7 @@ import picocli.CommandLine.Parameters;
                     + " the backup. FILE is written completely or not at all.",
             "To restore the backup into a new space, run `gridspace space NAME --restore FILE`."
         })
-public final class BackupCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-    private String space;
-
+public final class BackupCommand extends OneSpaceCommand {
     @Parameters(index = "1", paramLabel = "FILE", description = "Backup file to write.")
     private Path file;
 

@@ -15,11 +15,8 @@ import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.JobCanceller;
 import org.gridspace.webui.model.JobInspector;
 import org.gridspace.webui.model.JobSummary;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace cancel}, which cancels a job or stops a background program. */
 @Command(
@@ -32,24 +29,9 @@ import picocli.CommandLine.Parameters;
             "If JOB is a program that was started on this machine with `gridspace"
                     + " run --detach`, its process is stopped as well."
         })
-public final class CancelCommand extends BaseCommand {
+public final class CancelCommand extends OneJobCommand {
     /** The time that a program gets to exit, beyond the grace period of its consumers. */
     private static final long EXIT_MILLIS = 5_000;
-
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "JOB", description = "Name of the job, or a prefix of its ID.")
-    private String job;
-
-    @Option(
-            names = "--space",
-            paramLabel = "NAME",
-            description = "Name of the space in which to look for the job. Default: all spaces.")
-    private @Nullable String space;
 
     @Option(
             names = "--timeout",

@@ -2,20 +2,10 @@ package org.gridspace.cli.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Base class of the commands that select entries with {@code SPACE CLASS [CONDITION...]}. Each declares its own CLASS. */
-abstract class EntriesCommand extends BaseCommand {
-    @Mixin
-    LookupOptions network;
-
-    @Mixin
-    OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-    String space;
-
+abstract class EntriesCommand extends OneSpaceCommand {
     @Parameters(
             index = "2..*",
             paramLabel = "CONDITION",

@@ -17,7 +17,6 @@ import org.gridspace.webui.timeline.JobTimelines;
 import org.gridspace.webui.timeline.WorkCounts;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Implements {@code gridspace jobs}, which lists the jobs of a grid. */
@@ -29,13 +28,7 @@ import picocli.CommandLine.Option;
                     + " For a job that makes no progress, also show what it is waiting for.",
             "You can pass a job's name or a prefix of its ID to" + " `gridspace logs` and `gridspace cancel`."
         })
-public final class JobsCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
+public final class JobsCommand extends LookupCommand {
     @Option(
             names = "--space",
             paramLabel = "NAME",

@@ -22,7 +22,6 @@ import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.JobSummary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,17 +36,8 @@ import picocli.CommandLine.Parameters;
             "For a program that was started on this machine with `gridspace run"
                     + " --detach`, the program's complete output is shown."
         })
-public final class LogsCommand extends BaseCommand {
+public final class LogsCommand extends OneJobCommand {
     private static final long POLL_SECONDS = 5;
-
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "JOB", description = "Name of the job, or a prefix of its ID.")
-    private String job;
 
     @Parameters(
             index = "1",
@@ -55,12 +45,6 @@ public final class LogsCommand extends BaseCommand {
             paramLabel = "TASK",
             description = "Number of the task whose output is shown, starting at 0. Default: all tasks.")
     private @Nullable Integer task;
-
-    @Option(
-            names = "--space",
-            paramLabel = "NAME",
-            description = "Name of the space in which to look for the job. Default: all spaces.")
-    private @Nullable String space;
 
     @Option(
             names = {"-f", "--follow"},

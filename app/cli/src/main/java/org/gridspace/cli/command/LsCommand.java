@@ -14,7 +14,6 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace ls}, which lists the spaces of a grid or the entry classes of one space. */
@@ -25,13 +24,7 @@ import picocli.CommandLine.Parameters;
             "List the registered spaces. If SPACE is given, list its entry"
                     + " classes with their fields and number of available entries."
         })
-public final class LsCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
+public final class LsCommand extends LookupCommand {
     @Parameters(
             index = "0",
             arity = "0..1",

@@ -1,8 +1,6 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.DurationParser;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /**
  * Converts a duration option to milliseconds. Accepts a number with a unit, such as {@code 5s}, or a bare number of
@@ -14,11 +12,7 @@ final class MillisecondsConverter implements ITypeConverter<Long> {
         try {
             return Long.valueOf(text.strip());
         } catch (NumberFormatException e) {
-            try {
-                return DurationParser.parse(text).toMillis();
-            } catch (IllegalArgumentException wrong) {
-                throw new TypeConversionException(wrong.getMessage());
-            }
+            return new DurationConverter().convert(text).toMillis();
         }
     }
 }

@@ -14,7 +14,6 @@ import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.wire.ClaimRequest.Throttle;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace queues}, which lists queues, and whose subcommands change how their entries are claimed. */
@@ -26,13 +25,7 @@ import picocli.CommandLine.Parameters;
                     + " schedules. A pause or a limit binds all consumers of the class and its subclasses, and stays in the space."
         },
         subcommands = {QueuesCommand.Pause.class, QueuesCommand.Resume.class, QueuesCommand.Limit.class})
-public final class QueuesCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
+public final class QueuesCommand extends LookupCommand {
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -54,16 +47,7 @@ public final class QueuesCommand extends BaseCommand {
     }
 
     /** Base class of the subcommands. */
-    abstract static class Change extends BaseCommand {
-        @Mixin
-        private LookupOptions network;
-
-        @Mixin
-        private OutputOptions output;
-
-        @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-        private String space;
-
+    abstract static class Change extends OneSpaceCommand {
         @Parameters(index = "1", paramLabel = "CLASS", description = "Entry class or one of its superclasses.")
         private String className;
 

@@ -13,7 +13,6 @@ import org.gridspace.webui.timeline.JobFacts;
 import org.gridspace.webui.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,18 +25,9 @@ import picocli.CommandLine.Parameters;
                     + " no network, and print the advice. This works from any machine, while the job runs and for"
                     + " about an hour after it finishes."
         })
-public final class ReportCommand extends BaseCommand {
+public final class ReportCommand extends OneJobCommand {
     /** The time after the end of a job within which its workers write their last timings. */
     private static final long LAST_TIMINGS_MILLIS = 2_000;
-
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "JOB", description = "Name of the job, or a prefix of its ID.")
-    private String job;
 
     @Parameters(
             index = "1",
@@ -54,12 +44,6 @@ public final class ReportCommand extends BaseCommand {
 
     @Option(names = "--overwrite", description = "Replace FILE if it exists. Default: off.")
     private boolean overwrites;
-
-    @Option(
-            names = "--space",
-            paramLabel = "NAME",
-            description = "Name of the space in which to look for the job. Default: all spaces.")
-    private @Nullable String space;
 
     @Override
     @SuppressWarnings("checkstyle:RegexpSinglelineJava") // nothing announces that the last timings have arrived

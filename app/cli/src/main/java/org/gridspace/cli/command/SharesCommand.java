@@ -15,7 +15,6 @@ import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.model.GridWorker;
 import org.gridspace.webui.model.OwnerUsageSummary;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /**
  * Implements {@code gridspace shares}, which shows how much worker CPU time each owner's tasks have used. The command
@@ -30,13 +29,7 @@ import picocli.CommandLine.Mixin;
                     + " owner's percentage of recent usage. IN ALL is total usage. OWED is the time that the"
                     + " worker owes the owner in return for the elapsed time of tasks on that owner's workers."
         })
-public final class SharesCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
+public final class SharesCommand extends LookupCommand {
     @Override
     public Integer call() throws Exception {
         List<MemberInfo> workers;

@@ -6,11 +6,7 @@ import org.gridspace.cli.output.Json;
 import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.JobSummary;
 import org.gridspace.webui.timeline.StackRequest;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace stack JOB}, which prints where the running tasks of a job are. */
 @Command(
@@ -18,22 +14,7 @@ import picocli.CommandLine.Parameters;
         header = "Print where the running tasks of a job are.",
         description =
                 "Print the stacks of the job's running tasks, and of the threads that they have started. A task answers once it has run for a second.")
-public final class StackCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(paramLabel = "JOB", description = "Name of the job, or a prefix of its ID.")
-    private String job;
-
-    @Option(
-            names = "--space",
-            paramLabel = "NAME",
-            description = "Name of the space in which to look for the job. Default: all spaces.")
-    private @Nullable String space;
-
+public final class StackCommand extends OneJobCommand {
     @Override
     public Integer call() throws Exception {
         int printed;

@@ -10,7 +10,6 @@ import org.gridspace.webui.model.QueueSummary;
 import org.gridspace.webui.model.SpaceOverview;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace stats}, which shows alerts and statistics for spaces. */
@@ -21,13 +20,7 @@ import picocli.CommandLine.Parameters;
             "Sample SPACE, or all registered spaces, for one second. Print any alerts,"
                     + " followed by the number, size and throughput of entries per class."
         })
-public final class StatsCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
+public final class StatsCommand extends LookupCommand {
     @Parameters(
             index = "0",
             arity = "0..1",

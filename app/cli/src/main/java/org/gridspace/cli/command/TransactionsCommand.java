@@ -11,9 +11,7 @@ import org.gridspace.webui.model.SpacePoller;
 import org.gridspace.webui.model.TransactionSummary;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace transactions}, which lists the open transactions of a space or aborts one. */
 @Command(
@@ -23,16 +21,7 @@ import picocli.CommandLine.Parameters;
             "List the open transactions in SPACE, oldest first. For each one, show the client that"
                     + " owns it, when that client was last active, and which entries it holds."
         })
-public final class TransactionsCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(paramLabel = "SPACE", description = "Name of the space.")
-    private String space;
-
+public final class TransactionsCommand extends OneSpaceCommand {
     @Option(
             names = "--abort",
             paramLabel = "TRANSACTION",

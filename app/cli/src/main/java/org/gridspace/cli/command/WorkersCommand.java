@@ -9,7 +9,6 @@ import org.gridspace.webui.model.GridMonitor;
 import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.WorkerSummary;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** Implements {@code gridspace workers}, which lists the workers of a grid. */
 @Command(
@@ -20,17 +19,11 @@ import picocli.CommandLine.Mixin;
             "List each worker with its machine, owner, state, busy slots and sandbox level. Also show why a worker is"
                     + " paused, and what its machine lacks for a stronger sandbox."
         })
-public final class WorkersCommand extends BaseCommand {
+public final class WorkersCommand extends LookupCommand {
     /** The time to wait for the spaces, whose task leases show which slots are busy. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final int SHORT_ID_LENGTH = 8;
-
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
 
     @Override
     public Integer call() throws Exception {

@@ -18,7 +18,6 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.webui.model.FieldEncoder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -32,16 +31,7 @@ import picocli.CommandLine.Parameters;
             "With --stdin, write an entry for each line of JSON, in the form that `read --all` prints. With CLASS, a line may consist of the fields alone."
                     + " JSON without types starts a class that takes any fields."
         })
-public final class WriteCommand extends BaseCommand {
-    @Mixin
-    private LookupOptions network;
-
-    @Mixin
-    private OutputOptions output;
-
-    @Parameters(index = "0", paramLabel = "SPACE", description = "Name of the space.")
-    private String space;
-
+public final class WriteCommand extends OneSpaceCommand {
     @Parameters(
             index = "1",
             arity = "0..1",
