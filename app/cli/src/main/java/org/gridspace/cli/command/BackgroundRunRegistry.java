@@ -63,7 +63,7 @@ final class BackgroundRunRegistry {
     record Run(UUID id, String name, long process, long startMillis, Path output) {
         /** Returns the program's process if it is still running. */
         Optional<ProcessHandle> alive() {
-            return ProcessHandle.of(process).filter(its -> its.isAlive() && startMillis(its) == startMillis);
+            return ProcessHandle.of(process).filter(handle -> handle.isAlive() && startMillis(handle) == startMillis);
         }
 
         /** Returns the tracker of the program's grid, if the level 5 release has launched that grid. */

@@ -84,9 +84,9 @@ public final class CancelCommand extends OneJobCommand {
     private void end(BackgroundRunRegistry.Run run, ProcessHandle process) throws Exception {
         run.tracker().ifPresent(network::preferTracker);
         try (JobSearch search = network.jobs(null, JobAdvisor.NONE, this)) {
-            for (JobSummary its : search.listing().all()) {
-                if (its.job().equals(run.id())) {
-                    end(its, search);
+            for (JobSummary listed : search.listing().all()) {
+                if (listed.job().equals(run.id())) {
+                    end(listed, search);
                     awaitExit(process, timeoutMillis);
                 }
             }

@@ -82,15 +82,15 @@ public final class DeadCommand extends EntriesCommand {
         }
         ConditionArguments wanted = conditions();
         try (GridLookup grid = network.lookup(space, this);
-                var sight = new SpacePoller(space, grid.consoleSpaces())) {
+                var poller = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
             startNanos = System.nanoTime();
-            Supplier<DeadEntryScan> scans = scans(sight, wanted);
+            Supplier<DeadEntryScan> scans = scans(poller, wanted);
             if (timeoutMillis > 0) {
                 awaitMatch(scans);
             }
             if (retry || remove) {
-                change(scans.get(), sight.space().onlooker());
+                change(scans.get(), poller.space().onlooker());
             } else if (export) {
                 export(scans.get());
             } else if (output.json()) {
@@ -103,19 +103,19 @@ public final class DeadCommand extends EntriesCommand {
     }
 
     /** Checks the class and the conditions, and returns a source of scans for them. */
-    private Supplier<DeadEntryScan> scans(SpacePoller sight, ConditionArguments wanted) throws Exception {
+    private Supplier<DeadEntryScan> scans(SpacePoller poller, ConditionArguments wanted) throws Exception {
         String name = className == null ? Filter.ALL.className() : className;
-        KnownEntryTypes types = KnownEntryTypes.awaitNamed(sight.space(), name, timeoutMillis);
+        KnownEntryTypes types = KnownEntryTypes.awaitNamed(poller.space(), name, timeoutMillis);
         List<EntryType> versions = types.named(name);
         if (versions.isEmpty()) {
             throw new CommandFailedException(ExitCode.FAILED, "the space has no class " + name + types.hint(name));
         }
         ConditionChecker.Doubts doubts = retry || remove ? force.doubts() : ConditionChecker.Doubts.WARN;
         Predicate<PackedEntry> filter =
-                new ConditionChecker(sight.space(), types, name, wanted, doubts, this::warn).predicate();
+                new ConditionChecker(poller.space(), types, name, wanted, doubts, this::warn).predicate();
         // While the command waits, a program may define another version.
         EntryType root = versions.size() == 1 && timeoutMillis == 0 ? versions.get(0) : EntryType.ANY;
-        Onlooker onlooker = sight.space().onlooker();
+        Onlooker onlooker = poller.space().onlooker();
         return () -> new DeadEntryScan(onlooker, root, filter);
     }
 

@@ -105,13 +105,13 @@ final class GridFinder {
 
     private static boolean has(GridLookup grid, @Nullable String space) throws InterruptedException {
         return space == null
-                || grid.spaces().stream().anyMatch(its -> its.address().name().equals(space));
+                || grid.spaces().stream().anyMatch(found -> found.address().name().equals(space));
     }
 
     private List<LocalGridLookup> candidates(@Nullable String space) {
         return network.isSpecified()
                 ? List.of()
-                : running(its -> space == null || its.grid().space().name().equals(space));
+                : running(local -> space == null || local.grid().space().name().equals(space));
     }
 
     private static List<LocalGridLookup> running(Predicate<LocalGridLookup> filter) {
@@ -122,8 +122,8 @@ final class GridFinder {
     }
 
     private LocalGridLookup named(String typed) {
-        List<LocalGridLookup> matches = running(its ->
-                its.id().equals(typed) || Long.toString(its.grid().process()).equals(typed));
+        List<LocalGridLookup> matches = running(local ->
+                local.id().equals(typed) || Long.toString(local.grid().process()).equals(typed));
         if (!matches.isEmpty()) {
             return only(matches);
         }

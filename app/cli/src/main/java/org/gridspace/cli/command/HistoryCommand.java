@@ -64,16 +64,16 @@ public final class HistoryCommand extends EntriesCommand {
         }
         ConditionArguments wanted = conditions();
         try (GridLookup grid = network.lookup(space, this);
-                var sight = new SpacePoller(space, grid.consoleSpaces())) {
+                var poller = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
             long startNanos = System.nanoTime();
-            Filter filter = filter(sight, wanted);
-            EntryHistory page = awaitMatch(sight.space(), filter, startNanos);
+            Filter filter = filter(poller, wanted);
+            EntryHistory page = awaitMatch(poller.space(), filter, startNanos);
             var pages = new ArrayList<>(List.of(page));
             while (page.answer().hasOlder() && pages.size() * Question.History.MOST_STORIES < limit) {
                 List<Story> stories = page.answer().stories();
                 page = read(
-                        sight.space(), filter, stories.get(stories.size() - 1).entry() - 1);
+                        poller.space(), filter, stories.get(stories.size() - 1).entry() - 1);
                 pages.add(page);
             }
             new HistoryPrinter(pages, limit).print(out(), output.json());
@@ -81,14 +81,14 @@ public final class HistoryCommand extends EntriesCommand {
         return ExitCode.DONE.number();
     }
 
-    private Filter filter(SpacePoller sight, ConditionArguments wanted) throws Exception {
-        KnownEntryTypes types = KnownEntryTypes.awaitNamed(sight.space(), className, timeoutMillis);
+    private Filter filter(SpacePoller poller, ConditionArguments wanted) throws Exception {
+        KnownEntryTypes types = KnownEntryTypes.awaitNamed(poller.space(), className, timeoutMillis);
         if (types.named(className).isEmpty()) {
             throw failure("the space has no class " + className + types.hint(className));
         } else if (types.named(className).stream().noneMatch(Story::isKeptFor)) {
             throw failure("the space keeps no history of the grid's own class " + className);
         }
-        return new ConditionChecker(sight.space(), types, className, wanted, ConditionChecker.Doubts.WARN, this::warn)
+        return new ConditionChecker(poller.space(), types, className, wanted, ConditionChecker.Doubts.WARN, this::warn)
                 .filter();
     }
 

@@ -35,11 +35,11 @@ final class JobSearch implements AutoCloseable {
         add(grid, warnings);
     }
 
-    private void add(GridLookup grid, Consumer<String> itsWarnings) throws Exception {
+    private void add(GridLookup grid, Consumer<String> gridWarnings) throws Exception {
         try {
-            JobListing its = JobListing.in(grid, space, itsWarnings, advisor);
-            its.all().forEach(job -> gridsByJob.put(job.job(), grid));
-            listing = listing.and(its);
+            JobListing gridJobs = JobListing.in(grid, space, gridWarnings, advisor);
+            gridJobs.all().forEach(job -> gridsByJob.put(job.job(), grid));
+            listing = listing.and(gridJobs);
             grids.add(grid);
         } finally {
             if (!grids.contains(grid)) {

@@ -88,7 +88,7 @@ public final class ReportCommand extends OneJobCommand {
             return;
         }
         TimelineAdvisor.statements(advised)
-                .forEach(its -> out().println((its.says() + " " + its.evidence() + " " + its.remedy()).strip()));
+                .forEach(advice -> out().println((advice.says() + " " + advice.evidence() + " " + advice.remedy()).strip()));
         out().println("wrote " + target);
     }
 }

@@ -39,9 +39,9 @@ public final class TransactionsCommand extends OneSpaceCommand {
             throw UsageErrors.of("--yes requires --abort TRANSACTION");
         }
         try (GridLookup grid = network.lookup(space, this);
-                var sight = new SpacePoller(space, grid.consoleSpaces())) {
+                var poller = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
-            List<TransactionSummary> open = sight.transactions();
+            List<TransactionSummary> open = poller.transactions();
             if (transactionToAbort == null) {
                 print(open);
                 return ExitCode.DONE.number();
@@ -51,7 +51,7 @@ public final class TransactionsCommand extends OneSpaceCommand {
                 throw new CommandFailedException(
                         ExitCode.FAILED, "nothing was aborted, because the abort was not confirmed");
             }
-            new SpaceEditor(sight).abort(Long.parseLong(chosen.transaction()));
+            new SpaceEditor(poller).abort(Long.parseLong(chosen.transaction()));
             printAborted(chosen);
         }
         return ExitCode.DONE.number();

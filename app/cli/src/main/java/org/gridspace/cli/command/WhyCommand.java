@@ -46,22 +46,22 @@ public final class WhyCommand extends EntriesCommand {
     @Override
     public Integer call() throws Exception {
         try (GridLookup grid = network.lookup(space, this);
-                var sight = new SpacePoller(space, grid.consoleSpaces())) {
+                var poller = new SpacePoller(space, grid.consoleSpaces())) {
             grid.awaitSpace(space);
-            sight.space();
-            sight.refresh();
+            poller.space();
+            poller.refresh();
             if (className == null) {
-                var waits = sight.allWaits();
+                var waits = poller.allWaits();
                 if (waits.isEmpty()) {
-                    sight.requireLastPollSucceeded();
+                    poller.requireLastPollSucceeded();
                 }
                 printWaits(waits);
             } else {
-                Filter filter = filter(sight, className);
-                printVerdict(FutureAwaiter.await(sight.diagnose(filter, !read)));
+                Filter filter = filter(poller, className);
+                printVerdict(FutureAwaiter.await(poller.diagnose(filter, !read)));
             }
             if (!output.json() && !read) {
-                sight.seen().queues().stream()
+                poller.seen().queues().stream()
                         .filter(queue -> className == null || queue.className().equals(className))
                         .forEach(this::printObstacles);
             }
@@ -70,21 +70,21 @@ public final class WhyCommand extends EntriesCommand {
     }
 
     /** Returns a filter even for conditions that other commands refuse, because a program's template may have them. */
-    private Filter filter(SpacePoller sight, String name) throws Exception {
+    private Filter filter(SpacePoller poller, String name) throws Exception {
         ConditionArguments wanted = lenientConditions();
-        KnownEntryTypes known = KnownEntryTypes.awaitNamed(sight.space(), name, 0);
+        KnownEntryTypes known = KnownEntryTypes.awaitNamed(poller.space(), name, 0);
         String refusal = "";
         try {
             if (!known.named(name).isEmpty()) {
                 return new ConditionChecker(
-                                sight.space(), known, name, wanted, ConditionChecker.Doubts.WARN, this::warn)
+                                poller.space(), known, name, wanted, ConditionChecker.Doubts.WARN, this::warn)
                         .filter();
             }
         } catch (CommandFailedException e) {
             refusal = "other commands refuse these conditions: " + e.getMessage();
         }
         try {
-            Filter filter = FutureAwaiter.await(new EntryBrowser(sight).filter(name, wanted.conditions()));
+            Filter filter = FutureAwaiter.await(new EntryBrowser(poller).filter(name, wanted.conditions()));
             if (!refusal.isEmpty()) {
                 warn(refusal);
             }

@@ -38,9 +38,9 @@ final class MachineCount {
     static int of(List<MemberInfo> services) {
         Map<Machine, Set<UUID>> nodes = new HashMap<>();
         for (MemberInfo service : services) {
-            Set<UUID> its = nodes.computeIfAbsent(Machine.of(service), machine -> new HashSet<>());
+            Set<UUID> nodeIds = nodes.computeIfAbsent(Machine.of(service), machine -> new HashSet<>());
             if (service.attributes().containsKey(NodeCard.ATTRIBUTE)) {
-                its.add(service.id());
+                nodeIds.add(service.id());
             }
         }
         return nodes.entrySet().stream()

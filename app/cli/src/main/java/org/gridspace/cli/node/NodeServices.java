@@ -246,8 +246,8 @@ final class NodeServices implements AutoCloseable {
                         .start(Objects.requireNonNull(config), isPaused())
                         .inNode(home)));
         worker.running()
-                .ifPresent(its ->
-                        its.stayWith(space.running().map(SpaceHost::address).orElse(null)));
+                .ifPresent(running ->
+                        running.stayWith(space.running().map(SpaceHost::address).orElse(null)));
         synchronized (this) {
             pause(isPaused);
         }
@@ -297,9 +297,9 @@ final class NodeServices implements AutoCloseable {
 
     private void reconcileSpace(NodeConfig.@Nullable SpaceSettings hosting) {
         space.reconcile(hasRole(Role.HOST) ? hosting : null, () -> {
-            NodeConfig.SpaceSettings its = Objects.requireNonNull(hosting);
+            NodeConfig.SpaceSettings settings = Objects.requireNonNull(hosting);
             SpaceHost started = SpaceHost.start(new SpaceHostConfig(
-                    Objects.requireNonNullElse(its.name(), name()), network, its.port(), 0, false, its.storage()));
+                    Objects.requireNonNullElse(settings.name(), name()), network, settings.port(), 0, false, settings.storage()));
             started.awaitReplicas();
             return started;
         });
@@ -324,13 +324,13 @@ final class NodeServices implements AutoCloseable {
             hosted.reachedAt(place(hosted));
         }
         relayConnection.reconcile(hosted == null || !asks ? null : List.of(hosted, String.valueOf(named)), () -> {
-            SpaceHost its = Objects.requireNonNull(hosted);
+            SpaceHost host = Objects.requireNonNull(hosted);
             return RelayClient.open(
                     identity,
-                    place(its),
+                    place(host),
                     named != null,
                     () -> named == null ? relays() : List.of(named),
-                    its::reachedAt);
+                    host::reachedAt);
         });
         boolean isReached =
                 tracker.running().isPresent() || hosted != null && reached().equals(Optional.of(place(hosted)));
@@ -380,7 +380,7 @@ final class NodeServices implements AutoCloseable {
                         .toList(),
                 groups,
                 network.gossip().place().orElse(null),
-                hosted.map(its -> its.address().name()).orElse(""),
+                hosted.map(host -> host.address().name()).orElse(""),
                 keys == null ? "" : keys.folder().path().toString(),
                 network.insecureNetwork(),
                 keys != null
@@ -389,7 +389,7 @@ final class NodeServices implements AutoCloseable {
         String checks = check.running().map(RemoteCheckServer::reference).orElse("");
         List<Object> now = List.of(card, offered, checks, hosted);
         if (!now.equals(lastPublished)) {
-            hosted.ifPresent(its -> its.updateAttributes(
+            hosted.ifPresent(host -> host.updateAttributes(
                     Map.of(NodeCard.ATTRIBUTE, name(), Relay.ATTRIBUTE, offered, RemoteCheck.ATTRIBUTE, checks)));
             card.write(home);
             lastPublished = now;
@@ -399,7 +399,7 @@ final class NodeServices implements AutoCloseable {
     /** Pauses or resumes the worker, even one that is still starting. A paused worker returns its tasks to the grid. */
     synchronized void pause(boolean paused) {
         isPaused = paused;
-        worker.running().ifPresent(its -> its.pause(paused));
+        worker.running().ifPresent(running -> running.pause(paused));
     }
 
     private synchronized boolean isPaused() {
@@ -416,7 +416,7 @@ final class NodeServices implements AutoCloseable {
 
     /** Returns the number of tasks that the worker has completed. */
     long completedTasks() {
-        return worker.running().map(its -> its.stats().done()).orElse(0L);
+        return worker.running().map(running -> running.stats().done()).orElse(0L);
     }
 
     /** Returns the replicas that the node's host serves. */
@@ -455,13 +455,13 @@ final class NodeServices implements AutoCloseable {
                         (open.hosts().isEmpty() ? "for no hosts" : "for " + String.join(", ", open.hosts())) + ", "
                                 + (open.forwardedBytes() >> 20) + " MiB relayed so far"));
         worker.running()
-                .ifPresent(its -> status.add("worker", describeWork(its.suspensionReason(), grid.isolation()))
-                        .add("sandbox", its.sandboxLevel())
-                        .add("missing", String.join("; ", its.missing()))
-                        .add("slots", its.slots())
-                        .add("tasks", its.stats().inHand())
-                        .add("done", its.stats().done()));
-        worker.running().ifPresent(its -> its.problems().forEach(problem -> status.add("problems", problem)));
+                .ifPresent(running -> status.add("worker", describeWork(running.suspensionReason(), grid.isolation()))
+                        .add("sandbox", running.sandboxLevel())
+                        .add("missing", String.join("; ", running.missing()))
+                        .add("slots", running.slots())
+                        .add("tasks", running.stats().inHand())
+                        .add("done", running.stats().done()));
+        worker.running().ifPresent(running -> running.problems().forEach(problem -> status.add("problems", problem)));
         metrics.running().ifPresent(server -> status.add("metrics", server.uri()));
         if (!mayRunTasks()) {
             status.add("worker", "none, because the credentials lack the roles worker and lender");

@@ -55,15 +55,15 @@ record CompileCache(Path folder, long maxBytes) {
      */
     Compiled get(SourceFile source, List<Path> libraries, Function<SiblingSources, Compiled> compiler)
             throws IOException {
-        Path its =
+        Path entryFolder =
                 folder.resolve(Digest.of(source.file().toRealPath().toString()).toString());
         Digest key = null;
         try {
             KeptFolders.createPrivate(folder);
             key = key(source, libraries);
-            Compiled kept = OwnFolders.isOwn(its) ? read(its, key, source) : null;
+            Compiled kept = OwnFolders.isOwn(entryFolder) ? read(entryFolder, key, source) : null;
             if (kept != null) {
-                its.toFile().setLastModified(System.currentTimeMillis());
+                entryFolder.toFile().setLastModified(System.currentTimeMillis());
                 return kept;
             }
         } catch (IOException | IllegalArgumentException e) {
@@ -73,7 +73,7 @@ record CompileCache(Path folder, long maxBytes) {
         Compiled compiled = compiler.apply(neighbours);
         try {
             if (key != null && neighbours.seen().isCurrent(source)) {
-                write(its, key, neighbours.seen(), compiled);
+                write(entryFolder, key, neighbours.seen(), compiled);
                 List<Path> entries = OwnFolders.find(folder, "[0-9a-f]{32}/").stream()
                         .filter(each -> OwnFolders.holdsOnly(each, ENTRY + "|\\." + OwnFolders.UUID))
                         .toList();
@@ -135,8 +135,8 @@ record CompileCache(Path folder, long maxBytes) {
         return key.then(Digest.of(content)).toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    private static @Nullable Compiled read(Path its, Digest key, SourceFile source) throws IOException {
-        var entry = new ByteArrayInputStream(Files.readAllBytes(its.resolve(ENTRY)));
+    private static @Nullable Compiled read(Path entryFolder, Digest key, SourceFile source) throws IOException {
+        var entry = new ByteArrayInputStream(Files.readAllBytes(entryFolder.resolve(ENTRY)));
         byte[] checksum = entry.readNBytes(CHECKSUM_BYTES);
         byte[] content = entry.readAllBytes();
         if (!Arrays.equals(checksum, checksum(key, content))) {
@@ -151,7 +151,7 @@ record CompileCache(Path folder, long maxBytes) {
         return seen.isCurrent(source) ? new Compiled(classes, readNames(in), in.readBoolean()) : null;
     }
 
-    private void write(Path its, Digest key, SiblingSources.Seen seen, Compiled compiled) throws IOException {
+    private void write(Path entryFolder, Digest key, SiblingSources.Seen seen, Compiled compiled) throws IOException {
         var content = new ByteArrayOutputStream();
         var out = new DataOutputStream(content);
         writeNames(out, seen.packages());
@@ -169,7 +169,7 @@ record CompileCache(Path folder, long maxBytes) {
         entry.write(checksum(key, content.toByteArray()));
         content.writeTo(entry);
         if (entry.size() <= maxBytes) {
-            PrivateFiles.replace(OwnFolders.create(its).resolve(ENTRY), entry.toByteArray());
+            PrivateFiles.replace(OwnFolders.create(entryFolder).resolve(ENTRY), entry.toByteArray());
         }
     }
 

@@ -106,12 +106,12 @@ final class SiblingSources {
     }
 
     private List<SourceFileObject> list(String packageName) throws IOException {
-        Path its = folderOf(packageName);
-        if (its == null || !Files.isDirectory(its)) {
+        Path packageFolder = folderOf(packageName);
+        if (packageFolder == null || !Files.isDirectory(packageFolder)) {
             return List.of();
         }
         var found = new ArrayList<SourceFileObject>();
-        try (Stream<Path> files = Files.list(its)) {
+        try (Stream<Path> files = Files.list(packageFolder)) {
             for (Path each : files.sorted().toList()) {
                 SourceFileObject source = source(packageName, each);
                 if (source != null) {

@@ -145,8 +145,8 @@ final class SourceCompiler {
      * but the main source file.
      */
     private static String text(SourceFile source, Diagnostic<? extends JavaFileObject> found) {
-        JavaFileObject its = found.getSource();
-        Path file = its == null || !"file".equals(its.toUri().getScheme()) ? source.file() : Path.of(its.toUri());
+        JavaFileObject reported = found.getSource();
+        Path file = reported == null || !"file".equals(reported.toUri().getScheme()) ? source.file() : Path.of(reported.toUri());
         try {
             return Files.isRegularFile(file)
                     ? CompileErrorFormatter.text(file, SourceTextReader.read(file), found)
