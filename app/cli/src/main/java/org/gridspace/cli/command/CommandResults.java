@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.cli.outcome.FailureReport;
-import org.gridspace.console.each.PipedCommand;
+import org.gridspace.console.each.CommandOutcome;
 import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.GridUnavailable;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ final class CommandResults {
 
     List<Object> entriesOf(CommandOutcome outcome, EntryAssembler assembler) {
         if (outcome instanceof CommandOutcome.Failure failure) {
-            throw failure(failure.reason());
+            throw failure(failure);
         }
         hasStarted = true;
         if (outcome instanceof StreamAnswer.Failed failed) {
@@ -38,11 +38,11 @@ final class CommandResults {
     }
 
     /** Stops the consumer if the command cannot start. Once it has succeeded, the entry is the likelier cause. */
-    private RuntimeException failure(String reason) {
-        if (hasStarted || !PipedCommand.isStartFailure(reason)) {
-            return new EntryUnusable(reason, null);
+    private RuntimeException failure(CommandOutcome.Failure failure) {
+        if (hasStarted || !failure.cannotStart()) {
+            return new EntryUnusable(failure.reason(), null);
         }
-        startFailure = reason;
+        startFailure = failure.reason();
         stopConsumer.run();
         return new GridUnavailable("the command cannot start", null); // postpones the entry
     }

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
+import org.gridspace.console.each.CommandOutcome;
 import org.gridspace.console.each.PipedCommand;
 import org.gridspace.grid.GridExecutor;
 
@@ -24,16 +25,16 @@ final class CommandStartCheck {
     private CommandStartCheck() {}
 
     private interface Runner {
-        List<Object> run(PipedCommand check) throws Exception;
+        CommandOutcome run(PipedCommand check) throws Exception;
     }
 
     private static boolean succeeds(Runner runner, String script, String argument) throws Exception {
-        return runner.run(PipedCommand.ofScript(script, argument)).get(0) instanceof byte[];
+        return runner.run(PipedCommand.ofScript(script, argument)) instanceof CommandOutcome.Output;
     }
 
     /** Checks a command that runs without a sandbox. */
     static void requireHere(List<String> command) throws Exception {
-        requireProgram(command, check -> check.handle(new byte[0]), "");
+        requireProgram(command, check -> new PipedCommand.Once(check).call(), "");
     }
 
     private static void requireProgram(List<String> command, Runner runner, String place) throws Exception {

@@ -27,6 +27,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.common.ExitDrain;
+import org.gridspace.console.each.CommandOutcome;
 import org.gridspace.console.each.PipedCommand;
 import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.OrphanKiller;
@@ -332,7 +333,7 @@ public final class ConsumeCommand extends BaseCommand {
                             ? ResultOptions.DEFAULT
                             : ResultOptions.DEFAULT.lease(Duration.ofMillis(leaseMillis)),
                     returned -> output.entriesOf(
-                            CommandOutcome.of(returned.iterator().next()), assembler));
+                            (CommandOutcome) returned.iterator().next(), assembler));
             var builder = ConsumeOptions.builder().retry(retry).threads(jobs).results(results);
             if (claimsNoneAhead) {
                 builder.claimAhead(false);
@@ -359,7 +360,7 @@ public final class ConsumeCommand extends BaseCommand {
         boolean hasFailed = true;
         try {
             Collection<?> returned = handler.handle(entry);
-            CommandOutcome outcome = CommandOutcome.of(returned.iterator().next());
+            Object outcome = returned.iterator().next();
             hasFailed = outcome instanceof CommandOutcome.Failure;
             if (outcome instanceof StreamAnswer answer) {
                 answer.throwIfDecided();

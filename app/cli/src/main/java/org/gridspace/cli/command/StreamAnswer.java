@@ -10,10 +10,11 @@ import java.util.Map;
 import org.gridspace.client.Postpone;
 import org.gridspace.client.Reject;
 import org.gridspace.common.DurationParser;
+import org.gridspace.console.each.CommandOutcome;
 import org.jspecify.annotations.Nullable;
 
 /** The line with which a command of {@code consume --stream} answers an entry. */
-sealed interface StreamAnswer extends CommandOutcome {
+sealed interface StreamAnswer extends CommandOutcome.Answer {
     /** The members of which an answer has exactly one. */
     List<String> KINDS = List.of("results", "fail", "reject", "postpone");
 

@@ -14,10 +14,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.gridspace.cli.command.CommandOutcome.Failure;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.common.Backoff;
+import org.gridspace.console.each.CommandOutcome;
+import org.gridspace.console.each.CommandOutcome.Failure;
 import org.gridspace.console.each.LineProcess;
 import org.gridspace.console.each.PipedCommand;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +121,7 @@ final class StreamHandler implements EntryHandler<byte[]> {
         if (isNew || hasRead) {
             process.throwIfDecided(reason);
         }
-        return new Failure(reason, !hasRead);
+        return new Failure(reason, !hasRead, output != null && process.cannotStart());
     }
 
     private String timeoutReason() {

@@ -169,6 +169,11 @@ public final class LineProcess implements AutoCloseable {
         return PipedCommand.reason(failure, Objects.requireNonNull(errorEnd.get()));
     }
 
+    /** Returns whether the command has exited because its program cannot be found or executed. */
+    public boolean cannotStart() {
+        return PipedCommand.cannotStart(process);
+    }
+
     /** Throws {@code Reject} or {@code Postpone} if the command has exited with a code that has this meaning. */
     public void throwIfDecided(String reason) {
         if (!process.isAlive()) {

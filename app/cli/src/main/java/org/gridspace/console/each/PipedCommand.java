@@ -23,12 +23,14 @@ import org.gridspace.client.Postpone;
 import org.gridspace.client.Reject;
 import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.common.SelfContained;
+import org.gridspace.console.each.CommandOutcome.Failure;
+import org.gridspace.console.each.CommandOutcome.Output;
 import org.gridspace.disk.ProcessTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer's handler that runs a program with the entry as its standard input. Its one result is the program's standard output
- * as a {@code byte[]}, or the reason for a failure as a string. Immutable.
+ * A consumer's handler that runs a program with the entry as its standard input. Its one result is an {@link Output} or a
+ * {@link Failure}. Immutable.
  *
  * @param timeoutMillis 0 for no limit
  * @param variables changes to the environment, in which an empty value removes a variable
@@ -40,6 +42,7 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
     private static final long serialVersionUID = 1L;
     static final int MAX_OUTPUT_BYTES = 32 << 20;
     private static final int REASON_BYTES = 900;
+    private static final Set<Integer> START_FAILURE_CODES = Set.of(126, 127);
 
     /** An input of this size fits into a pipe, so writing it cannot block. */
     static final int PIPE_BYTES = 4096;
@@ -66,12 +69,12 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
 
     /** A task that runs a command without input. */
     @SelfContained
-    public record Once(PipedCommand command) implements Callable<List<Object>>, Serializable {
+    public record Once(PipedCommand command) implements Callable<CommandOutcome>, Serializable {
         private static final long serialVersionUID = 1L;
 
         @Override
-        public List<Object> call() throws Exception {
-            return command.handle(new byte[0]);
+        public CommandOutcome call() throws Exception {
+            return command.handle(new byte[0]).get(0);
         }
     }
 
@@ -91,9 +94,9 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
         return new PipedCommand("set -- " + ShellText.quote(argument) + "; " + script, 0, Map.of(), ExitCodes.NONE);
     }
 
-    /** Returns whether a failure has one of the exit codes for a program that cannot be found or executed. */
-    public static boolean isStartFailure(String reason) {
-        return reason.matches("(?s)exit code 12[67](:.*)?");
+    /** Returns whether a shell has exited with one of the codes for a program that cannot be found or executed. */
+    static boolean cannotStart(Process shell) {
+        return !shell.isAlive() && START_FAILURE_CODES.contains(shell.exitValue());
     }
 
     /** Starts a shell that runs the command once it has read an empty line. */
@@ -108,7 +111,7 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
     }
 
     @Override
-    public List<Object> handle(byte[] input) throws Exception {
+    public List<CommandOutcome> handle(byte[] input) throws Exception {
         var errorEnd = new AtomicReference<>(new byte[0]);
         try (ProcessTree tree = startShell(RunningAttempt.ofThisThread())) {
             Process process = tree.shell();
@@ -117,13 +120,13 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
             String failure = await(process, output);
             isDoneSoon(errors, failure == null || process.isAlive() ? POLL_MILLIS : END_OF_OUTPUT_MILLIS);
             if (failure == null) {
-                return List.of(output.get());
+                return List.of(new Output(output.get()));
             }
             String reason = reason(failure, Objects.requireNonNull(errorEnd.get()));
             if (!process.isAlive()) {
                 codes.throwIfDecided(process.exitValue(), reason);
             }
-            return List.of(reason);
+            return List.of(new Failure(reason, false, cannotStart(process)));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.FutureTask;
 import org.gridspace.cli.command.StreamHandler.StartTimes;
 import org.gridspace.client.Reject;
 import org.gridspace.client.consumer.RunningAttempt;
+import org.gridspace.console.each.CommandOutcome;
 import org.gridspace.console.each.PipedCommand;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
