@@ -21,7 +21,6 @@ public final class CommandLineAccess {
     private final boolean hasPrograms;
     private volatile @Nullable Path data;
     private volatile boolean wasUsed;
-    private volatile boolean hasStored;
     private volatile Runnable onLocalGrid = () -> {};
 
     private CommandLineAccess(List<Path> read, List<Path> write, boolean isUnconfined, boolean hasPrograms) {
@@ -51,7 +50,7 @@ public final class CommandLineAccess {
 
     /** Returns whether a folder was given that no grid has used. */
     public boolean isFolderUnused() {
-        return data != null && !hasStored;
+        return data != null && !wasUsed;
     }
 
     /** Sets an action that runs when the program starts a grid on this machine. */
@@ -78,7 +77,6 @@ public final class CommandLineAccess {
             return options;
         }
         access.wasUsed = true;
-        access.hasStored = true;
         access.onLocalGrid.run();
         return new LocalOptions(
                 options.workers(),

@@ -36,10 +36,8 @@ final class EntryLoader {
     private final EntryAssembler assembler;
     private final WriteTerms terms;
     private final @Nullable PrintWriter confirmations;
-    private final List<JsonEntry> ahead = new ArrayList<>();
-    private final List<Integer> aheadLines = new ArrayList<>();
-    private final List<Object> batch = new ArrayList<>();
-    private final List<Integer> batchLines = new ArrayList<>();
+    private final List<Numbered<JsonEntry>> ahead = new ArrayList<>();
+    private final List<Numbered<Object>> batch = new ArrayList<>();
     private long aheadBytes;
     private long batchBytes;
     private long passed;
@@ -47,6 +45,8 @@ final class EntryLoader {
     private long ofLastLine;
     private long written;
     private long skipped;
+
+    private record Numbered<T>(T entry, int line) {}
 
     /** @param confirmations receives a line for each entry that the space has stored or skipped; null for none */
     EntryLoader(SpaceClient space, EntryAssembler assembler, WriteTerms terms, @Nullable PrintWriter confirmations) {
@@ -78,8 +78,7 @@ final class EntryLoader {
                     passed++;
                     continue;
                 }
-                ahead.add(JsonEntry.of(object, usualClass));
-                aheadLines.add(lines.line());
+                ahead.add(new Numbered<>(JsonEntry.of(object, usualClass), lines.line()));
                 aheadBytes += lines.heapBytes();
                 if (ahead.size() == AHEAD_ENTRIES || aheadBytes >= AHEAD_BYTES) {
                     drain();
@@ -101,10 +100,9 @@ final class EntryLoader {
     /** Writes all entries that have been read. */
     @SuppressWarnings("checkstyle:IllegalCatch") // the entries before the failed one must be written in any case
     private void drain() {
-        List<JsonEntry> entries = List.copyOf(ahead);
-        List<Integer> lines = List.copyOf(aheadLines);
+        List<Numbered<JsonEntry>> read = List.copyOf(ahead);
+        List<JsonEntry> entries = read.stream().map(Numbered::entry).toList();
         ahead.clear();
-        aheadLines.clear();
         aheadBytes = 0;
         for (int i = 0; i < entries.size(); i++) {
             Object entry;
@@ -112,9 +110,9 @@ final class EntryLoader {
                 entry = assembler.assemble(entries.get(i), terms, entries.subList(i + 1, entries.size()));
             } catch (Exception | OutOfMemoryError e) {
                 flush();
-                throw badLine(e, lines.get(i));
+                throw badLine(e, read.get(i).line());
             }
-            add(entry, lines.get(i));
+            add(entry, read.get(i).line());
         }
         flush();
     }
@@ -131,8 +129,7 @@ final class EntryLoader {
     }
 
     private void add(Object entry, int line) {
-        batch.add(entry);
-        batchLines.add(line);
+        batch.add(new Numbered<>(entry, line));
         ofLastLine = line == lastLine ? ofLastLine + 1 : 1;
         lastLine = line;
         batchBytes += ((PackedEntry) (entry instanceof Write write ? write.entry() : entry)).fields().length;
@@ -153,7 +150,7 @@ final class EntryLoader {
             boolean isRefusal = e instanceof RequestDenied
                     || e.getCause() instanceof RequestRefused
                     || report.exitCode() == ExitCode.DENIED;
-            throw failure(report, batchLines.get(0), isRefusal ? "" : ", and perhaps the next " + batch.size());
+            throw failure(report, batch.get(0).line(), isRefusal ? "" : ", and perhaps the next " + batch.size());
         }
         written += Collections.frequency(outcomes, true);
         skipped += Collections.frequency(outcomes, false);
@@ -161,29 +158,29 @@ final class EntryLoader {
             confirm(outcomes, confirmations);
         }
         batch.clear();
-        batchLines.clear();
         batchBytes = 0;
     }
 
     private void confirm(List<Boolean> outcomes, PrintWriter out) {
         for (int i = 0; i < outcomes.size(); i++) {
-            out.print("{\"line\":" + batchLines.get(i) + ",\"written\":" + outcomes.get(i) + "}\n");
+            out.print("{\"line\":" + batch.get(i).line() + ",\"written\":" + outcomes.get(i) + "}\n");
         }
         if (out.checkError()) { // which flushes
-            throw failure(new FailureReport(ExitCode.FAILED, "cannot print the confirmation"), batchLines.get(0), "");
+            throw failure(new FailureReport(ExitCode.FAILED, "cannot print the confirmation"), batch.get(0).line(), "");
         }
     }
 
     /** Writes the batch, and returns for each entry whether it was stored rather than skipped. */
     private List<Boolean> send() {
-        if (batch.stream().noneMatch(Write.class::isInstance)) {
+        List<Object> all = batch.stream().map(Numbered::entry).toList();
+        if (all.stream().noneMatch(Write.class::isInstance)) {
             List<PackedEntry> entries =
-                    batch.stream().map(PackedEntry.class::cast).toList();
+                    all.stream().map(PackedEntry.class::cast).toList();
             List<Long> leases = Collections.nCopies(batch.size(), terms.lease().toMillis());
             return Collections.nCopies(
                     space.writeAllPacked(entries, leases, 0).join().size(), true);
         }
-        List<Write> writes = batch.stream()
+        List<Write> writes = all.stream()
                 .map(each -> each instanceof Write write ? write : terms.writeOf(each))
                 .toList();
         return SpaceClients.typed(space).writeAll(writes);

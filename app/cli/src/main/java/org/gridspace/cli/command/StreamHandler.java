@@ -38,7 +38,7 @@ final class StreamHandler implements EntryHandler<byte[]> {
     private final StartTimes startTimes;
     private final Consumer<String> warnings;
     private final Deque<LineProcess> idle = new ConcurrentLinkedDeque<>();
-    private final AtomicBoolean needsHint = new AtomicBoolean(true); // until the first answer or the hint
+    private final AtomicBoolean hasHinted = new AtomicBoolean();
     private final AtomicLong startDelayMillis = new AtomicLong();
     private volatile boolean hasAnswered;
 
@@ -88,7 +88,6 @@ final class StreamHandler implements EntryHandler<byte[]> {
             return outcome;
         } finally {
             if (outcome instanceof StreamAnswer) {
-                needsHint.set(false);
                 hasAnswered = true;
                 idle.addFirst(process);
             } else {
@@ -154,7 +153,7 @@ final class StreamHandler implements EntryHandler<byte[]> {
             }
             if (command.timeoutMillis() > 0 && millis - untimedMillis >= command.timeoutMillis()) {
                 return null;
-            } else if (millis >= startTimes.hint().toMillis() && needsHint.getAndSet(false)) {
+            } else if (!hasAnswered && millis >= startTimes.hint().toMillis() && !hasHinted.getAndSet(true)) {
                 warnings.accept("the command has not answered its first entry after "
                         + startTimes.hint().toSeconds()
                         + " s. It may still be starting or working; otherwise, note that "
