@@ -166,7 +166,10 @@ final class EntryLoader {
             out.print("{\"line\":" + batch.get(i).line() + ",\"written\":" + outcomes.get(i) + "}\n");
         }
         if (out.checkError()) { // which flushes
-            throw failure(new FailureReport(ExitCode.FAILED, "cannot print the confirmation"), batch.get(0).line(), "");
+            throw failure(
+                    new FailureReport(ExitCode.FAILED, "cannot print the confirmation"),
+                    batch.get(0).line(),
+                    "");
         }
     }
 

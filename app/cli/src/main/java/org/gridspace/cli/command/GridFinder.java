@@ -105,7 +105,8 @@ final class GridFinder {
 
     private static boolean has(GridLookup grid, @Nullable String space) throws InterruptedException {
         return space == null
-                || grid.spaces().stream().anyMatch(found -> found.address().name().equals(space));
+                || grid.spaces().stream()
+                        .anyMatch(found -> found.address().name().equals(space));
     }
 
     private List<LocalGridLookup> candidates(@Nullable String space) {
@@ -122,8 +123,8 @@ final class GridFinder {
     }
 
     private LocalGridLookup named(String typed) {
-        List<LocalGridLookup> matches = running(local ->
-                local.id().equals(typed) || Long.toString(local.grid().process()).equals(typed));
+        List<LocalGridLookup> matches = running(local -> local.id().equals(typed)
+                || Long.toString(local.grid().process()).equals(typed));
         if (!matches.isEmpty()) {
             return only(matches);
         }

@@ -97,10 +97,7 @@ public final class QueuesCommand extends LookupCommand {
     }
 
     /** Implements {@code gridspace queues resume}. */
-    @Command(
-            name = "resume",
-            header = "End the pause of a class.",
-            description = "The limit of the class stays.")
+    @Command(name = "resume", header = "End the pause of a class.", description = "The limit of the class stays.")
     public static final class Resume extends Change {
         @Override
         public Integer call() throws Exception {

@@ -88,7 +88,8 @@ public final class ReportCommand extends OneJobCommand {
             return;
         }
         TimelineAdvisor.statements(advised)
-                .forEach(advice -> out().println((advice.says() + " " + advice.evidence() + " " + advice.remedy()).strip()));
+                .forEach(advice ->
+                        out().println((advice.says() + " " + advice.evidence() + " " + advice.remedy()).strip()));
         out().println("wrote " + target);
     }
 }

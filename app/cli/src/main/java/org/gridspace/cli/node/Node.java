@@ -287,7 +287,8 @@ public final class Node implements AutoCloseable {
             additionalGrids
                     .computeIfAbsent(
                             grid,
-                            added -> new SupervisedService<>("node in " + added.home(), AdditionalGridProcess::hasEnded))
+                            added ->
+                                    new SupervisedService<>("node in " + added.home(), AdditionalGridProcess::hasEnded))
                     .reconcile(grid, () -> new AdditionalGridProcess(command, grid, overrides));
         }
         for (NodeFiles gone : List.copyOf(additionalGrids.keySet())) {

@@ -299,7 +299,12 @@ final class NodeServices implements AutoCloseable {
         space.reconcile(hasRole(Role.HOST) ? hosting : null, () -> {
             NodeConfig.SpaceSettings settings = Objects.requireNonNull(hosting);
             SpaceHost started = SpaceHost.start(new SpaceHostConfig(
-                    Objects.requireNonNullElse(settings.name(), name()), network, settings.port(), 0, false, settings.storage()));
+                    Objects.requireNonNullElse(settings.name(), name()),
+                    network,
+                    settings.port(),
+                    0,
+                    false,
+                    settings.storage()));
             started.awaitReplicas();
             return started;
         });

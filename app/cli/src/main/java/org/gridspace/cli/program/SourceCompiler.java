@@ -146,7 +146,9 @@ final class SourceCompiler {
      */
     private static String text(SourceFile source, Diagnostic<? extends JavaFileObject> found) {
         JavaFileObject reported = found.getSource();
-        Path file = reported == null || !"file".equals(reported.toUri().getScheme()) ? source.file() : Path.of(reported.toUri());
+        Path file = reported == null || !"file".equals(reported.toUri().getScheme())
+                ? source.file()
+                : Path.of(reported.toUri());
         try {
             return Files.isRegularFile(file)
                     ? CompileErrorFormatter.text(file, SourceTextReader.read(file), found)
