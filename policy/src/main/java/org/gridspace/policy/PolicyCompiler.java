@@ -161,13 +161,13 @@ final class PolicyCompiler {
             limits.clear();
             isForOwner = true;
             processesAt = null;
-            SandboxProfile its = withPrograms(addGrants());
+            SandboxProfile ownersProfile = withPrograms(addGrants());
             for (Resource each : Resource.values()) { // the owner's grants only add
-                long named = limits.containsKey(each) || each == Resource.DIRECT_MEMORY ? its.limit(each) : 0;
+                long named = limits.containsKey(each) || each == Resource.DIRECT_MEMORY ? ownersProfile.limit(each) : 0;
                 boolean isOwnersAlone = each == Resource.PROGRAM_MEMORY && named > 0; // others start no programs
-                its = its.with(each, isOwnersAlone ? named : Math.max(plain.limit(each), named));
+                ownersProfile = ownersProfile.with(each, isOwnersAlone ? named : Math.max(plain.limit(each), named));
             }
-            owner = new OwnerGrant(its, hasShare);
+            owner = new OwnerGrant(ownersProfile, hasShare);
         }
         checkDirectory(plain.directory() == null && owner != null ? owner.profile() : plain);
         problems.throwIfAny();

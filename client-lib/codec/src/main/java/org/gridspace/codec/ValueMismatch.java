@@ -47,7 +47,7 @@ public final class ValueMismatch {
         /** Returns a statement that the values have different versions of an enum, if their ordinals prove it. */
         Optional<String> otherEnumVersion(Encoding other) {
             return ordinals.entrySet().stream()
-                    .filter(mine -> other.ordinals.entrySet().stream().anyMatch(its -> contradict(mine, its)))
+                    .filter(mine -> other.ordinals.entrySet().stream().anyMatch(theirs -> contradict(mine, theirs)))
                     .findFirst()
                     .map(mine -> "the entry was written with another order of the constants of "
                             + mine.getKey().className());
@@ -70,15 +70,15 @@ public final class ValueMismatch {
 
     /** Explains why two values that a space has found unequal differ. Returns empty if their contents differ visibly. */
     public static Optional<String> ofEquality(byte[] wanted, byte[] stored) {
-        var mine = new Encoding();
-        var its = new Encoding();
+        var inTemplate = new Encoding();
+        var inEntry = new Encoding();
         try {
-            ValueDescription one = ValueDescriber.describe(wanted, mine);
-            ValueDescription other = ValueDescriber.describe(stored, its);
+            ValueDescription one = ValueDescriber.describe(wanted, inTemplate);
+            ValueDescription other = ValueDescriber.describe(stored, inEntry);
             if (!content(one, true).equals(content(other, true))) {
                 return Optional.empty();
             } else if (EnumValues.isConstant(wanted) != EnumValues.isConstant(stored)) {
-                return otherType(mine, its);
+                return otherType(inTemplate, inEntry);
             } else if (EnumValues.isConstant(wanted)
                     && one instanceof Constant asked
                     && other instanceof Constant has) {
@@ -88,10 +88,10 @@ public final class ValueMismatch {
                                 : "the entry uses the enum " + has.className() + ", and the template "
                                         + asked.className());
             }
-            return mine.otherEnumVersion(its)
+            return inTemplate.otherEnumVersion(inEntry)
                     .map(cause ->
                             cause + ", and inside a collection or an object a constant's position must be equal too")
-                    .or(() -> otherType(mine, its))
+                    .or(() -> otherType(inTemplate, inEntry))
                     .or(() -> otherForm(one, other));
         } catch (UnreadableValue e) {
             return Optional.empty();
@@ -100,22 +100,22 @@ public final class ValueMismatch {
 
     /** Explains why an enum constant is outside a range. Returns empty unless the enum's order has provably changed. */
     public static Optional<String> ofRange(byte[] bound, byte[] stored) {
-        var mine = new Encoding();
-        var its = new Encoding();
+        var inTemplate = new Encoding();
+        var inEntry = new Encoding();
         try {
-            ValueDescriber.describe(bound, mine);
-            ValueDescriber.describe(stored, its);
-            return mine.otherEnumVersion(its).map(cause -> cause + ", and a range compares their positions");
+            ValueDescriber.describe(bound, inTemplate);
+            ValueDescriber.describe(stored, inEntry);
+            return inTemplate.otherEnumVersion(inEntry).map(cause -> cause + ", and a range compares their positions");
         } catch (UnreadableValue e) {
             return Optional.empty();
         }
     }
 
-    private static Optional<String> otherType(Encoding mine, Encoding its) {
-        return mine.tags.equals(its.tags)
+    private static Optional<String> otherType(Encoding inTemplate, Encoding inEntry) {
+        return inTemplate.tags.equals(inEntry.tags)
                 ? Optional.empty()
-                : Optional.of(its.typeMissingIn(mine)
-                        .flatMap(has -> mine.typeMissingIn(its)
+                : Optional.of(inEntry.typeMissingIn(inTemplate)
+                        .flatMap(has -> inTemplate.typeMissingIn(inEntry)
                                 .map(asked -> "the entry uses the type " + has + ", and the template " + asked))
                         .orElse("the entry and the template use different classes for the value or a part of it"));
     }

@@ -36,9 +36,9 @@ public record SerializedOptional(String type, @Nullable Object value) implements
 
     private Object readResolve() {
         return switch (type) {
-            case "OptionalInt" -> value instanceof Integer its ? OptionalInt.of(its) : OptionalInt.empty();
-            case "OptionalLong" -> value instanceof Long its ? OptionalLong.of(its) : OptionalLong.empty();
-            case "OptionalDouble" -> value instanceof Double its ? OptionalDouble.of(its) : OptionalDouble.empty();
+            case "OptionalInt" -> value instanceof Integer number ? OptionalInt.of(number) : OptionalInt.empty();
+            case "OptionalLong" -> value instanceof Long number ? OptionalLong.of(number) : OptionalLong.empty();
+            case "OptionalDouble" -> value instanceof Double number ? OptionalDouble.of(number) : OptionalDouble.empty();
             default -> Optional.ofNullable(value);
         };
     }

@@ -41,13 +41,13 @@ public final class AgentAttacher {
         if (running == null) {
             throw new IllegalStateException("the weaving agent was loaded by a different class loader" + REMEDY);
         }
-        Class<?>[] its = Arrays.stream(running.getAllLoadedClasses())
+        Class<?>[] withNested = Arrays.stream(running.getAllLoadedClasses())
                 .filter(each -> each.getClassLoader() == loaded.getClassLoader()
                         && (each == loaded || each.getName().startsWith(loaded.getName() + "$"))
                         && running.isModifiableClass(each))
                 .toArray(Class<?>[]::new);
         try {
-            running.retransformClasses(its);
+            running.retransformClasses(withNested);
         } catch (UnmodifiableClassException e) {
             throw new IllegalStateException(e); // cannot happen: only modifiable classes were selected
         }

@@ -42,8 +42,8 @@ final class ClassHierarchy {
         return summary.orElse(null);
     }
 
-    private @Nullable ClassSummary superclass(ClassSummary its) {
-        String name = its.superName();
+    private @Nullable ClassSummary superclass(ClassSummary subclass) {
+        String name = subclass.superName();
         return name == null ? null : summary(name);
     }
 

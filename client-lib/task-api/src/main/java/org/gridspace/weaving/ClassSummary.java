@@ -75,8 +75,8 @@ record ClassSummary(
                             @Nullable Object value) {
                         boolean isLeftOut = EnclosingInstanceAnalyzer.isEnclosingInstanceField(name, access)
                                 && !enclosing.isUsed(reader);
-                        int its = isLeftOut ? access | Opcodes.ACC_TRANSIENT : access;
-                        fields.add(new Field(reader.getClassName(), name, descriptor, signature, its));
+                        int effectiveAccess = isLeftOut ? access | Opcodes.ACC_TRANSIENT : access;
+                        fields.add(new Field(reader.getClassName(), name, descriptor, signature, effectiveAccess));
                         return null;
                     }
 

@@ -43,17 +43,17 @@ final class DefaultSerialVersionUid {
     /**
      * Adds an explicit {@code serialVersionUID} to a class that has none, so that weaving does not change the value.
      */
-    static void preserve(ClassNode its) {
-        if (its.fields.stream().noneMatch(each -> each.name.equals(NAME))) {
+    static void preserve(ClassNode classNode) {
+        if (classNode.fields.stream().noneMatch(each -> each.name.equals(NAME))) {
             int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_FINAL | Opcodes.ACC_SYNTHETIC;
-            its.fields.add(new FieldNode(access, NAME, "J", null, of(its)));
+            classNode.fields.add(new FieldNode(access, NAME, "J", null, of(classNode)));
         }
     }
 
-    static long of(ClassNode its) {
+    static long of(ClassNode classNode) {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
-            write(its, out);
+            write(classNode, out);
             byte[] hash = MessageDigest.getInstance("SHA-1").digest(bytes.toByteArray());
             long version = 0;
             for (int i = Long.BYTES - 1; i >= 0; i--) {
@@ -67,13 +67,13 @@ final class DefaultSerialVersionUid {
         }
     }
 
-    private static void write(ClassNode its, DataOutputStream out) throws IOException {
-        out.writeUTF(its.name.replace('/', '.'));
-        out.writeInt(access(its) & CLASS_MODIFIERS);
-        for (String each : its.interfaces.stream().sorted().toList()) {
+    private static void write(ClassNode classNode, DataOutputStream out) throws IOException {
+        out.writeUTF(classNode.name.replace('/', '.'));
+        out.writeInt(access(classNode) & CLASS_MODIFIERS);
+        for (String each : classNode.interfaces.stream().sorted().toList()) {
             out.writeUTF(each.replace('/', '.'));
         }
-        List<FieldNode> fields = its.fields.stream()
+        List<FieldNode> fields = classNode.fields.stream()
                 .filter(each -> (each.access & Opcodes.ACC_PRIVATE) == 0
                         || (each.access & (Opcodes.ACC_STATIC | Opcodes.ACC_TRANSIENT)) == 0)
                 .sorted(Comparator.comparing(each -> each.name))
@@ -81,15 +81,15 @@ final class DefaultSerialVersionUid {
         for (FieldNode each : fields) {
             write(out, each.name, each.access & FIELD_MODIFIERS, each.desc);
         }
-        if (its.methods.stream().anyMatch(each -> each.name.equals("<clinit>"))) {
+        if (classNode.methods.stream().anyMatch(each -> each.name.equals("<clinit>"))) {
             write(out, "<clinit>", Opcodes.ACC_STATIC, "()V");
         }
-        writeMethods(its, out, true);
-        writeMethods(its, out, false);
+        writeMethods(classNode, out, true);
+        writeMethods(classNode, out, false);
     }
 
-    private static void writeMethods(ClassNode its, DataOutputStream out, boolean constructors) throws IOException {
-        List<MethodNode> methods = its.methods.stream()
+    private static void writeMethods(ClassNode classNode, DataOutputStream out, boolean constructors) throws IOException {
+        List<MethodNode> methods = classNode.methods.stream()
                 .filter(each -> each.name.equals("<init>") == constructors)
                 .filter(each -> !each.name.equals("<clinit>") && (each.access & Opcodes.ACC_PRIVATE) == 0)
                 .sorted(Comparator.comparing((MethodNode each) -> each.name).thenComparing(each -> each.desc))
@@ -106,11 +106,11 @@ final class DefaultSerialVersionUid {
     }
 
     /** Returns the modifiers of a class. Those of a nested class are stored in the {@code InnerClasses} attribute. */
-    private static int access(ClassNode its) {
-        return its.innerClasses.stream()
-                .filter(each -> each.name.equals(its.name))
+    private static int access(ClassNode classNode) {
+        return classNode.innerClasses.stream()
+                .filter(each -> each.name.equals(classNode.name))
                 .map(each -> each.access)
                 .findFirst()
-                .orElse(its.access);
+                .orElse(classNode.access);
     }
 }

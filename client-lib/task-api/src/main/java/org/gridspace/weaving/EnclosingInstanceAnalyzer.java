@@ -14,12 +14,12 @@ import org.objectweb.asm.Opcodes;
 final class EnclosingInstanceAnalyzer extends ClassVisitor {
     private static final String NAME = "this$";
 
-    private final String its;
+    private final String className;
     private boolean isUsed;
 
-    EnclosingInstanceAnalyzer(String its) {
+    EnclosingInstanceAnalyzer(String className) {
         super(Opcodes.ASM9);
-        this.its = its;
+        this.className = className;
     }
 
     /** Returns whether a field is the synthetic reference to the enclosing instance. */
@@ -35,7 +35,7 @@ final class EnclosingInstanceAnalyzer extends ClassVisitor {
 
     @Override
     public void visitInnerClass(String name, @Nullable String outer, @Nullable String inner, int access) {
-        isUsed |= name.startsWith(its + "$");
+        isUsed |= name.startsWith(className + "$");
     }
 
     @Override
@@ -44,7 +44,7 @@ final class EnclosingInstanceAnalyzer extends ClassVisitor {
         return new MethodVisitor(Opcodes.ASM9) {
             @Override
             public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-                isUsed |= opcode == Opcodes.GETFIELD && owner.equals(its) && name.startsWith(NAME);
+                isUsed |= opcode == Opcodes.GETFIELD && owner.equals(className) && name.startsWith(NAME);
             }
         };
     }

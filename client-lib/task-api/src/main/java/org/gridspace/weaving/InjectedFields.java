@@ -30,9 +30,9 @@ final class InjectedFields {
     private InjectedFields() {}
 
     /** Returns the names of such fields in a class that has not been woven yet. */
-    static Set<String> of(ClassNode its, ClassHierarchy hierarchy) {
+    static Set<String> of(ClassNode classNode, ClassHierarchy hierarchy) {
         var candidates = new HashSet<String>();
-        for (FieldNode each : its.fields) {
+        for (FieldNode each : classNode.fields) {
             Type type = Type.getType(each.desc);
             if (type.getSort() == Type.OBJECT && INTERFACES.contains(type.getInternalName())) {
                 candidates.add(each.name);
@@ -43,16 +43,16 @@ final class InjectedFields {
         }
         var injected = new HashSet<String>();
         var created = new HashSet<String>();
-        for (MethodNode method : its.methods) {
+        for (MethodNode method : classNode.methods) {
             try {
                 Frame<BasicValue>[] frames =
-                        new Analyzer<>(new StaticTypeInterpreter(false, hierarchy)).analyze(its.name, method);
+                        new Analyzer<>(new StaticTypeInterpreter(false, hierarchy)).analyze(classNode.name, method);
                 for (int i = 0; i < frames.length; i++) {
                     AbstractInsnNode each = method.instructions.get(i);
                     if (frames[i] != null
                             && each.getOpcode() == Opcodes.PUTFIELD
                             && each instanceof FieldInsnNode field
-                            && field.owner.equals(its.name)
+                            && field.owner.equals(classNode.name)
                             && candidates.contains(field.name)) {
                         BasicValue value = frames[i].getStack(frames[i].getStackSize() - 1);
                         (mayBeGridSynchronizer(value.getType()) ? injected : created).add(field.name);

@@ -54,8 +54,8 @@ final class LoadTimeWeaver {
     private static SharedMemoryWeaver weaverOf(ClassLoader loader) {
         var found = new WeakReference<>(loader); // a strong reference would keep the loader alive forever
         return new SharedMemoryWeaver(name -> {
-            ClassLoader its = found.get();
-            return its == null ? null : ClassLookup.of(its).classFile(name);
+            ClassLoader liveLoader = found.get();
+            return liveLoader == null ? null : ClassLookup.of(liveLoader).classFile(name);
         });
     }
 

@@ -30,19 +30,19 @@ final class MethodWeaver {
      */
     private static final String GENERATED_PREFIX = "gridspace$";
 
-    private final ClassNode its;
+    private final ClassNode classNode;
     private final SharedObjectUsage usage;
     private final ClassHierarchy hierarchy;
     private final SharedFieldRules types;
     private final WeavingDiagnostics diagnostics;
 
     MethodWeaver(
-            ClassNode its,
+            ClassNode classNode,
             SharedObjectUsage usage,
             ClassHierarchy hierarchy,
             SharedFieldRules types,
             WeavingDiagnostics diagnostics) {
-        this.its = its;
+        this.classNode = classNode;
         this.usage = usage;
         this.hierarchy = hierarchy;
         this.types = types;
@@ -53,13 +53,13 @@ final class MethodWeaver {
     boolean weave(MethodNode method) {
         boolean isChanged = SpinLoopWeaver.weave(method, hierarchy);
         isChanged |= usage.mentionsShared() && LockObjectWeaver.weave(method);
-        isChanged |= usage.mentionsShared() && ThreadIdWeaver.weave(method, its);
+        isChanged |= usage.mentionsShared() && ThreadIdWeaver.weave(method, classNode);
         AbstractInsnNode[] code = method.instructions.toArray();
         Frame<BasicValue>[] frames = null;
         if (needsTypes(method, code)) {
             try {
                 frames = new Analyzer<>(new StaticTypeInterpreter(isConstructor(method), hierarchy))
-                        .analyze(its.name, method);
+                        .analyze(classNode.name, method);
             } catch (AnalyzerException e) {
                 if (usage.usesSharedFields()) {
                     diagnostics.refusals.add(diagnostics.method(method.name)
@@ -170,9 +170,9 @@ final class MethodWeaver {
         int classArgument = ReflectiveFieldAccess.classArgument(call.owner, call.name);
         if (classArgument >= 0
                 && value(frame, first - classArgument) instanceof StaticTypeInterpreter.KnownClass known
-                && hierarchy.isShared(known.its)) {
+                && hierarchy.isShared(known.literal)) {
             diagnostics.refusals.add(diagnostics.at(method.name, call) + " accesses fields of the shared class "
-                    + known.its.getClassName() + " through " + call.name
+                    + known.literal.getClassName() + " through " + call.name
                     + ", which bypasses sharing; read and write them in methods of that class instead");
         }
         if (usage.isShared()
@@ -193,9 +193,9 @@ final class MethodWeaver {
     private boolean weaveMonitor(MethodNode method, AbstractInsnNode enter, Frame<BasicValue> frame) {
         BasicValue entered = value(frame, 0);
         if (entered instanceof StaticTypeInterpreter.KnownClass known
-                && (usage.isShared() || hierarchy.isShared(known.its))) {
+                && (usage.isShared() || hierarchy.isShared(known.literal))) {
             diagnostics.warnings.add(diagnostics.at(method.name, enter) + " synchronizes on the class "
-                    + known.its.getClassName() + ", which locks only within one process. Synchronize on a"
+                    + known.literal.getClassName() + ", which locks only within one process. Synchronize on a"
                     + " shared object to exclude other processes");
         }
         if (entered instanceof StaticTypeInterpreter.SharedFieldValue part && isCopied(part.getType())) {

@@ -34,30 +34,30 @@ final class SharedClassWeaver {
     private static final String HEAP_OBJECT = "(L" + ClassHierarchy.HEAP_OBJECT + ";";
     private static final int GENERATED = Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC;
 
-    private final ClassNode its;
+    private final ClassNode classNode;
     private final Type type;
     private final List<Field> fields;
     private final int inherited;
     private final SharedFieldRules types;
 
-    SharedClassWeaver(ClassNode its, ClassHierarchy hierarchy, SharedFieldRules types) {
-        this.its = its;
-        this.type = Type.getObjectType(its.name);
-        this.fields = hierarchy.sharedFields(its.name);
+    SharedClassWeaver(ClassNode classNode, ClassHierarchy hierarchy, SharedFieldRules types) {
+        this.classNode = classNode;
+        this.type = Type.getObjectType(classNode.name);
+        this.fields = hierarchy.sharedFields(classNode.name);
         this.inherited = (int)
-                fields.stream().filter(each -> !each.owner().equals(its.name)).count();
+                fields.stream().filter(each -> !each.owner().equals(classNode.name)).count();
         this.types = types;
     }
 
     void weave() {
-        for (FieldNode field : its.fields) {
+        for (FieldNode field : classNode.fields) {
             if ((field.access & (Opcodes.ACC_STATIC | Opcodes.ACC_TRANSIENT)) == 0) {
                 field.access &= ~Opcodes.ACC_FINAL; // the field is also assigned outside constructors
             }
         }
-        its.interfaces.add(WOVEN);
-        if (its.signature != null) {
-            its.signature += "L" + WOVEN + ";";
+        classNode.interfaces.add(WOVEN);
+        if (classNode.signature != null) {
+            classNode.signature += "L" + WOVEN + ";";
         }
         addConstructor();
         for (int number = inherited; number < fields.size(); number++) {
@@ -78,7 +78,7 @@ final class SharedClassWeaver {
     /** Returns the name of a declared method that conflicts with one that weaving adds, or null if there is none. */
     @Nullable
     String findReservedMethod() {
-        for (MethodNode each : its.methods) {
+        for (MethodNode each : classNode.methods) {
             String method = each.name + each.desc;
             if (method.equals("sharedField" + READ_ANY)
                     || method.equals("sharedField" + WRITE_ANY)
@@ -90,7 +90,7 @@ final class SharedClassWeaver {
     }
 
     private MethodVisitor method(int access, String name, String descriptor) {
-        MethodVisitor method = its.visitMethod(access, name, descriptor, null, null);
+        MethodVisitor method = classNode.visitMethod(access, name, descriptor, null, null);
         method.visitCode();
         return method;
     }
@@ -104,7 +104,7 @@ final class SharedClassWeaver {
         MethodVisitor method = method(GENERATED, "<init>", HOLLOW);
         method.visitVarInsn(Opcodes.ALOAD, 0);
         method.visitVarInsn(Opcodes.ALOAD, 1);
-        method.visitMethodInsn(Opcodes.INVOKESPECIAL, its.superName, "<init>", HOLLOW, false);
+        method.visitMethodInsn(Opcodes.INVOKESPECIAL, classNode.superName, "<init>", HOLLOW, false);
         method.visitInsn(Opcodes.RETURN);
         end(method);
     }
@@ -116,7 +116,7 @@ final class SharedClassWeaver {
                 "(" + type.getDescriptor() + ")" + field.descriptor());
         emitRefresh(method);
         method.visitVarInsn(Opcodes.ALOAD, 0);
-        method.visitFieldInsn(Opcodes.GETFIELD, its.name, field.name(), field.descriptor());
+        method.visitFieldInsn(Opcodes.GETFIELD, classNode.name, field.name(), field.descriptor());
         Type value = Type.getType(field.descriptor());
         if (prefix.equals(PEEK) && value.getSort() == Type.ARRAY) {
             emitArrayRefresh(method, value);
@@ -127,7 +127,7 @@ final class SharedClassWeaver {
             method.visitJumpInsn(Opcodes.IFNULL, isNull);
             emitNotification(method, prefix.equals(PEEK) ? "asked" : "lent", number);
             method.visitLabel(isNull);
-            method.visitFrame(Opcodes.F_NEW, 2, new Object[] {its.name, value.getInternalName()}, 0, new Object[0]);
+            method.visitFrame(Opcodes.F_NEW, 2, new Object[] {classNode.name, value.getInternalName()}, 0, new Object[0]);
             method.visitVarInsn(Opcodes.ALOAD, 1);
         }
         method.visitInsn(value.getOpcode(Opcodes.IRETURN));
@@ -147,7 +147,7 @@ final class SharedClassWeaver {
         }
         method.visitVarInsn(Opcodes.ALOAD, 0);
         method.visitVarInsn(Type.getType(field.descriptor()).getOpcode(Opcodes.ILOAD), 1);
-        method.visitFieldInsn(Opcodes.PUTFIELD, its.name, field.name(), field.descriptor());
+        method.visitFieldInsn(Opcodes.PUTFIELD, classNode.name, field.name(), field.descriptor());
         emitNotification(method, isVolatile ? "wroteVolatile" : "wrote", number);
         method.visitInsn(Opcodes.RETURN);
         end(method);
@@ -183,7 +183,7 @@ final class SharedClassWeaver {
         method.visitVarInsn(Opcodes.ALOAD, 0);
         method.visitMethodInsn(Opcodes.INVOKESTATIC, SharedMemoryCalls.OWNER, "looked", HEAP_OBJECT + ")V", false);
         method.visitLabel(isKnown);
-        method.visitFrame(Opcodes.F_NEW, 1, new Object[] {its.name}, 1, new Object[] {array.getInternalName()});
+        method.visitFrame(Opcodes.F_NEW, 1, new Object[] {classNode.name}, 1, new Object[] {array.getInternalName()});
     }
 
     private static Object frameType(Type type) {
@@ -209,7 +209,7 @@ final class SharedClassWeaver {
             Field field = fields.get(inherited + i);
             begin(method, labels.get(i), Opcodes.INTEGER);
             method.visitVarInsn(Opcodes.ALOAD, 0);
-            method.visitFieldInsn(Opcodes.GETFIELD, its.name, field.name(), field.descriptor());
+            method.visitFieldInsn(Opcodes.GETFIELD, classNode.name, field.name(), field.descriptor());
             BoxingInstructions.box(method, Type.getType(field.descriptor()));
             method.visitInsn(Opcodes.ARETURN);
         }
@@ -225,7 +225,7 @@ final class SharedClassWeaver {
             method.visitVarInsn(Opcodes.ALOAD, 0);
             method.visitVarInsn(Opcodes.ALOAD, 2);
             BoxingInstructions.unbox(method, Type.getType(field.descriptor()));
-            method.visitFieldInsn(Opcodes.PUTFIELD, its.name, field.name(), field.descriptor());
+            method.visitFieldInsn(Opcodes.PUTFIELD, classNode.name, field.name(), field.descriptor());
             method.visitInsn(Opcodes.RETURN);
         }
         end(method);
@@ -247,7 +247,7 @@ final class SharedClassWeaver {
             begin(method, others, arguments);
         }
         boolean isRead = arguments.length == 1;
-        if (its.superName.equals(ClassHierarchy.SHARED_OBJECT)) {
+        if (classNode.superName.equals(ClassHierarchy.SHARED_OBJECT)) {
             String failure = "java/lang/IndexOutOfBoundsException";
             method.visitTypeInsn(Opcodes.NEW, failure);
             method.visitInsn(Opcodes.DUP);
@@ -261,7 +261,7 @@ final class SharedClassWeaver {
                 method.visitVarInsn(Opcodes.ALOAD, 2);
             }
             method.visitMethodInsn(
-                    Opcodes.INVOKESPECIAL, its.superName, "sharedField", isRead ? READ_ANY : WRITE_ANY, false);
+                    Opcodes.INVOKESPECIAL, classNode.superName, "sharedField", isRead ? READ_ANY : WRITE_ANY, false);
             method.visitInsn(isRead ? Opcodes.ARETURN : Opcodes.RETURN);
         }
         return labels;
@@ -269,7 +269,7 @@ final class SharedClassWeaver {
 
     private void begin(MethodVisitor method, Label label, Object... arguments) {
         var local = new Object[arguments.length + 1];
-        local[0] = its.name;
+        local[0] = classNode.name;
         System.arraycopy(arguments, 0, local, 1, arguments.length);
         method.visitLabel(label);
         method.visitFrame(Opcodes.F_NEW, local.length, local, 0, new Object[0]);
@@ -278,11 +278,11 @@ final class SharedClassWeaver {
     private void addNames() {
         MethodVisitor method = method(GENERATED, "sharedFields", NAMES);
         method.visitLdcInsn(names(fields));
-        if (!its.superName.equals(ClassHierarchy.SHARED_OBJECT)) {
+        if (!classNode.superName.equals(ClassHierarchy.SHARED_OBJECT)) {
             method.visitLdcInsn(names(fields.subList(0, inherited)));
             method.visitVarInsn(Opcodes.ALOAD, 0);
-            method.visitMethodInsn(Opcodes.INVOKESPECIAL, its.superName, "sharedFields", NAMES, false);
-            method.visitLdcInsn(its.name.replace('/', '.'));
+            method.visitMethodInsn(Opcodes.INVOKESPECIAL, classNode.superName, "sharedFields", NAMES, false);
+            method.visitLdcInsn(classNode.name.replace('/', '.'));
             method.visitMethodInsn(Opcodes.INVOKESTATIC, WOVEN, "extending", EXTENDING, true);
         }
         method.visitInsn(Opcodes.ARETURN);

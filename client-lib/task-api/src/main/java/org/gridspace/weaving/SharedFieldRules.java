@@ -85,16 +85,16 @@ final class SharedFieldRules {
      *
      * @param injected the names of fields to skip because only their runtime values can be checked
      */
-    void check(ClassSummary its, Set<String> injected, WeavingDiagnostics diagnostics) {
-        for (Field each : its.fields()) {
+    void check(ClassSummary owner, Set<String> injected, WeavingDiagnostics diagnostics) {
+        for (Field each : owner.fields()) {
             boolean isEnclosingInstance =
                     EnclosingInstanceAnalyzer.isEnclosingInstanceField(each.name(), each.access());
             if (each.isShared() && isEnclosingInstance && !hierarchy.isShared(Type.getType(each.descriptor()))) {
-                diagnostics.warnings.add("class " + its.name().replace('/', '.')
+                diagnostics.warnings.add("class " + owner.name().replace('/', '.')
                         + " uses its enclosing instance, which is copied to each process; make the"
                         + " class static and pass it the values that it needs");
             } else if (each.isShared() && !injected.contains(each.name())) {
-                new FieldChecker(its.name(), diagnostics.field(each.name()), diagnostics).checkField(each, "");
+                new FieldChecker(owner.name(), diagnostics.field(each.name()), diagnostics).checkField(each, "");
             }
         }
     }
@@ -145,18 +145,18 @@ final class SharedFieldRules {
 
         private void checkClass(String name, String place) {
             boolean isSerializable = hierarchy.isSerializable(name);
-            for (ClassSummary its = hierarchy.summary(name);
-                    its != null && !ClassHierarchy.isJdkClass(its.name()) && seen.add(its.name());
-                    its = its.superName() == null ? null : hierarchy.summary(its.superName())) {
-                if (isSerializable && !hierarchy.isSerializable(its.name())) {
+            for (ClassSummary declaring = hierarchy.summary(name);
+                    declaring != null && !ClassHierarchy.isJdkClass(declaring.name()) && seen.add(declaring.name());
+                    declaring = declaring.superName() == null ? null : hierarchy.summary(declaring.superName())) {
+                if (isSerializable && !hierarchy.isSerializable(declaring.name())) {
                     return; // the fields of this superclass are not serialized
                 }
-                String type = its.name().replace('/', '.');
-                if (its.isSynchronized()) {
+                String type = declaring.name().replace('/', '.');
+                if (declaring.isSynchronized()) {
                     diagnostics.warnings.add(top + place + ": the " + type + " in this field " + SYNCHRONIZED);
                 }
-                for (Field inner : its.fields()) {
-                    if (inner.isShared() && !its.hasCustomSerialization()) {
+                for (Field inner : declaring.fields()) {
+                    if (inner.isShared() && !declaring.hasCustomSerialization()) {
                         checkField(inner, " (in " + type + "." + inner.name() + ")");
                     }
                 }
@@ -177,7 +177,7 @@ final class SharedFieldRules {
         for (Map.Entry<String, String> each : ProcessLocalTypes.REMEDIES.entrySet()) {
             String refused = each.getKey();
             boolean isPackage = refused.endsWith("/");
-            if (hierarchy.ancestor(name, isPackage ? its -> its.startsWith(refused) : refused::equals) != null) {
+            if (hierarchy.ancestor(name, isPackage ? ancestor -> ancestor.startsWith(refused) : refused::equals) != null) {
                 return each.getValue();
             }
         }

@@ -79,42 +79,42 @@ public final class SharedMemoryWeaver {
 
     private Result weave(
             byte[] classFile, ClassReader reader, SharedObjectUsage usage, WeavingDiagnostics diagnostics) {
-        var its = new ClassNode();
-        reader.accept(its, ClassReader.EXPAND_FRAMES);
-        var methods = new MethodWeaver(its, usage, hierarchy, types, diagnostics);
+        var classNode = new ClassNode();
+        reader.accept(classNode, ClassReader.EXPAND_FRAMES);
+        var methods = new MethodWeaver(classNode, usage, hierarchy, types, diagnostics);
         boolean isChanged = usage.isShared();
-        Set<String> injected = isChanged ? InjectedFields.of(its, hierarchy) : Set.of();
-        if (usage.isShared() && hierarchy.isSerializable(its.name)) {
-            DefaultSerialVersionUid.preserve(its);
+        Set<String> injected = isChanged ? InjectedFields.of(classNode, hierarchy) : Set.of();
+        if (usage.isShared() && hierarchy.isSerializable(classNode.name)) {
+            DefaultSerialVersionUid.preserve(classNode);
         }
-        for (MethodNode each : its.methods) {
+        for (MethodNode each : classNode.methods) {
             isChanged |= methods.weave(each);
         }
         if (usage.isShared()) {
-            weaveShared(its, injected, diagnostics);
+            weaveShared(classNode, injected, diagnostics);
         }
         if (!isChanged || !diagnostics.refusals.isEmpty()) {
             return unchanged(classFile, diagnostics);
         }
         try {
             var writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-            its.accept(writer);
+            classNode.accept(writer);
             return new Result(writer.toByteArray(), true, List.copyOf(diagnostics.warnings), List.of());
         } catch (MethodTooLargeException | ClassTooLargeException e) {
-            diagnostics.refusals.add("class " + its.name.replace('/', '.')
+            diagnostics.refusals.add("class " + classNode.name.replace('/', '.')
                     + " would exceed a JVM size limit after weaving; split the class or method (" + e.getMessage()
                     + ")");
             return unchanged(classFile, diagnostics);
         }
     }
 
-    private void weaveShared(ClassNode its, Set<String> injected, WeavingDiagnostics diagnostics) {
-        ClassSummary facts = hierarchy.summary(its.name);
+    private void weaveShared(ClassNode classNode, Set<String> injected, WeavingDiagnostics diagnostics) {
+        ClassSummary facts = hierarchy.summary(classNode.name);
         if (facts != null) {
             types.check(facts, injected, diagnostics);
         }
-        SynchronizedMethodWeaver.weave(its, diagnostics);
-        var shared = new SharedClassWeaver(its, hierarchy, types);
+        SynchronizedMethodWeaver.weave(classNode, diagnostics);
+        var shared = new SharedClassWeaver(classNode, hierarchy, types);
         String taken = shared.findReservedMethod();
         if (taken != null) {
             diagnostics.refusals.add(

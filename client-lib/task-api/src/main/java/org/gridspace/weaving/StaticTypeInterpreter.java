@@ -103,21 +103,21 @@ final class StaticTypeInterpreter extends BasicInterpreter {
 
     /** A {@code Class} value whose class is statically known. */
     static final class KnownClass extends BasicValue {
-        final Type its;
+        final Type literal;
 
-        KnownClass(Type its) {
+        KnownClass(Type literal) {
             super(Type.getObjectType("java/lang/Class"));
-            this.its = its;
+            this.literal = literal;
         }
 
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof KnownClass known && known.its.equals(its);
+            return other instanceof KnownClass known && known.literal.equals(literal);
         }
 
         @Override
         public int hashCode() {
-            return its.hashCode();
+            return literal.hashCode();
         }
     }
 

@@ -22,8 +22,8 @@ final class SynchronizedMethodWeaver {
 
     private SynchronizedMethodWeaver() {}
 
-    static void weave(ClassNode its, WeavingDiagnostics diagnostics) {
-        for (MethodNode each : List.copyOf(its.methods)) {
+    static void weave(ClassNode classNode, WeavingDiagnostics diagnostics) {
+        for (MethodNode each : List.copyOf(classNode.methods)) {
             if ((each.access & Opcodes.ACC_SYNCHRONIZED) == 0) {
                 continue;
             }
@@ -36,13 +36,13 @@ final class SynchronizedMethodWeaver {
                         diagnostics.method(each.name) + " is native and synchronized; call the native method from a"
                                 + " separate synchronized method instead");
             } else {
-                its.methods.add(its.methods.indexOf(each) + 1, split(its, each));
+                classNode.methods.add(classNode.methods.indexOf(each) + 1, split(classNode, each));
             }
         }
     }
 
     /** Moves the method's code to a new method, which is returned, and replaces it with a locking wrapper. */
-    private static MethodNode split(ClassNode its, MethodNode method) {
+    private static MethodNode split(ClassNode classNode, MethodNode method) {
         var body = new MethodNode(
                 Opcodes.ASM9,
                 Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC,
@@ -63,11 +63,11 @@ final class SynchronizedMethodWeaver {
         method.localVariables = null;
         method.visibleLocalVariableAnnotations = null;
         method.invisibleLocalVariableAnnotations = null;
-        lockAround(its, method, body);
+        lockAround(classNode, method, body);
         return body;
     }
 
-    private static void lockAround(ClassNode its, MethodNode method, MethodNode body) {
+    private static void lockAround(ClassNode classNode, MethodNode method, MethodNode body) {
         var start = new Label();
         var end = new Label();
         var failed = new Label();
@@ -93,12 +93,12 @@ final class SynchronizedMethodWeaver {
             method.visitVarInsn(each.getOpcode(Opcodes.ILOAD), variable);
             variable += each.getSize();
         }
-        method.visitMethodInsn(Opcodes.INVOKESPECIAL, its.name, body.name, body.desc, false);
+        method.visitMethodInsn(Opcodes.INVOKESPECIAL, classNode.name, body.name, body.desc, false);
         leave(method, held);
         method.visitLabel(end);
         method.visitInsn(Type.getReturnType(method.desc).getOpcode(Opcodes.IRETURN));
         method.visitLabel(failed);
-        Object[] local = locals(its, method);
+        Object[] local = locals(classNode, method);
         method.visitFrame(Opcodes.F_NEW, local.length, local, 1, new Object[] {THROWABLE});
         leave(method, held);
         method.visitLabel(failedEnd);
@@ -124,9 +124,9 @@ final class SynchronizedMethodWeaver {
         method.visitInsn(Opcodes.MONITOREXIT);
     }
 
-    private static Object[] locals(ClassNode its, MethodNode method) {
+    private static Object[] locals(ClassNode classNode, MethodNode method) {
         var local = new ArrayList<Object>();
-        local.add(its.name);
+        local.add(classNode.name);
         for (Type each : Type.getArgumentTypes(method.desc)) {
             local.add(
                     switch (each.getSort()) {

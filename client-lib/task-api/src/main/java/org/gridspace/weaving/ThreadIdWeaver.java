@@ -16,13 +16,13 @@ final class ThreadIdWeaver {
     private ThreadIdWeaver() {}
 
     /** Replaces the calls in a method and returns whether the method was changed. */
-    static boolean weave(MethodNode method, ClassNode its) {
+    static boolean weave(MethodNode method, ClassNode classNode) {
         boolean isChanged = false;
         for (AbstractInsnNode each : method.instructions.toArray()) {
             if (each instanceof MethodInsnNode call
                     && call.owner.equals("java/lang/Thread")
                     && NAMES.contains(call.name)
-                    && !usesThreadMxBean(its)) {
+                    && !usesThreadMxBean(classNode)) {
                 method.instructions.set(call, SharedMemoryCalls.call("threadId", "(Ljava/lang/Thread;)J"));
                 isChanged = true;
             }
@@ -31,8 +31,8 @@ final class ThreadIdWeaver {
     }
 
     /** Returns whether a class uses {@code ThreadMXBean}, which requires the JVM's own thread IDs. */
-    private static boolean usesThreadMxBean(ClassNode its) {
-        for (MethodNode method : its.methods) {
+    private static boolean usesThreadMxBean(ClassNode classNode) {
+        for (MethodNode method : classNode.methods) {
             for (AbstractInsnNode each : method.instructions) {
                 if (each instanceof MethodInsnNode call && call.owner.endsWith("/management/ThreadMXBean")) {
                     return true;

@@ -48,19 +48,19 @@ public final class UnwovenCodeDetector {
         if (usage.isWoven() || usage.isShared() || !usage.mentionsShared()) {
             return Optional.empty();
         }
-        var its = new ClassNode();
-        reader.accept(its, ClassReader.SKIP_FRAMES);
-        return its.methods.stream()
-                .filter(each -> !each.name.startsWith(LAMBDA) && bypassesSharing(its, each, hierarchy))
+        var classNode = new ClassNode();
+        reader.accept(classNode, ClassReader.SKIP_FRAMES);
+        return classNode.methods.stream()
+                .filter(each -> !each.name.startsWith(LAMBDA) && bypassesSharing(classNode, each, hierarchy))
                 .findFirst()
-                .map(each -> new WeavingDiagnostics(its.name).method(each.name)
+                .map(each -> new WeavingDiagnostics(classNode.name).method(each.name)
                         + " uses fields or monitors of shared objects but is not woven, so it reads and"
                         + " locks only this process's copies. Run gridspace-maven-plugin on its module"
                         + " after the last compilation, start the program with \"gridspace run\","
                         + " or start Java with -javaagent:gridspace-client.jar");
     }
 
-    private static boolean bypassesSharing(ClassNode its, MethodNode method, ClassHierarchy hierarchy) {
+    private static boolean bypassesSharing(ClassNode classNode, MethodNode method, ClassHierarchy hierarchy) {
         boolean hasMonitors = false;
         for (AbstractInsnNode each : method.instructions) {
             boolean isField = each.getOpcode() == Opcodes.GETFIELD || each.getOpcode() == Opcodes.PUTFIELD;
@@ -72,13 +72,13 @@ public final class UnwovenCodeDetector {
             }
             hasMonitors |= each.getOpcode() == Opcodes.MONITORENTER;
         }
-        return hasMonitors && entersShared(its, method, hierarchy);
+        return hasMonitors && entersShared(classNode, method, hierarchy);
     }
 
-    private static boolean entersShared(ClassNode its, MethodNode method, ClassHierarchy hierarchy) {
+    private static boolean entersShared(ClassNode classNode, MethodNode method, ClassHierarchy hierarchy) {
         Frame<BasicValue>[] frames;
         try {
-            frames = new Analyzer<>(new StaticTypeInterpreter(false, hierarchy)).analyze(its.name, method);
+            frames = new Analyzer<>(new StaticTypeInterpreter(false, hierarchy)).analyze(classNode.name, method);
         } catch (AnalyzerException e) {
             return false; // reported when the method is woven
         }

@@ -157,7 +157,7 @@ public final class LargeValueRegistry implements AutoCloseable {
      * @return the bytes of the object that all tasks have carried, or 0 if this is the first task with the object
      */
     @SuppressWarnings("ReferenceEquality")
-    synchronized long sight(Object object, long bytes, Object submission) {
+    synchronized long recordCarried(Object object, long bytes, Object submission) {
         Integer key = System.identityHashCode(object);
         Sighting known = sightings.remove(key);
         Sighting sighting = known == null || !known.refersTo(object) ? new Sighting(object, submission) : known;

@@ -44,7 +44,7 @@ final class LargeValueSelection implements GraphSnapshot.Scope {
      *
      * @param bytes the size, with that of the objects that were first reached through it
      * @param isPlain whether its children are the contents of its fields, and not objects made for serialization
-     * @param carriedBytes see {@link LargeValueRegistry#sight}
+     * @param carriedBytes see {@link LargeValueRegistry#recordCarried}
      * @param holdsRepeated whether an earlier task has held one of its descendants
      * @param pieces the number of values into which it is better split, so that a change to one does not send the
      *     others; 0 if it is better kept whole
@@ -111,7 +111,7 @@ final class LargeValueSelection implements GraphSnapshot.Scope {
         List<Node> children = List.copyOf(below);
         below.clear();
         boolean holdsRepeated = children.stream().anyMatch(child -> child.isRepeated() || child.holdsRepeated());
-        long carried = known.sight(object, bytes, submission);
+        long carried = known.recordCarried(object, bytes, submission);
         long ownBytes = bytes - children.stream().mapToLong(Node::bytes).sum();
         int pieces =
                 children.stream().mapToInt(child -> Math.max(1, child.pieces())).sum();

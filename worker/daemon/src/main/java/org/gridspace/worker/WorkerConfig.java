@@ -214,9 +214,9 @@ public record WorkerConfig(
     }
 
     /** Returns a copy for a worker that serves only the program that starts it. */
-    public WorkerConfig forOneProgram(OwnerSecret its) {
+    public WorkerConfig forOneProgram(OwnerSecret ownSecret) {
         return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, its, lending, confinement);
+                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, ownSecret, lending, confinement);
     }
 
     /** Returns a copy that uses the given policy text instead of a policy file. */

@@ -387,9 +387,9 @@ public final class WorkerNode implements AutoCloseable {
 
     @GuardedBy("this")
     private WorkerStatus newStatus() {
-        WantedSpaces.Space its = home;
+        WantedSpaces.Space homeSpace = home;
         Map<String, Integer> weights = ledgerPersister.ledger().effectiveWeights(System.currentTimeMillis());
-        return new WorkerStatus(id, info().attributes(), weights, its == null ? null : its.id(), false, Set.of());
+        return new WorkerStatus(id, info().attributes(), weights, homeSpace == null ? null : homeSpace.id(), false, Set.of());
     }
 
     @GuardedBy("this")

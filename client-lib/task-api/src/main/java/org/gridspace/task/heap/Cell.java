@@ -160,8 +160,8 @@ public final class Cell extends HeapObject implements Woven {
 
     /** Returns whether this copy of the cell belongs to a task in a sandbox process, rather than to a program. */
     public boolean isInTask() {
-        ObjectNode its = node;
-        return its != null && its.heap.port().isOfTask();
+        ObjectNode shared = node;
+        return shared != null && shared.heap.port().isOfTask();
     }
 
     /**
@@ -169,9 +169,9 @@ public final class Cell extends HeapObject implements Woven {
      * refer to this copy and so keep it in memory, because a later copy would not have its {@linkplain #own state}.
      */
     public void atEnd(EndAction action) {
-        ObjectNode its = node;
-        if (its != null) {
-            its.heap.endActions.add(action);
+        ObjectNode shared = node;
+        if (shared != null) {
+            shared.heap.endActions.add(action);
         }
     }
 
@@ -183,11 +183,11 @@ public final class Cell extends HeapObject implements Woven {
      * @param isStored tests whether the local copy of the collection still refers to the value
      */
     public void watch(Object key, @Nullable Object element, BooleanSupplier isStored) {
-        ObjectNode its = node;
-        if (its != null && element != null && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
+        ObjectNode shared = node;
+        if (shared != null && element != null && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
             own(ValueWatcher.class, () -> {
                         atEnd(this::checkValues);
-                        return new ValueWatcher(its.heap);
+                        return new ValueWatcher(shared.heap);
                     })
                     .watch(key, element, isStored);
         }
@@ -235,8 +235,8 @@ public final class Cell extends HeapObject implements Woven {
     public void sharedField(int field, @Nullable Object now) {
         if (field == VALUE) {
             value = now;
-        } else if (now instanceof Long its) {
-            number = its;
+        } else if (now instanceof Long boxed) {
+            number = boxed;
         }
     }
 

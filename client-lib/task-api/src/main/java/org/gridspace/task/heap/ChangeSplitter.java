@@ -42,8 +42,8 @@ final class ChangeSplitter {
         List<HeapChange.Made> made = new ArrayList<>();
         List<HeapChange> written = new ArrayList<>();
         for (HeapChange change : changes) {
-            if (change instanceof HeapChange.Made its) {
-                made.add(its);
+            if (change instanceof HeapChange.Made creation) {
+                made.add(creation);
             } else {
                 written.add(change);
             }

@@ -70,8 +70,8 @@ public abstract class HeapObject implements Serializable {
      * when the object is shared.
      */
     final int identityHash() {
-        int its = hash;
-        return its == 0 ? identityHash(ThreadLocalRandom.current().nextLong()) : its;
+        int assigned = hash;
+        return assigned == 0 ? identityHash(ThreadLocalRandom.current().nextLong()) : assigned;
     }
 
     /** Returns the identity hash code, deriving it from the given number if it is not set yet. */
@@ -83,8 +83,8 @@ public abstract class HeapObject implements Serializable {
     }
 
     final Monitor monitor() {
-        Monitor its = monitor;
-        return its == null ? makeMonitor() : its;
+        Monitor existing = monitor;
+        return existing == null ? makeMonitor() : existing;
     }
 
     /** Returns the object's monitor, or null if it has never been used. */
@@ -93,12 +93,12 @@ public abstract class HeapObject implements Serializable {
     }
 
     private synchronized Monitor makeMonitor() {
-        Monitor its = monitor;
-        if (its == null) {
-            its = new Monitor(this);
-            monitor = its;
+        Monitor current = monitor;
+        if (current == null) {
+            current = new Monitor(this);
+            monitor = current;
         }
-        return its;
+        return current;
     }
 
     /**
@@ -109,15 +109,15 @@ public abstract class HeapObject implements Serializable {
      */
     protected final Object writeReplace() throws NotSerializableException {
         UnpublishedNodes unpublished = UnpublishedNodes.current();
-        ObjectNode its = node;
-        if (its != null && its.published && (unpublished == null || its.heap != unpublished.heap)) {
+        ObjectNode shared = node;
+        if (shared != null && shared.published && (unpublished == null || shared.heap != unpublished.heap)) {
             if (unpublished != null) {
                 unpublished.heap.port().shares(getClass());
                 if (unpublished.areSent()) {
-                    onCaptured(its.heap.port());
+                    onCaptured(shared.heap.port());
                 }
             }
-            return SharedReference.to(its);
+            return SharedReference.to(shared);
         } else if (unpublished != null) {
             return SharedReference.to(unpublished.heap.resolver().nodeOf(this, unpublished));
         }

@@ -24,9 +24,9 @@ final class LargeNodeReader {
         List<HeapNews.Node> read = new ArrayList<>(0);
         for (HeapNews.Node node : news.nodes()) {
             if (node instanceof HeapNews.Told told && told.bytes() > HeapLimits.INLINE_BYTES) {
-                for (HeapStep.Wanted its : wanted) {
-                    if (its.node() == told.node()) {
-                        add(port, heap, told, its.version(), read);
+                for (HeapStep.Wanted request : wanted) {
+                    if (request.node() == told.node()) {
+                        add(port, heap, told, request.version(), read);
                     }
                 }
             }

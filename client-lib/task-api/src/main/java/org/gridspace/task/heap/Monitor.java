@@ -531,14 +531,14 @@ final class Monitor {
      * Accepts a grant that was requested on behalf of the owning thread. Returns false if that thread has exited the
      * monitor in the meantime.
      */
-    boolean adopt(long under, ThreadHeapState its) {
+    boolean adopt(long under, ThreadHeapState ownerState) {
         localLock.lock();
         try {
-            if (owner != its.thread) {
+            if (owner != ownerState.thread) {
                 return false;
             }
             token = under;
-            its.enter(this);
+            ownerState.enter(this);
             return true;
         } finally {
             localLock.unlock();

@@ -144,7 +144,7 @@ final class NodeLoader {
     private List<HeapStep.Wanted> omittedArrays(List<HeapStep.Wanted> wanted, HeapNews news) {
         Set<Long> told = new HashSet<>();
         for (HeapNews.Node node : news.nodes()) {
-            if (node instanceof HeapNews.Told its && its.bytes() <= HeapLimits.INLINE_BYTES) {
+            if (node instanceof HeapNews.Told listed && listed.bytes() <= HeapLimits.INLINE_BYTES) {
                 told.add(node.node());
             }
         }

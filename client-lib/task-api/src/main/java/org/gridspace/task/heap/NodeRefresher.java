@@ -64,9 +64,9 @@ final class NodeRefresher {
             refreshArrays();
             heap.lock().lock();
             try {
-                ArrayNode its = nodeTable.array(array);
-                if (its != null) {
-                    check(its);
+                ArrayNode refreshed = nodeTable.array(array);
+                if (refreshed != null) {
+                    check(refreshed);
                 }
             } finally {
                 heap.lock().unlock();

@@ -107,12 +107,12 @@ final class NodeTable {
     /** Returns the arrays that the program may hold in variables. Some may just have been garbage collected. */
     List<ArrayNode> exposed() {
         removeCollected();
-        List<ArrayNode> its = exposed;
-        if (its == null) {
-            its = arrays.values().stream().filter(node -> node.exposed).toList();
-            exposed = its;
+        List<ArrayNode> cached = exposed;
+        if (cached == null) {
+            cached = arrays.values().stream().filter(node -> node.exposed).toList();
+            exposed = cached;
         }
-        return its;
+        return cached;
     }
 
     /** Returns the number of nodes, including unreachable ones that have not been removed yet. */

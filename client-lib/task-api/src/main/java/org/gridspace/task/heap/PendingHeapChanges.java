@@ -244,7 +244,7 @@ final class PendingHeapChanges {
     }
 
     private void write(Node node, HeapPart part) {
-        written.computeIfAbsent(node, its -> new ArrayList<>()).add(part);
+        written.computeIfAbsent(node, unused -> new ArrayList<>()).add(part);
     }
 
     /**

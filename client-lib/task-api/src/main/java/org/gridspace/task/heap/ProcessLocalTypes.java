@@ -102,9 +102,9 @@ public final class ProcessLocalTypes {
      * Returns an empty result for all other objects.
      */
     public static Optional<String> remedyFor(Object captured) {
-        Class<?> its = captured.getClass();
-        boolean isInternal = !Modifier.isPublic(its.getModifiers()); // such as a ConcurrentHashMap segment
-        return isInternal || !its.getName().startsWith("java.util.concurrent.") ? Optional.empty() : KNOWN.get(its);
+        Class<?> capturedType = captured.getClass();
+        boolean isInternal = !Modifier.isPublic(capturedType.getModifiers()); // such as a ConcurrentHashMap segment
+        return isInternal || !capturedType.getName().startsWith("java.util.concurrent.") ? Optional.empty() : KNOWN.get(capturedType);
     }
 
     private static Optional<String> remedyFor(Class<?> type) {

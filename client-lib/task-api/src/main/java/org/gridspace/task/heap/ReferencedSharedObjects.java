@@ -40,7 +40,7 @@ public final class ReferencedSharedObjects {
     public static <T extends @Nullable Object, E extends Exception> T inResult(Serialization<T, E> writing) throws E {
         var mentions = new ReferencedSharedObjects();
         T written = mentions.writing(writing);
-        mentions.byHeap().forEach((heap, its) -> heap.gcRoots().pin(Pinning.UNTIL_READ, its));
+        mentions.byHeap().forEach((heap, mentioned) -> heap.gcRoots().pin(Pinning.UNTIL_READ, mentioned));
         return written;
     }
 

@@ -69,7 +69,7 @@ final class SlotCodec {
         List<ObjectNode> own = byHeap.getOrDefault(heap, List.of());
         byHeap.remove(heap);
         if (unpublished.areSent()) {
-            byHeap.forEach((other, its) -> other.gcRoots().pin(HeapGcAction.Pinning.FOR_GOOD, its));
+            byHeap.forEach((other, mentioned) -> other.gcRoots().pin(HeapGcAction.Pinning.FOR_GOOD, mentioned));
         }
         byte[] slot = HeapReference.value(
                 stored, own.stream().mapToLong(node -> node.number).toArray());

@@ -41,7 +41,7 @@ final class ThreadHeapState {
     ThreadHeapState(Thread thread) {
         this.thread = thread;
         synchronized (BUSY) {
-            busy = BUSY.computeIfAbsent(thread, its -> new CopyOnWriteArrayList<>());
+            busy = BUSY.computeIfAbsent(thread, unused -> new CopyOnWriteArrayList<>());
         }
     }
 
@@ -51,9 +51,9 @@ final class ThreadHeapState {
     List<Long> heldAnywhere(Object session) {
         List<Long> held = new ArrayList<>();
         for (ThreadHeapState state : busy) {
-            Root its = state.root;
-            if (its != null && its.session.equals(session)) {
-                held.add(its.token);
+            Root heldRoot = state.root;
+            if (heldRoot != null && heldRoot.session.equals(session)) {
+                held.add(heldRoot.token);
             }
             for (Monitor monitor : state.heldMonitors) {
                 long token = monitor.tokenFor(session);
@@ -121,7 +121,7 @@ final class ThreadHeapState {
     /** Returns the thread's dirty marks for an object, creating them if necessary. */
     DirtyFields dirtyFields(ObjectNode node) {
         isActive = true;
-        return dirtyObjects.computeIfAbsent(node, its -> new DirtyFields(thread, its));
+        return dirtyObjects.computeIfAbsent(node, key -> new DirtyFields(thread, key));
     }
 
     @Nullable

@@ -379,11 +379,11 @@ final class UpdateApplier {
         Object made = PrimitiveArrays.isPrimitiveArray(contents.type())
                 ? PrimitiveArrays.create(contents.type(), contents.length())
                 : heap.port().array(contents.type(), contents.length());
-        ArrayNode its = nodeTable.add(heap, number, made);
-        its.published = true;
-        its.newest = contents.version();
-        its.seen = heap.epoch();
-        fill(its, contents.parts(), true);
+        ArrayNode added = nodeTable.add(heap, number, made);
+        added.published = true;
+        added.newest = contents.version();
+        added.seen = heap.epoch();
+        fill(added, contents.parts(), true);
         return made;
     }
 

@@ -122,9 +122,9 @@ final class Bucket {
         }
         List<Object> cells = new ArrayList<>();
         for (List<Object> part : parts) {
-            var its = new Cell();
-            its.value(part.isEmpty() ? null : List.copyOf(part));
-            cells.add(its);
+            var child = new Cell();
+            child.value(part.isEmpty() ? null : List.copyOf(part));
+            cells.add(child);
         }
         cells.add(PARTS);
         return List.copyOf(cells);

@@ -330,17 +330,17 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
 
         @Override
         public boolean contains(Object entry) {
-            return entry instanceof Map.Entry<?, ?> its
-                    && its.getKey() != null
-                    && its.getValue() != null
-                    && its.getValue().equals(get(its.getKey()));
+            return entry instanceof Map.Entry<?, ?> mapping
+                    && mapping.getKey() != null
+                    && mapping.getValue() != null
+                    && mapping.getValue().equals(get(mapping.getKey()));
         }
 
         @Override
         public boolean remove(Object entry) {
-            return entry instanceof Map.Entry<?, ?> its
-                    && its.getKey() != null
-                    && GridMap.this.remove(its.getKey(), its.getValue());
+            return entry instanceof Map.Entry<?, ?> mapping
+                    && mapping.getKey() != null
+                    && GridMap.this.remove(mapping.getKey(), mapping.getValue());
         }
 
         @Override

@@ -76,33 +76,33 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
      */
     <E extends Exception> boolean get(int mode, Attempt<E> attempt) throws E {
         Hold hold = currentThreadHold();
-        WaitQueue its = line();
+        WaitQueue queue = line();
         boolean isHeld = hold.isHeld();
-        if (isHeld && hold.losses != its.own.losses) {
+        if (isHeld && hold.losses != queue.own.losses) {
             throw lost();
         }
         if (mode == READ || hold.writes == 0) { // every read hold is visible to other processes
             int taken = 0;
-            its.enter();
+            queue.enter();
             try {
                 if (hold.writes > 0 || mode == READ && isHeld) {
-                    its.take(mode);
-                } else if (!attempt.pass(its)) {
+                    queue.take(mode);
+                } else if (!attempt.pass(queue)) {
                     return false;
                 }
-                if (isHeld && hold.losses != its.own.losses) {
-                    its.release(mode);
+                if (isHeld && hold.losses != queue.own.losses) {
+                    queue.release(mode);
                     throw lost();
                 }
-                hold.losses = its.own.losses;
+                hold.losses = queue.own.losses;
                 taken = mode;
             } finally {
-                its.exitWith(taken);
+                queue.exitWith(taken);
             }
         }
         hold.reads = Math.addExact(hold.reads, mode == READ ? 1 : 0);
         hold.writes = Math.addExact(hold.writes, mode == READ ? 0 : 1);
-        its.own.holds.put(Thread.currentThread(), hold);
+        queue.own.holds.put(Thread.currentThread(), hold);
         return true;
     }
 
@@ -123,21 +123,21 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
 
     /** Releases a read or write hold that the calling thread has already subtracted from its hold counts. */
     void release(Hold hold, int amount) {
-        WaitQueue its = line();
+        WaitQueue queue = line();
         if (!hold.isHeld()) {
-            its.own.holds.remove(Thread.currentThread());
+            queue.own.holds.remove(Thread.currentThread());
         }
-        its.enter();
+        queue.enter();
         try {
-            if (hold.losses != its.own.losses) {
+            if (hold.losses != queue.own.losses) {
                 hold.reads = 0;
                 hold.writes = 0;
-                its.own.holds.remove(Thread.currentThread());
+                queue.own.holds.remove(Thread.currentThread());
                 throw lost();
             }
-            its.release(amount);
+            queue.release(amount);
         } finally {
-            its.exit();
+            queue.exit();
         }
     }
 
@@ -158,14 +158,14 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
 
     /** Returns the number of read locks held by threads in all processes. */
     public int getReadLockCount() {
-        WaitQueue its = line();
-        its.enter();
+        WaitQueue queue = line();
+        queue.enter();
         try {
             return cell.claims().values().stream()
                     .mapToInt(claim -> LocalLockState.held(claim) & (WRITE - 1))
                     .sum();
         } finally {
-            its.exit();
+            queue.exit();
         }
     }
 
@@ -230,16 +230,16 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
 
     /** Returns the local threads that are waiting in a group for the given lock mode. Mode 0 matches both modes. */
     List<Thread> threads(long group, int mode) {
-        WaitQueue its = line();
-        its.enter();
+        WaitQueue queue = line();
+        queue.enter();
         try {
-            return its.places().stream()
+            return queue.places().stream()
                     .filter(place -> place.process() == cell.process() && place.group() == group)
                     .filter(place -> mode == 0 || place.wish() == mode)
-                    .map(place -> its.own.waiting.get(place.ticket()))
+                    .map(place -> queue.own.waiting.get(place.ticket()))
                     .toList();
         } finally {
-            its.exit();
+            queue.exit();
         }
     }
 
@@ -285,11 +285,11 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
     }
 
     private long groupOf(Condition condition) {
-        if (!(condition instanceof WriteCondition its) || its.lock().cell != cell) {
+        if (!(condition instanceof WriteCondition writeCondition) || writeCondition.lock().cell != cell) {
             throw new IllegalArgumentException("the condition was not created by this lock");
         }
         requireWriting();
-        return its.group();
+        return writeCondition.group();
     }
 
     Hold requireWriting() {

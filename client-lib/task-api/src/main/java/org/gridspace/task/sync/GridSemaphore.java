@@ -48,15 +48,15 @@ public final class GridSemaphore implements Serializable {
 
     /** Leaves a task's permits acquired, as a thread would. A program gives up those that tasks have released. */
     private void leave(Consumer<String> unusedWarnings) {
-        WaitQueue its = line();
-        if (its.own.held > 0) {
-            its.enter();
+        WaitQueue queue = line();
+        if (queue.own.held > 0) {
+            queue.enter();
             try {
                 if (cell.isInTask()) {
-                    its.disown(its.own.held);
+                    queue.disown(queue.own.held);
                 }
             } finally {
-                its.exit();
+                queue.exit();
             }
         }
     }
@@ -162,32 +162,32 @@ public final class GridSemaphore implements Serializable {
      */
     public void release(int permits) {
         require(permits);
-        WaitQueue its = line();
-        its.enter();
+        WaitQueue queue = line();
+        queue.enter();
         try {
-            int lost = Math.min(its.own.lost, permits);
-            int back = Math.min(its.own.held, permits - lost);
+            int lost = Math.min(queue.own.lost, permits);
+            int back = Math.min(queue.own.held, permits - lost);
             long more = (long) permits - lost - back;
             if (cell.number() + more > Integer.MAX_VALUE) {
                 throw new Error("Maximum permit count exceeded");
             }
-            its.own.lost -= lost;
+            queue.own.lost -= lost;
             if (more > 0) {
                 cell.number(cell.number() + more);
                 if (cell.isInTask()) {
-                    its.surplus(its.surplus() + more);
-                } else if (its.surplus() < 0) {
-                    its.surplus(Math.min(0, its.surplus() + more));
+                    queue.surplus(queue.surplus() + more);
+                } else if (queue.surplus() < 0) {
+                    queue.surplus(Math.min(0, queue.surplus() + more));
                 }
             }
-            its.release(back);
+            queue.release(back);
             if (lost > 0) {
                 throw cell.lost(
                         lost + " of the released permits had been lost because this process was unreachable for too"
                                 + " long; other processes may have acquired them in the meantime");
             }
         } finally {
-            its.exit();
+            queue.exit();
         }
     }
 
@@ -203,20 +203,20 @@ public final class GridSemaphore implements Serializable {
 
     /** Acquires all available permits and returns their number. If the number is negative, it is reset to zero. */
     public int drainPermits() {
-        WaitQueue its = line();
+        WaitQueue queue = line();
         int all = 0;
-        its.enter();
+        queue.enter();
         try {
             all = (int) available();
             if (all < 0) {
                 cell.number(cell.number() - all);
-                its.signalNext(null);
+                queue.signalNext(null);
             } else {
-                its.take(all);
+                queue.take(all);
             }
             return all;
         } finally {
-            its.exitWith(all);
+            queue.exitWith(all);
         }
     }
 

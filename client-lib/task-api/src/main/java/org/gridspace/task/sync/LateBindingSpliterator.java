@@ -24,15 +24,15 @@ final class LateBindingSpliterator<E> extends Spliterators.AbstractSpliterator<E
     @Override
     public boolean tryAdvance(Consumer<? super E> action) {
         Objects.requireNonNull(action);
-        Iterator<E> its = elements;
-        if (its == null) {
-            its = source.get();
-            elements = its;
+        Iterator<E> iterator = elements;
+        if (iterator == null) {
+            iterator = source.get();
+            elements = iterator;
         }
-        if (!its.hasNext()) {
+        if (!iterator.hasNext()) {
             return false;
         }
-        action.accept(its.next());
+        action.accept(iterator.next());
         return true;
     }
 }

@@ -88,9 +88,9 @@ public final class ProgramCode {
         for (Root root : roots) {
             ClassCode owner = all.get(root.owner);
             Part body = owner == null ? null : owner.lambda(root.name + root.descriptor);
-            Digest its = body == null ? Digest.of(root.toString()) : body.digest();
-            byBody.add(its);
-            lambdas.merge(ClassCode.labelOf(root.owner, root.name), its, Digest::then);
+            Digest bodyDigest = body == null ? Digest.of(root.toString()) : body.digest();
+            byBody.add(bodyDigest);
+            lambdas.merge(ClassCode.labelOf(root.owner, root.name), bodyDigest, Digest::then);
             byName.add(root
                     + (owner == null || body == null
                             ? ""

@@ -80,8 +80,8 @@ final class SharedHeapHistory {
      */
     @Nullable
     Operation writer(SharedField cell, long upTo) {
-        TreeMap<Long, Operation> its = cells.get(cell);
-        Map.Entry<Long, Operation> last = its == null ? null : its.floorEntry(upTo);
+        TreeMap<Long, Operation> writers = cells.get(cell);
+        Map.Entry<Long, Operation> last = writers == null ? null : writers.floorEntry(upTo);
         return last == null ? null : last.getValue();
     }
 }

@@ -87,9 +87,9 @@ final class SharedHeapRules {
             while (next < answered.size()
                     && answered.get(next).responded().order() < step.invoked().order()) {
                 Operation before = answered.get(next++);
-                OperationResult.Shared its = SharedHeapHistory.replyOf(before);
-                if (its != null && its.epoch() > known) {
-                    known = its.epoch();
+                OperationResult.Shared earlierReply = SharedHeapHistory.replyOf(before);
+                if (earlierReply != null && earlierReply.epoch() > known) {
+                    known = earlierReply.epoch();
                     last = before;
                 }
             }

@@ -146,21 +146,21 @@ public final class LeasedTask {
 
     /** Runs the first remaining tasks of the batch, if any; see {@link TaskRunner#runAhead}. */
     public void runAhead(TaskRunner runner) throws SandboxProcessDiedException, InterruptedException {
-        BatchProgress its;
+        BatchProgress batch;
         synchronized (this) {
             if (!(state instanceof InBatch in)) {
                 return;
             }
-            its = in.batch();
-            state = new RunningAhead(taken, its);
+            batch = in.batch();
+            state = new RunningAhead(taken, batch);
         }
         try {
-            runner.runAhead(its.rest(), value -> its.addAndContinue(value, ranNanos(System.nanoTime())));
+            runner.runAhead(batch.rest(), value -> batch.addAndContinue(value, ranNanos(System.nanoTime())));
         } finally {
             synchronized (this) {
-                state = state instanceof RunningAhead ? new InBatch(taken, its) : state;
-                its.addReported(runner.takeReportedNanos());
-                entry = its.current();
+                state = state instanceof RunningAhead ? new InBatch(taken, batch) : state;
+                batch.addReported(runner.takeReportedNanos());
+                entry = batch.current();
             }
         }
     }
@@ -191,12 +191,12 @@ public final class LeasedTask {
         return commit(Objects.requireNonNull(state.batch()), TaskBatch.ENDED);
     }
 
-    private CompletableFuture<Void> commit(BatchProgress its, String kind) {
-        if (its.valueBytes() > MAX_SHORT_LEASE_BYTES) {
+    private CompletableFuture<Void> commit(BatchProgress batch, String kind) {
+        if (batch.valueBytes() > MAX_SHORT_LEASE_BYTES) {
             taken.switchToLongest();
         }
         taken.end();
-        return its.commit(taken.held(), kind, trust, timer);
+        return batch.commit(taken.held(), kind, trust, timer);
     }
 
     /**
@@ -207,26 +207,26 @@ public final class LeasedTask {
      */
     public void split(boolean onlyIfOverdue) {
         SpaceClient client = feed.client();
-        BatchProgress its;
+        BatchProgress batch;
         synchronized (this) {
             if (!(state instanceof InBatch in) || in.batch().isOver() || onlyIfOverdue && !isSlow(System.nanoTime())) {
                 return;
             }
-            its = in.batch();
+            batch = in.batch();
             state = new AwaitingLease(null);
-            startedAtNanos += its.ranNanos();
+            startedAtNanos += batch.ranNanos();
         }
         if (client == null) {
             stop(StopReason.LOST);
             return;
         }
         PendingMatch<Held<QueuedTaskEntry>> take = client.takeHeldBy( // must be waiting before the master answers
-                its.continuation(), its.resultLeaseMillis(), feed.leasePolicy().longest());
+                batch.continuation(), batch.resultLeaseMillis(), feed.leasePolicy().longest());
         if (!awaitsLeaseFrom(take)) {
             take.withdraw();
         }
         take.future().whenComplete((found, failure) -> continueUnder(failure == null ? found.orElse(null) : null));
-        commit(its, TaskBatch.SPLIT).whenComplete((done, failure) -> {
+        commit(batch, TaskBatch.SPLIT).whenComplete((done, failure) -> {
             if (failure != null) {
                 stop(StopReason.LOST);
             }
@@ -290,21 +290,21 @@ public final class LeasedTask {
 
     /** Returns whether the task's result will be compared with the results of other workers. */
     public boolean isOfQuorum() {
-        JobDescriptor its = job;
-        return its != null && its.hasQuorum();
+        JobDescriptor descriptor = job;
+        return descriptor != null && descriptor.hasQuorum();
     }
 
     /** Returns the queue for the task's subtasks, from which only workers that could run this task take them. */
     public String subtaskQueue() {
-        JobDescriptor its = job;
+        JobDescriptor descriptor = job;
         JobKey key = trust.key();
-        String own = its == null || key != null ? null : its.untrustedSubtaskQueue();
+        String own = descriptor == null || key != null ? null : descriptor.untrustedSubtaskQueue();
         if (own != null) {
             return own;
-        } else if (its == null || its.needs() == null) {
+        } else if (descriptor == null || descriptor.needs() == null) {
             return String.valueOf(entry.queue);
         }
-        return key != null && its.isForTrustedWorkersOnly() ? key.trustedQueue() : TaskQueues.OFFERED;
+        return key != null && descriptor.isForTrustedWorkersOnly() ? key.trustedQueue() : TaskQueues.OFFERED;
     }
 
     /** Looks up the oldest task of the same job that waits in the same queue. */
@@ -424,9 +424,9 @@ public final class LeasedTask {
     }
 
     private void switchToLongestLease() {
-        RenewedLease its = state.lease();
-        if (its != null) {
-            its.switchToLongest();
+        RenewedLease lease = state.lease();
+        if (lease != null) {
+            lease.switchToLongest();
         }
     }
 
@@ -437,11 +437,11 @@ public final class LeasedTask {
 
     /** Cancels the task when the space has a command to do so. The read is withdrawn when the task finishes. */
     public void watchForCancellation(SpaceClient client) {
-        QueuedTaskEntry its = entry;
-        if (its.job == null || its.number == null) {
+        QueuedTaskEntry current = entry;
+        if (current.job == null || current.number == null) {
             return;
         }
-        PendingMatch<ControlEntry> match = client.read(ControlEntry.cancelTask(its.job, its.number), Long.MAX_VALUE);
+        PendingMatch<ControlEntry> match = client.read(ControlEntry.cancelTask(current.job, current.number), Long.MAX_VALUE);
         boolean tooLate;
         synchronized (this) {
             tooLate = state instanceof Finished || watch != null;
@@ -520,10 +520,10 @@ public final class LeasedTask {
             }
             writes.add(toResultEntry(result));
         }
-        RenewedLease its = state.lease();
-        return its == null
+        RenewedLease lease = state.lease();
+        return lease == null
                 ? CompletableFuture.completedFuture(null)
-                : its.held().commit(writes, leaseMillis);
+                : lease.held().commit(writes, leaseMillis);
     }
 
     /** Converts a result to the entry type that its recipient is waiting for. */
@@ -531,8 +531,8 @@ public final class LeasedTask {
         Long subtask = entry.subtask;
         Integer root = entry.root;
         if (subtask == null || root == null || result.job == null) {
-            JobDescriptor its = job;
-            return its == null ? result : its.proven(result, entry, trust.key());
+            JobDescriptor descriptor = job;
+            return descriptor == null ? result : descriptor.proven(result, entry, trust.key());
         }
         return ResultEntryFactory.ofSubtask(
                 SubtaskResultEntry.template(result.job, root, subtask), subtask, result, trust.key());
@@ -554,10 +554,10 @@ public final class LeasedTask {
         if (hasValues) {
             return commitBatch();
         }
-        RenewedLease its = state.lease();
-        return its == null
+        RenewedLease lease = state.lease();
+        return lease == null
                 ? CompletableFuture.completedFuture(null)
-                : its.held().release();
+                : lease.held().release();
     }
 
     /**

@@ -118,9 +118,9 @@ public final class FaultReporter {
         if (all.size() < 2) {
             return false;
         }
-        List<Crash> its =
+        List<Crash> overlapping =
                 all.stream().filter(crash -> crash.tasks().overlap(tasks)).toList();
-        return its.size() > 1 && awaited.addAll(its);
+        return overlapping.size() > 1 && awaited.addAll(overlapping);
     }
 
     /** Returns the master's tasks for which a leased entry stands. A subtask stands for the task that it descends from. */

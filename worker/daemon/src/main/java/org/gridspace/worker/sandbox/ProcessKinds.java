@@ -93,9 +93,9 @@ final class ProcessKinds {
         detected = new DetectedLevel(ofAll.plan(), missing, (expectsOwner ? ofOwner : ofAll).probed());
     }
 
-    private SandboxLevelDetector detector(SandboxProfile profile, TaskNetwork its) {
+    private SandboxLevelDetector detector(SandboxProfile profile, TaskNetwork taskNetwork) {
         return new SandboxLevelDetector(
-                profile, its, image, SandboxProcessContext.of(profile, its, resources.watchdog()), resources);
+                profile, taskNetwork, image, SandboxProcessContext.of(profile, taskNetwork, resources.watchdog()), resources);
     }
 
     /** Returns the level of the processes for any task, and a process that can be the first spare. */
@@ -120,12 +120,12 @@ final class ProcessKinds {
         SandboxProcessFactory factory = factories.get(profile);
         if (factory == null) {
             boolean isPlain = profile.equals(plain);
-            TaskNetwork its = isPlain ? network : ownersNetwork;
+            TaskNetwork taskNetwork = isPlain ? network : ownersNetwork;
             try {
                 LaunchPlan plan =
-                        detector(profile, its).plan(isPlain ? detected.plan().level() : ownersLevel);
+                        detector(profile, taskNetwork).plan(isPlain ? detected.plan().level() : ownersLevel);
                 factory = resources.factory(
-                        plan, SandboxProcessContext.of(profile, its, resources.watchdog()), resources.priority());
+                        plan, SandboxProcessContext.of(profile, taskNetwork, resources.watchdog()), resources.priority());
             } catch (PolicyProblem e) {
                 throw new IOException(e.getMessage(), e);
             }

@@ -56,8 +56,8 @@ public enum ProcessPriority {
 
     private static boolean lower(Path group) {
         try {
-            String its = Files.readString(group);
-            if (!its.strip().endsWith(" " + NICEST) && !its.equals(Files.readString(Path.of("/proc/self/autogroup")))) {
+            String content = Files.readString(group);
+            if (!content.strip().endsWith(" " + NICEST) && !content.equals(Files.readString(Path.of("/proc/self/autogroup")))) {
                 Files.writeString(group, NICEST);
             }
             return true;

@@ -65,8 +65,8 @@ record SandboxResources(
         }
     }
 
-    SandboxProcessFactory factory(LaunchPlan plan, SandboxProcessContext context, ProcessPriority its) {
-        return new SandboxProcessFactory(plan, this, context.granting(inputsPathInSandbox(plan.level()), "read"), its);
+    SandboxProcessFactory factory(LaunchPlan plan, SandboxProcessContext context, ProcessPriority processPriority) {
+        return new SandboxProcessFactory(plan, this, context.granting(inputsPathInSandbox(plan.level()), "read"), processPriority);
     }
 
     /** Returns the directory for job inputs. */

@@ -159,8 +159,8 @@ public final class UsageLedger {
      */
     public synchronized SchedulingRank rank(Owner owner, UUID job, int priority, long now) {
         Account account = of(owner);
-        DecayingCounter its = jobs.get(job);
-        double maxWait = its == null
+        DecayingCounter jobUsage = jobs.get(job);
+        double maxWait = jobUsage == null
                 ? Math.max(ABSENT, ABSENT_TASKS * account.taskMillis)
                 : Math.max(STARVED, STARVED_TASKS * account.taskMillis);
         double used = account.used.at(now) + account.running * account.taskMillis / 2;
@@ -173,7 +173,7 @@ public final class UsageLedger {
                 owner.key(),
                 priority,
                 job.equals(account.jobWithTurn) && isWithin(TURN, account.jobTurnBeganAt, now),
-                its == null ? 0 : its.at(now));
+                jobUsage == null ? 0 : jobUsage.at(now));
     }
 
     /** Returns the shares of all owners, highest recent usage first. */

@@ -88,51 +88,51 @@ public final class WorkerHealth {
     }
 
     private synchronized void decline(UUID job, String name, QueuedTaskEntry task, WorkerFault fault) {
-        JobFaults its = jobs.computeIfAbsent(job, id -> new JobFaults(name));
-        if (its.latest == null) {
+        JobFaults faults = jobs.computeIfAbsent(job, id -> new JobFaults(name));
+        if (faults.latest == null) {
             LOG.log(
                     Level.WARNING,
-                    "Giving tasks of job " + its.name + " back until the worker has recovered: " + text(fault));
+                    "Giving tasks of job " + faults.name + " back until the worker has recovered: " + text(fault));
         }
-        if (its.byTask.size() >= MAX_TASKS_PER_JOB) {
-            its.byTask.clear();
+        if (faults.byTask.size() >= MAX_TASKS_PER_JOB) {
+            faults.byTask.clear();
         }
-        boolean isRecheck = fault.equals(its.byTask.put(FileDamageDetector.keyOf(task), fault));
-        its.latest = fault;
-        its.recordedAtNanos = System.nanoTime();
+        boolean isRecheck = fault.equals(faults.byTask.put(FileDamageDetector.keyOf(task), fault));
+        faults.latest = fault;
+        faults.recordedAtNanos = System.nanoTime();
         if (!taskQueue.declines(job)) { // several slots may meet the same fault
-            its.pauseMillis = isRecheck ? its.pauseMillis : PAUSE_MILLIS.after(its.pauseMillis);
-            taskQueue.decline(job, isRecheck ? RECHECK_MILLIS : its.pauseMillis);
+            faults.pauseMillis = isRecheck ? faults.pauseMillis : PAUSE_MILLIS.after(faults.pauseMillis);
+            taskQueue.decline(job, isRecheck ? RECHECK_MILLIS : faults.pauseMillis);
         }
     }
 
     /** Returns the fault that has stopped this task before and would stop it again, or null. May block. */
     @Nullable
     WorkerFault persistentFault(UUID job, QueuedTaskEntry task) {
-        JobFaults its = jobs.get(job);
-        if (its == null) {
+        JobFaults faults = jobs.get(job);
+        if (faults == null) {
             return null;
         }
         WorkerFault earlier;
         synchronized (this) {
-            earlier = its.byTask.get(FileDamageDetector.keyOf(task));
+            earlier = faults.byTask.get(FileDamageDetector.keyOf(task));
         }
         return earlier != null && earlier.persists() ? earlier : null;
     }
 
     /** Records that a task of the job has run without a fault. May block. */
     void recordSuccess(UUID job) {
-        JobFaults its = jobs.get(job);
-        if (its == null || taskQueue.declines(job)) {
+        JobFaults faults = jobs.get(job);
+        if (faults == null || taskQueue.declines(job)) {
             return;
         }
-        WorkerFault latest = its.latest;
+        WorkerFault latest = faults.latest;
         if (latest != null && !latest.persists()) {
-            recovered(its, latest);
+            recovered(faults, latest);
             reportDeclinedJobs();
         }
         synchronized (this) {
-            its.pauseMillis = 0;
+            faults.pauseMillis = 0;
         }
     }
 
@@ -149,12 +149,12 @@ public final class WorkerHealth {
         try {
             reviewGeneral();
             synchronized (this) {
-                jobs.values().removeIf(its -> System.nanoTime() - its.recordedAtNanos > FORGET_NANOS);
+                jobs.values().removeIf(faults -> System.nanoTime() - faults.recordedAtNanos > FORGET_NANOS);
             }
-            jobs.forEach((job, its) -> {
-                WorkerFault latest = its.latest;
+            jobs.forEach((job, faults) -> {
+                WorkerFault latest = faults.latest;
                 if (latest != null && !taskQueue.declines(job) && latest.isOver()) {
-                    recovered(its, latest);
+                    recovered(faults, latest);
                 }
             });
             reportDeclinedJobs();
@@ -177,10 +177,10 @@ public final class WorkerHealth {
         onChange.run();
     }
 
-    private synchronized void recovered(JobFaults its, WorkerFault from) {
-        if (from.equals(its.latest)) {
-            its.latest = null;
-            LOG.log(Level.INFO, "The worker has recovered and accepts tasks of job " + its.name + " again");
+    private synchronized void recovered(JobFaults faults, WorkerFault from) {
+        if (from.equals(faults.latest)) {
+            faults.latest = null;
+            LOG.log(Level.INFO, "The worker has recovered and accepts tasks of job " + faults.name + " again");
         }
     }
 
@@ -193,10 +193,10 @@ public final class WorkerHealth {
     /** Describes the faults that have recently stopped tasks of single jobs and have not ended, one line for each job. */
     public synchronized List<String> jobFaults() {
         return jobs.values().stream()
-                .<String>mapMulti((its, lines) -> {
-                    WorkerFault latest = its.latest;
+                .<String>mapMulti((faults, lines) -> {
+                    WorkerFault latest = faults.latest;
                     if (latest != null) {
-                        lines.accept("the worker has given back tasks of job " + its.name + ": " + text(latest));
+                        lines.accept("the worker has given back tasks of job " + faults.name + ": " + text(latest));
                     }
                 })
                 .limit(MAX_LISTED_JOBS)
@@ -211,14 +211,14 @@ public final class WorkerHealth {
     }
 
     private Map<UUID, WorkerFault> unresolved() {
-        Map<UUID, WorkerFault> faults = new HashMap<>();
-        jobs.forEach((job, its) -> {
-            WorkerFault latest = its.latest;
-            if (latest != null && faults.size() < MAX_LISTED_JOBS) {
-                faults.put(job, latest);
+        Map<UUID, WorkerFault> latestByJob = new HashMap<>();
+        jobs.forEach((job, faults) -> {
+            WorkerFault latest = faults.latest;
+            if (latest != null && latestByJob.size() < MAX_LISTED_JOBS) {
+                latestByJob.put(job, latest);
             }
         });
-        return faults;
+        return latestByJob;
     }
 
     /** Reports a change of the set of jobs, but not each repetition of a fault. */

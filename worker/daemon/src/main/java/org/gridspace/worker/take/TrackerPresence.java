@@ -49,10 +49,10 @@ public final class TrackerPresence implements WorkerPresence {
 
     @Override
     public void report(WorkerStatus status) {
-        Follower its = follower;
+        Follower current = follower;
         SpaceCalls open = calls;
-        if (its != null && open != null) {
-            its.report(status, open);
+        if (current != null && open != null) {
+            current.report(status, open);
         }
     }
 

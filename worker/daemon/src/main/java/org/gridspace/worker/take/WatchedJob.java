@@ -61,8 +61,8 @@ final class WatchedJob {
         if (job.needs() != null && offer == null) {
             offer = shared.offers().to(job, feed, client, javas);
         }
-        OfferPublisher.Offer its = offer;
-        if (its != null && !its.isPossible()) {
+        OfferPublisher.Offer published = offer;
+        if (published != null && !published.isPossible()) {
             leave();
             return;
         }
@@ -71,13 +71,13 @@ final class WatchedJob {
         for (String queue : queues) {
             sources.computeIfAbsent(queue, this::open).forEach(JobTaskSource::listen);
         }
-        if (its != null) {
-            its.renew(mayHaveAssignedTasks(its));
+        if (published != null) {
+            published.renew(mayHaveAssignedTasks(published));
         }
     }
 
-    private boolean mayHaveAssignedTasks(OfferPublisher.Offer its) {
-        return sources.getOrDefault(its.queue(), List.of()).stream().anyMatch(JobTaskSource::mayHaveTasks);
+    private boolean mayHaveAssignedTasks(OfferPublisher.Offer published) {
+        return sources.getOrDefault(published.queue(), List.of()).stream().anyMatch(JobTaskSource::mayHaveTasks);
     }
 
     /** Returns whether this worker has an offer to the job. */
@@ -147,9 +147,9 @@ final class WatchedJob {
     }
 
     private void closeExcept(Set<String> queues) {
-        sources.forEach((queue, its) -> {
+        sources.forEach((queue, ofQueue) -> {
             if (!queues.contains(queue)) {
-                its.forEach(JobTaskSource::close);
+                ofQueue.forEach(JobTaskSource::close);
             }
         });
         sources.keySet().retainAll(queues);
