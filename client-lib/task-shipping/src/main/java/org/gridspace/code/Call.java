@@ -1,14 +1,14 @@
 package org.gridspace.code;
 
 import java.util.List;
-import org.gridspace.code.MethodFlow.Result;
 import org.gridspace.code.ReachableCode.Method;
-import org.gridspace.code.VariableFlow.Relation;
+import org.gridspace.code.TrackedVariable.Relation;
+import org.gridspace.code.TrackedVariable.Result;
 import org.gridspace.travel.VariableUse;
 import org.objectweb.asm.Opcodes;
 
 /**
- * A method call, for the {@linkplain VariableFlow analysis of a variable}. The task's own methods are analyzed. Other
+ * A method call, for the {@linkplain TrackedVariable analysis of a variable}. The task's own methods are analyzed. Other
  * methods are judged by their names and results, and if these say nothing, by their code.
  *
  * @param hasReceiver whether the first argument is the object of an instance method or a constructor
@@ -32,9 +32,9 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
      * Returns what the call does with the variable. The site, if any, is in the called method.
      *
      * @param arguments may lack unrelated arguments at the end
-     * @param libraryDepth see {@link VariableFlow#run}
+     * @param libraryDepth see {@link TrackedVariable#run}
      */
-    Result analyze(VariableFlow flow, List<Relation> arguments, int libraryDepth) {
+    Result analyze(TrackedVariable flow, List<Relation> arguments, int libraryDepth) {
         boolean isRelated = arguments.stream().anyMatch(each -> each != Relation.NONE);
         Relation returned = libraryDepth == 0 ? flow.sourceOf(name + descriptor) : Relation.NONE;
         if (!isRelated && returned == Relation.NONE) {
@@ -97,7 +97,7 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
         return mayWrite ? VariableUse.CALL : VariableUse.QUERY;
     }
 
-    private VariableUse useByTask(VariableFlow flow, Relation receiver) {
+    private VariableUse useByTask(TrackedVariable flow, Relation receiver) {
         boolean isMapUpdate = name.equals("compute") && descriptor.contains("Function;");
         if (MethodNames.isWriting(name) || isMapUpdate || isCommand() && !MethodNames.isAsking(name)) {
             return VariableUse.WRITE;
@@ -114,7 +114,7 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
         return found == VariableUse.QUERY && !isPlainQuestion ? VariableUse.CALL : found;
     }
 
-    private VariableUse useByLibrary(VariableFlow flow, int depth) {
+    private VariableUse useByLibrary(TrackedVariable flow, int depth) {
         if (MethodNames.isWriting(name)) {
             return MethodNames.isFilling(name) ? VariableUse.QUERY : VariableUse.WRITE;
         }

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.gridspace.code.ReachableCode.Method;
-import org.gridspace.code.VariableFlow.Relation;
+import org.gridspace.code.TrackedVariable.Relation;
+import org.gridspace.code.TrackedVariable.Result;
 import org.gridspace.code.VariableUsage.Site;
 import org.gridspace.travel.VariableUse;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ import org.objectweb.asm.tree.analysis.BasicInterpreter;
 import org.objectweb.asm.tree.analysis.BasicValue;
 
 /**
- * Follows a {@linkplain VariableFlow variable} through one method. In the task's code, every store into the value is a
+ * Follows a {@linkplain TrackedVariable variable} through one method. In the task's code, every store into the value is a
  * write. In a library, a store that depends on a condition is taken for the filling of a cache. Single-use.
  */
 final class MethodFlow extends BasicInterpreter {
@@ -33,7 +34,7 @@ final class MethodFlow extends BasicInterpreter {
             "Ljava/math/",
             "Ljava/time/");
 
-    private final VariableFlow flow;
+    private final TrackedVariable flow;
     private final Method method;
     private final List<Relation> arguments;
     private final int libraryDepth;
@@ -41,15 +42,6 @@ final class MethodFlow extends BasicInterpreter {
     private VariableUsage usage = VariableUsage.NONE;
     private Relation returned = Relation.NONE;
     private int parameters;
-
-    /** Describes what a method does with the variable, and how its result is related to the variable. */
-    record Result(VariableUsage usage, Relation returned) {
-        static final Result NONE = new Result(VariableUsage.NONE, Relation.NONE);
-
-        Result or(Result other) {
-            return new Result(usage.or(other.usage), returned.or(other.returned));
-        }
-    }
 
     /** A reference that is related to the variable, or a lambda that may be called with a part of it. */
     private static final class Tracked extends BasicValue {
@@ -67,8 +59,8 @@ final class MethodFlow extends BasicInterpreter {
         }
     }
 
-    /** See {@link VariableFlow#run} for the parameters. */
-    MethodFlow(VariableFlow flow, Method method, List<Relation> arguments, int libraryDepth) {
+    /** See {@link TrackedVariable#run} for the parameters. */
+    MethodFlow(TrackedVariable flow, Method method, List<Relation> arguments, int libraryDepth) {
         super(Opcodes.ASM9);
         this.flow = flow;
         this.method = method;

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.gridspace.code.MethodFlow.Result;
 import org.gridspace.code.ReachableCode.Method;
 import org.gridspace.travel.VariableUse;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +20,7 @@ import org.objectweb.asm.tree.MethodNode;
  * Follows the value of one variable through a task's code, into the methods that it is passed to and the fields that it
  * is stored in, to find out what the code does with it. Single-use and confined to one thread.
  */
-final class VariableFlow {
+final class VariableFlow implements TrackedVariable {
     /** Limits the time and the stack. A variable that is passed further counts as written. */
     private static final int MAX_RUNS = 1_000;
 
@@ -43,19 +42,6 @@ final class VariableFlow {
     private int nesting;
     private boolean includesUncalledMethods;
     private boolean isReturned;
-
-    /** The relation of a value to the variable, in ascending order. */
-    enum Relation {
-        NONE,
-        /** A method of the value has returned it, so it may be a part or a view of the value. */
-        PART,
-        /** The value itself, or the content of one of its fields. */
-        SAME;
-
-        Relation or(Relation other) {
-            return compareTo(other) >= 0 ? this : other;
-        }
-    }
 
     /** @param field the {@linkplain ReachableCode#keyOf key} of the variable, or null if it is an argument */
     private VariableFlow(ReachableCode code, @Nullable String field) {
@@ -139,19 +125,16 @@ final class VariableFlow {
                                 && method.signature().equals(call.name + call.desc)));
     }
 
-    List<AbstractInsnNode> lazyInitializationIn(Method method) {
+    @Override
+    public List<AbstractInsnNode> lazyInitializationIn(Method method) {
         return field == null || !code.usersOf(field).contains(method)
                 ? List.of()
                 : lazyInitializations.computeIfAbsent(
                         method.node(), unused -> Branches.lazyInitialization(method, field, code));
     }
 
-    /**
-     * Analyzes one method.
-     *
-     * @param libraryDepth 0 for the task's code, or else the number of library methods that lead here
-     */
-    Result run(Method method, List<Relation> arguments, int libraryDepth) {
+    @Override
+    public Result run(Method method, List<Relation> arguments, int libraryDepth) {
         List<Object> key = List.of(method.node(), arguments, libraryDepth);
         Result known = results.putIfAbsent(key, Result.NONE); // which is what a recursive call gets
         if (known != null) {
@@ -166,24 +149,28 @@ final class VariableFlow {
         return result == null ? TOO_FAR : result;
     }
 
-    ReachableCode code() {
+    @Override
+    public ReachableCode code() {
         return code;
     }
 
-    boolean isVariable(String key) {
+    @Override
+    public boolean isVariable(String key) {
         return key.equals(field);
     }
 
-    Relation sourceOf(String member) {
+    @Override
+    public Relation sourceOf(String member) {
         return sources.getOrDefault(member, Relation.NONE);
     }
 
-    void addSource(String member, Relation relation) {
+    @Override
+    public void addSource(String member, Relation relation) {
         sources.putIfAbsent(member, relation);
     }
 
-    /** Returns whether an instruction of a constructor sets up the field in a new object. */
-    boolean isConstructing(Method method, FieldInsnNode use) {
+    @Override
+    public boolean isConstructing(Method method, FieldInsnNode use) {
         return method.node().name.equals("<init>")
                 && use.getOpcode() >= Opcodes.GETFIELD
                 && use.owner.equals(method.owner().name())

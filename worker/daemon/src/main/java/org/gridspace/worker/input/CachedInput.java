@@ -8,11 +8,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.gridspace.worker.input.CachedFiles.Stamp;
-import org.gridspace.worker.input.InputCache.InputKey;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one input in an {@link InputStore}, which guards the fields that are not volatile. */
-final class CachedInput implements InputCache.Loan {
+final class CachedInput implements InputLoan {
     /** The files of a directory are counted again after this time per file, which keeps the cost near one percent. */
     private static final long RECOUNT_NANOS_PER_FILE = 1_000_000;
 

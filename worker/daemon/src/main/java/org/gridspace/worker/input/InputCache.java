@@ -10,20 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
-import org.gridspace.client.piece.BlobReference;
-import org.gridspace.job.InputEntry;
-import org.gridspace.task.file.FileContent;
 import org.gridspace.task.file.FolderArchiver;
 import org.gridspace.task.file.FolderArchiver.FileQuota;
 import org.gridspace.worker.input.InputStore.Claim;
 import org.gridspace.worker.sandbox.Sandbox;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Caches job inputs as files on this worker's disk. Each input is fetched once, however many tasks need it, and is kept
@@ -57,46 +51,6 @@ public final class InputCache {
 
     /** The total length of the inputs that are being fetched or wait for their turn. */
     private final AtomicLong pendingBytes = new AtomicLong();
-
-    /**
-     * Identifies an input.
-     *
-     * @param name the name of the file or directory
-     * @param isFolder whether the input is a directory
-     * @param isProgram whether the input is an entry of a program's class path, of which there may be hundreds
-     */
-    record InputKey(String name, boolean isFolder, BlobReference content, boolean isProgram) {
-        InputKey(String name, boolean isFolder, BlobReference content) {
-            this(name, isFolder, content, false);
-        }
-
-        /** Returns the key of a captured or broadcast value. */
-        static InputKey ofValue(BlobReference blob) {
-            return new InputKey("captured", false, blob);
-        }
-
-        /** Parses the name under which a task asks for a value, {@code BLOB}, or for a file, {@code BLOB/KIND/NAME}. Returns null for any other. */
-        static @Nullable InputKey parse(String input) {
-            String[] parts = input.split("/", 5);
-            boolean isFile = parts.length == 5;
-            BlobReference blob = BlobReference.parse(isFile ? String.join("/", parts[0], parts[1], parts[2]) : input);
-            if (blob == null || !isFile) {
-                return blob == null ? null : ofValue(blob);
-            }
-            return new InputKey(
-                    InputEntry.requireName(parts[4]), parts[3].equals(String.valueOf(FileContent.FOLDER)), blob);
-        }
-
-        /** Returns the key of an archive. No master gives a class path entry such a name. */
-        static InputKey ofArchive(BlobReference blob) {
-            return new InputKey(BlobFile.DOWNLOAD, false, blob, true);
-        }
-
-        /** Returns whether this is the blob from which another input is unpacked, and which no task reads. */
-        boolean isArchive() {
-            return isProgram && !isFolder && name.equals(BlobFile.DOWNLOAD);
-        }
-    }
 
     /** Supplies the content of inputs. */
     @FunctionalInterface
@@ -133,21 +87,6 @@ public final class InputCache {
                 return true;
             }
         };
-    }
-
-    /** A reference to an input that prevents its eviction. */
-    interface Loan {
-        /**
-         * Returns a future for the input's path. The future fails with an {@code IOException} if the input cannot be
-         * fetched, and with a {@link WorkerFault} if this worker's disk or network is the cause.
-         */
-        CompletableFuture<Path> path();
-
-        /** Returns a check whether the files are still as they were when {@link #path} completed. The check may block. */
-        BooleanSupplier watchFiles();
-
-        /** Releases the input. Must be called exactly once, even if the fetch failed. */
-        void end();
     }
 
     /** One step of fetching an input. */
@@ -196,7 +135,7 @@ public final class InputCache {
      * @param job the job that needs the input
      * @param from the source to fetch from
      */
-    Loan borrow(InputKey wanted, UUID job, InputSource from) {
+    InputLoan borrow(InputKey wanted, UUID job, InputSource from) {
         Claim claim = store.claim(wanted, job);
         CachedInput input = claim.input();
         if (claim.mustPrepare()) {
@@ -212,7 +151,7 @@ public final class InputCache {
     }
 
     /** Borrows several inputs, and fetches the missing ones in one download that can be resumed. */
-    List<Loan> borrow(List<StoredInput> wanted, UUID job, ChunkedFetch.Network from) {
+    List<InputLoan> borrow(List<StoredInput> wanted, UUID job, ChunkedFetch.Network from) {
         List<Claim> claims = store.claim(wanted.stream().map(StoredInput::key).toList(), job);
         if (claims.stream().anyMatch(Claim::mustPrepare)) {
             var fetch = new ChunkedFetch(this, wanted, from, timeout.dividedBy(ABANDON_DIVISOR));
@@ -222,7 +161,7 @@ public final class InputCache {
                 claims.stream().filter(Claim::mustPrepare).forEach(claim -> store.fail(claim.input(), e, false));
             }
         }
-        return claims.stream().<Loan>map(Claim::input).toList();
+        return claims.stream().<InputLoan>map(Claim::input).toList();
     }
 
     /** Runs one step of fetching an input. Any failure is passed on to the callers that are waiting for the input. */

@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobReference;
-import org.gridspace.worker.input.InputCache.Loan;
 import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.peer.ChunkStorage;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ public final class InputDownloads implements AutoCloseable {
     private final @Nullable ChunkExchange peers;
     private final Executor threads;
     private final ValueSweeper values;
-    private final Map<BlobReference, Set<InputCache.InputKey>> swept = new ConcurrentHashMap<>();
+    private final Map<BlobReference, Set<InputKey>> swept = new ConcurrentHashMap<>();
     /** The bytes that have come from the hosts without passing through {@link #peers}. */
     private final LongAdder directBytes = new LongAdder();
 
@@ -69,7 +68,7 @@ public final class InputDownloads implements AutoCloseable {
     }
 
     /** Has a value or a file deleted when its master has deleted the blob, or its job has ended. */
-    void deleteWithBlob(InputCache.InputKey key, UUID job, SpaceClient client) {
+    void deleteWithBlob(InputKey key, UUID job, SpaceClient client) {
         swept.merge(
                 key.content(),
                 Set.of(key),
@@ -80,7 +79,7 @@ public final class InputDownloads implements AutoCloseable {
     }
 
     private boolean deleteValue(BlobReference blob) {
-        Set<InputCache.InputKey> keys = swept.getOrDefault(blob, Set.of(InputCache.InputKey.ofValue(blob)));
+        Set<InputKey> keys = swept.getOrDefault(blob, Set.of(InputKey.ofValue(blob)));
         boolean isDeleted = keys.stream().allMatch(cache.store()::deleteIfUnused);
         if (isDeleted) {
             swept.remove(blob, keys);
@@ -106,7 +105,7 @@ public final class InputDownloads implements AutoCloseable {
      *
      * @param inputs all workers of the job must list the same blobs in the same order, or they do not find each other
      */
-    List<Loan> borrow(List<StoredInput> inputs, UUID job, SpaceClient client) {
+    List<InputLoan> borrow(List<StoredInput> inputs, UUID job, SpaceClient client) {
         List<BlobReference> blobs = inputs.stream().map(StoredInput::blob).toList();
         if (peers == null || !ChunkExchange.canShare(client, blobs)) {
             BlobSource hosts = hosts(client);
@@ -115,9 +114,9 @@ public final class InputDownloads implements AutoCloseable {
                     .toList();
         }
         ServedList list = serve(new ListKey(job, blobs), peers, client);
-        List<Loan> loans = cache.borrow(inputs, job, list);
+        List<InputLoan> loans = cache.borrow(inputs, job, list);
         if (!list.isStarted.get()) {
-            CompletableFuture.allOf(loans.stream().map(Loan::path).toArray(CompletableFuture[]::new))
+            CompletableFuture.allOf(loans.stream().map(InputLoan::path).toArray(CompletableFuture[]::new))
                     .thenRunAsync(() -> list.serveCached(inputs), threads);
         }
         return loans;
@@ -159,7 +158,7 @@ public final class InputDownloads implements AutoCloseable {
         if (!unneeded.isEmpty()) {
             served.keySet().forEach(key -> key.blobs.forEach(unneeded::remove));
             deletions.execute(
-                    () -> unneeded.forEach(blob -> cache.store().deleteIfUnused(InputCache.InputKey.ofArchive(blob))));
+                    () -> unneeded.forEach(blob -> cache.store().deleteIfUnused(InputKey.ofArchive(blob))));
         }
     }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.disk.Os;
-import org.gridspace.worker.input.InputCache.InputKey;
 import org.jspecify.annotations.Nullable;
 
 /**

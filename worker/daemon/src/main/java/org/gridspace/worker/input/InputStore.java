@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.worker.input.CachedFiles.Stamp;
-import org.gridspace.worker.input.InputCache.InputKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,9 @@ import org.jspecify.annotations.Nullable;
  * evicted first, and displaces only inputs that have long been unused. Thread-safe.
  */
 final class InputStore {
-    private static final Logger LOG = System.getLogger(InputCache.class.getName());
+    /** The store's messages are part of the log of the cache. */
+    private static final Logger LOG = System.getLogger("org.gridspace.worker.input.InputCache");
+
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Stands for the job that is charged for the inputs of an earlier worker. */

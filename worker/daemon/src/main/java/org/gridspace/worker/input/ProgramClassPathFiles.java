@@ -39,7 +39,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
     /** A random salt that makes the cache keys of local files unpredictable. */
     private static final String SALT = new BigInteger(128, new SecureRandom()).toString(36);
 
-    private final List<InputCache.Loan> borrowed = new ArrayList<>();
+    private final List<InputLoan> borrowed = new ArrayList<>();
     private final List<Path> paths = new ArrayList<>();
     private final List<BooleanSupplier> fileChecks = new ArrayList<>();
 
@@ -84,10 +84,10 @@ public final class ProgramClassPathFiles implements AutoCloseable {
                     files.borrowed.add(sealed(job, part, decryption, cache, downloads.hosts(client)));
                 }
             }
-            Iterator<InputCache.Loan> loans =
+            Iterator<InputLoan> loans =
                     fetch(List.copyOf(stored.values()), job, downloads, client).iterator();
             stored.keySet().forEach(position -> files.borrowed.add(position, loans.next()));
-            for (InputCache.Loan each : files.borrowed) {
+            for (InputLoan each : files.borrowed) {
                 files.paths.add(each.path().get());
                 files.fileChecks.add(each.watchFiles());
             }
@@ -107,10 +107,10 @@ public final class ProgramClassPathFiles implements AutoCloseable {
     }
 
     /** Borrows the open entries. Those that this worker has as {@link InstalledJars} are put into the cache first. */
-    private static List<InputCache.Loan> fetch(
+    private static List<InputLoan> fetch(
             List<StoredInput> entries, UUID job, InputDownloads downloads, SpaceClient client)
             throws ExecutionException, InterruptedException {
-        List<InputCache.Loan> installed = new ArrayList<>();
+        List<InputLoan> installed = new ArrayList<>();
         try {
             for (StoredInput entry : entries) {
                 if (entry.isVerbatim() && InstalledJars.OWN.mayHave(entry.blob())) {
@@ -118,17 +118,17 @@ public final class ProgramClassPathFiles implements AutoCloseable {
                     installed.add(downloads.cache().borrow(entry.key(), job, InputCache.from(source)));
                 }
             }
-            for (InputCache.Loan each : installed) {
+            for (InputLoan each : installed) {
                 each.path().get();
             }
             return downloads.borrow(entries, job, client);
         } finally {
-            installed.forEach(InputCache.Loan::end);
+            installed.forEach(InputLoan::end);
         }
     }
 
     /** Borrows an encrypted entry. It comes from the hosts, and never from or to another worker. */
-    private static InputCache.Loan sealed(
+    private static InputLoan sealed(
             UUID job, ClassPathEntry part, UnaryOperator<byte[]> opening, InputCache cache, BlobSource hosts)
             throws IOException {
         BlobReference content = blobOf(part);
@@ -140,7 +140,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
     }
 
     private static StoredInput open(ClassPathEntry part) throws IOException {
-        return StoredInput.of(new InputCache.InputKey(part.name(), part.isFolder(), blobOf(part), true));
+        return StoredInput.of(new InputKey(part.name(), part.isFolder(), blobOf(part), true));
     }
 
     /** Joins the open and the encrypted part of an entry. The result is cached apart from the open part. */
@@ -151,7 +151,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
         BlobReference content =
                 secretName(open.blob() + " " + sealed.blob(), key.bytes(), entry.maxBytes(open.isFolder()));
         return new StoredInput(
-                new InputCache.InputKey(open.name(), open.isFolder(), content, true), entry.open(), entry::from);
+                new InputKey(open.name(), open.isFolder(), content, true), entry.open(), entry::from);
     }
 
     private static BlobReference blobOf(ClassPathEntry part) throws IOException {
@@ -162,8 +162,8 @@ public final class ProgramClassPathFiles implements AutoCloseable {
         return content;
     }
 
-    private static InputCache.InputKey decrypted(BlobReference blob, byte[] secret) {
-        return new InputCache.InputKey(
+    private static InputKey decrypted(BlobReference blob, byte[] secret) {
+        return new InputKey(
                 ClassPathEntry.SEALED, false, secretName(blob.toString(), secret, blob.length()), true);
     }
 
@@ -176,7 +176,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
         return new BlobReference(bytes, ChunkHash.of(name.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static InputCache.Loan own(UUID job, ClassPathEntry part, boolean isOwn, InputCache cache)
+    private static InputLoan own(UUID job, ClassPathEntry part, boolean isOwn, InputCache cache)
             throws IOException {
         if (!isOwn) {
             throw new IOException("the class path refers to files of this machine, which only workers started"
@@ -189,7 +189,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
         BlobReference state = published == null ? BlobReference.ofState(PathFingerprint.of(file)) : published;
         BlobReference content = secretName(state.toString(), new byte[0], state.length());
         return cache.borrow(
-                new InputCache.InputKey(part.name(), part.isFolder(), content, true), job, (wanted, to, quota) -> {
+                new InputKey(part.name(), part.isFolder(), content, true), job, (wanted, to, quota) -> {
                     copy(file, to, quota);
                     if (!part.isFolder() && !state.equals(BlobReference.ofState(PathFingerprint.of(file)))) {
                         throw new IOException(file + " has changed since the job began, so tasks would run other code"
@@ -234,7 +234,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
 
     @Override
     public void close() {
-        borrowed.forEach(InputCache.Loan::end);
+        borrowed.forEach(InputLoan::end);
         borrowed.clear();
     }
 }

@@ -2,7 +2,6 @@ package org.gridspace.worker.input;
 
 import java.util.function.Function;
 import org.gridspace.client.piece.BlobReference;
-import org.gridspace.worker.input.InputCache.InputKey;
 import org.gridspace.worker.input.InputCache.InputSource;
 
 /**

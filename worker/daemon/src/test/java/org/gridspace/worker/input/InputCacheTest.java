@@ -37,8 +37,6 @@ import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.task.file.FolderArchiver;
 import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
-import org.gridspace.worker.input.InputCache.InputKey;
-import org.gridspace.worker.input.InputCache.Loan;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,15 +87,15 @@ class InputCacheTest {
         }
     }
 
-    private Path get(Loan loan) throws Exception {
+    private Path get(InputLoan loan) throws Exception {
         return loan.path().get(30, TimeUnit.SECONDS);
     }
 
     @Test
     void borrow_sameInputTwice_isOneFile() throws Exception {
         InputKey wanted = stored(1);
-        Loan first = cache.borrow(wanted, UUID.randomUUID(), pieces);
-        Loan second = cache.borrow(wanted, UUID.randomUUID(), pieces);
+        InputLoan first = cache.borrow(wanted, UUID.randomUUID(), pieces);
+        InputLoan second = cache.borrow(wanted, UUID.randomUUID(), pieces);
         assertThat(get(first)).isEqualTo(get(second)).hasSize(SIZE);
         first.end();
         second.end();
@@ -106,10 +104,10 @@ class InputCacheTest {
 
     @Test
     void borrow_othersNeedTheRoom_removesTheLongestUnwantedThatNobodyUses() throws Exception {
-        Loan used = cache.borrow(stored(1), UUID.randomUUID(), pieces);
-        Loan old = cache.borrow(stored(2), UUID.randomUUID(), pieces);
+        InputLoan used = cache.borrow(stored(1), UUID.randomUUID(), pieces);
+        InputLoan old = cache.borrow(stored(2), UUID.randomUUID(), pieces);
         get(old);
-        Loan recent = cache.borrow(stored(3), UUID.randomUUID(), pieces);
+        InputLoan recent = cache.borrow(stored(3), UUID.randomUUID(), pieces);
         Path oldest = get(old);
         get(used);
         get(recent);
@@ -134,8 +132,8 @@ class InputCacheTest {
     /** The writer of an input's entry can claim any length. */
     @Test
     void borrow_lengthThatNoDiskHas_isRefusedAndTakesNobodysRoom() throws Exception {
-        Loan used = cache.borrow(stored(1), UUID.randomUUID(), pieces);
-        Loan unused = cache.borrow(stored(2), UUID.randomUUID(), pieces);
+        InputLoan used = cache.borrow(stored(1), UUID.randomUUID(), pieces);
+        InputLoan unused = cache.borrow(stored(2), UUID.randomUUID(), pieces);
         get(used);
         Path stays = get(unused);
         unused.end();
@@ -150,7 +148,7 @@ class InputCacheTest {
     void borrow_manyAtOnce_fetchesFourAtATime() throws Exception {
         List<Runnable> begun = new ArrayList<>();
         var busy = disk.cache(begun::add);
-        List<Loan> loans = new ArrayList<>();
+        List<InputLoan> loans = new ArrayList<>();
         for (int i = 0; i < 9; i++) {
             loans.add(busy.borrow(stored(i), UUID.randomUUID(), pieces));
         }
@@ -223,7 +221,7 @@ class InputCacheTest {
     /** An archive of a few megabytes can hold 100,000 directories, which take hundreds of megabytes on disk. */
     @Test
     void borrow_folderOfSmallFiles_countsWithWhatTheyTakeOfADisk(@TempDir Path made) throws Exception {
-        Loan small = cache.borrow(stored(made), UUID.randomUUID(), pieces);
+        InputLoan small = cache.borrow(stored(made), UUID.randomUUID(), pieces);
         Path copy = get(small);
         small.end();
         disk.freeBytes = 8 * 4096;
@@ -297,7 +295,7 @@ class InputCacheTest {
         UUID job = UUID.randomUUID();
         var written = new CompletableFuture<Void>();
         var mayFinish = new CompletableFuture<Void>();
-        Loan running = cache.borrow(large, job, (wanted, file, quota) -> {
+        InputLoan running = cache.borrow(large, job, (wanted, file, quota) -> {
             disk.freeBytes -= length;
             written.complete(null);
             mayFinish.join();
@@ -320,7 +318,7 @@ class InputCacheTest {
     void borrow_sourceThatNeverDelivers_failsInTimeAndFreesItsPlace() throws Exception {
         var impatient = new InputCache(disk, Duration.ofMillis(500), threads);
         var never = new CountDownLatch(1);
-        Loan stuck = impatient.borrow(oneByte("stuck"), UUID.randomUUID(), (wanted, file, quota) -> {
+        InputLoan stuck = impatient.borrow(oneByte("stuck"), UUID.randomUUID(), (wanted, file, quota) -> {
             try {
                 never.await();
             } catch (InterruptedException e) {
@@ -384,7 +382,7 @@ class InputCacheTest {
 
     @Test
     void borrow_diskFillsUpDuringTheFetch_isAFaultUntilThereIsRoom() throws Exception {
-        Loan loan = cache.borrow(stored(1), UUID.randomUUID(), (wanted, file, quota) -> {
+        InputLoan loan = cache.borrow(stored(1), UUID.randomUUID(), (wanted, file, quota) -> {
             disk.freeBytes = 0;
             throw new IOException("No space left on device");
         });
@@ -410,7 +408,7 @@ class InputCacheTest {
 
     @Test
     void borrow_malformedDataOnAHealthyDisk_isNoFault() throws Exception {
-        Loan loan = cache.borrow(stored(1), UUID.randomUUID(), (wanted, file, quota) -> {
+        InputLoan loan = cache.borrow(stored(1), UUID.randomUUID(), (wanted, file, quota) -> {
             Files.createFile(file);
             Files.createFile(file);
         });

@@ -29,8 +29,6 @@ import org.gridspace.task.file.FolderArchiver;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.wire.WireLimits;
 import org.gridspace.worker.TestSpace;
-import org.gridspace.worker.input.InputCache.InputKey;
-import org.gridspace.worker.input.InputCache.Loan;
 import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.peer.ChunkStorage;
 import org.gridspace.worker.peer.PeerSettings;
@@ -118,7 +116,7 @@ class InputDownloadsTest {
     }
 
     private Path get(InputDownloads worker, StoredInput input) throws Exception {
-        Loan loan = worker.borrow(List.of(input), job, client).get(0);
+        InputLoan loan = worker.borrow(List.of(input), job, client).get(0);
         try {
             return loan.path().get();
         } finally {
@@ -167,7 +165,7 @@ class InputDownloadsTest {
     void borrow_chunksInAnyOrder_areServedAtOnceButLentOnlyWhenComplete() throws Exception {
         StoredInput input = file("data", content);
         var network = new Scripted();
-        Loan loan = disk.cache(threads).borrow(List.of(input), job, network).get(0);
+        InputLoan loan = disk.cache(threads).borrow(List.of(input), job, network).get(0);
 
         network.deliver(input, 8, 3);
 
@@ -186,7 +184,7 @@ class InputDownloadsTest {
         StoredInput input = isFolder ? folder(0) : file("data", content);
         InputDownloads worker = worker(disk);
         var network = new Scripted();
-        Loan loan = worker.cache().borrow(List.of(input), job, network).get(0);
+        InputLoan loan = worker.cache().borrow(List.of(input), job, network).get(0);
         network.deliver(input, 0, 2, 5, 6);
         network.end.complete(new SocketException("reset"));
         assertThat(WorkerFault.in(catchThrowable(loan.path()::get))).isNotNull();
@@ -223,7 +221,7 @@ class InputDownloadsTest {
         InputDownloads worker = worker(disk);
         disk.freeBytes = 3L * SIZE;
         var network = new Scripted();
-        Loan loan = worker.cache().borrow(List.of(input), job, network).get(0);
+        InputLoan loan = worker.cache().borrow(List.of(input), job, network).get(0);
         network.deliver(input, 1);
         network.end.complete(new SocketException("reset"));
         assertThatThrownBy(loan.path()::get).hasMessageContaining("cannot download");
@@ -236,7 +234,7 @@ class InputDownloadsTest {
     void borrow_thatNoTaskWaitsFor_stopsAndKeepsItsChunks() throws Exception {
         StoredInput input = file("data", content);
         var network = new Scripted();
-        Loan loan = disk.cache(threads).borrow(List.of(input), job, network).get(0);
+        InputLoan loan = disk.cache(threads).borrow(List.of(input), job, network).get(0);
         network.deliver(input, 1);
         loan.end();
 
@@ -252,7 +250,7 @@ class InputDownloadsTest {
         StoredInput input = file("data", content);
         var network = new Scripted();
         InputDownloads worker = worker(disk);
-        Loan loan = worker.cache().borrow(List.of(input), job, network).get(0);
+        InputLoan loan = worker.cache().borrow(List.of(input), job, network).get(0);
         network.deliver(input, 1);
         TreeDeleter.delete(disk.folder());
 
@@ -310,7 +308,7 @@ class InputDownloadsTest {
                 StoredInput.of(new InputKey("b.jar", false, missing)),
                 file("c.jar", new byte[0]));
 
-        List<Loan> loans = worker(disk).borrow(list, job, client);
+        List<InputLoan> loans = worker(disk).borrow(list, job, client);
 
         assertThat(Files.readAllBytes(loans.get(0).path().get())).isEqualTo(content);
         assertThatThrownBy(loans.get(1).path()::get)
@@ -326,7 +324,7 @@ class InputDownloadsTest {
         get(worker, cached);
         client.pieces().drop(cached.blob());
 
-        List<Loan> loans = worker.borrow(List.of(cached, file("library.jar", content)), job, client);
+        List<InputLoan> loans = worker.borrow(List.of(cached, file("library.jar", content)), job, client);
 
         assertThat(loans.get(0).path().get()).hasSize(2 * CHUNK);
         assertThat(loans.get(1).path().get()).hasSize(SIZE);
@@ -339,7 +337,7 @@ class InputDownloadsTest {
         StoredInput own = file("own.jar", random(2, 100));
         get(worker, library);
 
-        for (Loan loan : worker.borrow(List.of(own, library, own), UUID.randomUUID(), client)) {
+        for (InputLoan loan : worker.borrow(List.of(own, library, own), UUID.randomUUID(), client)) {
             assertThat(loan.path().get()).isNotEmptyFile();
         }
 
