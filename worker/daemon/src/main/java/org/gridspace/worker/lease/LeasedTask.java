@@ -14,14 +14,11 @@ import org.gridspace.client.PendingMatch;
 import org.gridspace.client.ScopedSession;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.StandingLock;
-import org.gridspace.job.ControlEntry;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskBatch;
-import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
-import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.worker.job.JobDescriptor;
 import org.gridspace.worker.job.OutputForwarder;
 import org.gridspace.worker.job.TaskJdk;
@@ -31,7 +28,6 @@ import org.gridspace.worker.lease.LeaseState.Finished;
 import org.gridspace.worker.lease.LeaseState.InBatch;
 import org.gridspace.worker.lease.LeaseState.RunningAhead;
 import org.gridspace.worker.lease.LeaseState.Single;
-import org.gridspace.worker.result.ResultEntryFactory;
 import org.gridspace.worker.sandbox.SandboxProcessDiedException;
 import org.gridspace.worker.sandbox.TaskRunner;
 import org.gridspace.worker.timing.AttemptTimer;
@@ -59,8 +55,8 @@ public final class LeasedTask {
     private final AttemptTimer timer = new AttemptTimer(System.nanoTime());
     private final TaskScope scope = new TaskScope();
     private final AttemptMarker marker = new AttemptMarker();
-    private volatile @Nullable JobDescriptor job; // set by the slot, as is the next field
-    private volatile TaskTrust trust = TaskTrust.NONE;
+    private final TaskOrigin origin = new TaskOrigin();
+    private final StopTriggers triggers = new StopTriggers(this, this::stop);
 
     @GuardedBy("this")
     private @Nullable TaskRunner child; // null unless the task is running
@@ -70,12 +66,6 @@ public final class LeasedTask {
 
     @GuardedBy("this")
     private @Nullable StopReason stop;
-
-    @GuardedBy("this")
-    private @Nullable PendingMatch<ControlEntry> watch;
-
-    @GuardedBy("this")
-    private @Nullable StandingLock parentLock;
 
     @GuardedBy("this")
     private long startedAtNanos;
@@ -118,9 +108,7 @@ public final class LeasedTask {
 
     /** Records the task's job, reads its {@link TaskFile} if any, and checks whether it is authentic. {@code key} is null in an untrusted worker. */
     public void belongsTo(JobDescriptor of, @Nullable JobKey key) {
-        job = of;
-        boolean isAuthentic = key != null && (entry.task == null ? TaskFile.complete(entry, key) : key.verifies(entry));
-        trust = isAuthentic ? new TaskTrust(key, of.isOwn()) : TaskTrust.NONE;
+        origin.set(entry, of, key);
     }
 
     /** Makes the first task of the leased batch the current one. */
@@ -196,7 +184,7 @@ public final class LeasedTask {
             taken.switchToLongest();
         }
         taken.end();
-        return batch.commit(taken.held(), kind, trust, timer);
+        return batch.commit(taken.held(), kind, origin.trust(), timer);
     }
 
     /**
@@ -285,32 +273,23 @@ public final class LeasedTask {
 
     /** Returns the trust between the task and this worker. There is none before {@link #belongsTo} is called. */
     public TaskTrust trust() {
-        return trust;
+        return origin.trust();
     }
 
     /** Returns whether the task's result will be compared with the results of other workers. */
     public boolean isOfQuorum() {
-        JobDescriptor descriptor = job;
-        return descriptor != null && descriptor.hasQuorum();
+        return origin.hasQuorum();
     }
 
     /** Returns the queue for the task's subtasks, from which only workers that could run this task take them. */
     public String subtaskQueue() {
-        JobDescriptor descriptor = job;
-        JobKey key = trust.key();
-        String own = descriptor == null || key != null ? null : descriptor.untrustedSubtaskQueue();
-        if (own != null) {
-            return own;
-        } else if (descriptor == null || descriptor.needs() == null) {
-            return String.valueOf(entry.queue);
-        }
-        return key != null && descriptor.isForTrustedWorkersOnly() ? key.trustedQueue() : TaskQueues.OFFERED;
+        return origin.subtaskQueue(entry);
     }
 
     /** Looks up the oldest task of the same job that waits in the same queue. */
     public CompletableFuture<Optional<QueuedTaskEntry>> nextInQueue() {
         SpaceClient client = feed.client();
-        if (client == null || job == null) {
+        if (client == null || !origin.isKnown()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         QueuedTaskEntry template = QueuedTaskEntry.template(Objects.requireNonNull(entry.job));
@@ -432,40 +411,16 @@ public final class LeasedTask {
 
     /** Returns whether the task is running and has no read of its own for its cancellation. */
     public synchronized boolean isUnwatched() {
-        return child != null && watch == null && state instanceof Single;
+        return child != null && !triggers.isWatching() && state instanceof Single;
     }
 
     /** Cancels the task when the space has a command to do so. The read is withdrawn when the task finishes. */
     public void watchForCancellation(SpaceClient client) {
-        QueuedTaskEntry current = entry;
-        if (current.job == null || current.number == null) {
-            return;
-        }
-        PendingMatch<ControlEntry> match = client.read(ControlEntry.cancelTask(current.job, current.number), Long.MAX_VALUE);
-        boolean tooLate;
-        synchronized (this) {
-            tooLate = state instanceof Finished || watch != null;
-            watch = tooLate ? watch : match;
-        }
-        if (tooLate) {
-            match.withdraw();
-        }
-        match.future().whenComplete((found, failure) -> {
-            if (failure != null) {
-                unwatched(match);
-            } else if (found.isPresent()) {
-                stop(StopReason.CANCELLED);
-            }
-        });
+        triggers.watchForCancellation(client, entry);
     }
 
     AttemptMarker marker() {
         return marker;
-    }
-
-    /** Forgets a failed read so that it is retried. A full space, for example, rejects blocking reads. */
-    private synchronized void unwatched(PendingMatch<ControlEntry> match) {
-        watch = watch == match ? null : watch;
     }
 
     /**
@@ -473,15 +428,7 @@ public final class LeasedTask {
      * finishes.
      */
     public void endsWith(StandingLock ofParent) {
-        boolean tooLate;
-        synchronized (this) {
-            parentLock = ofParent;
-            tooLate = state instanceof Finished;
-        }
-        if (tooLate) {
-            ofParent.close();
-        }
-        ofParent.held().thenRun(() -> stop(StopReason.JOB_OVER));
+        triggers.watchParent(ofParent);
     }
 
     /**
@@ -518,24 +465,12 @@ public final class LeasedTask {
                 sends(rest);
                 writes.add(rest);
             }
-            writes.add(toResultEntry(result));
+            writes.add(origin.toResultEntry(entry, result));
         }
         RenewedLease lease = state.lease();
         return lease == null
                 ? CompletableFuture.completedFuture(null)
                 : lease.held().commit(writes, leaseMillis);
-    }
-
-    /** Converts a result to the entry type that its recipient is waiting for. */
-    private Entry toResultEntry(TaskResultEntry result) {
-        Long subtask = entry.subtask;
-        Integer root = entry.root;
-        if (subtask == null || root == null || result.job == null) {
-            JobDescriptor descriptor = job;
-            return descriptor == null ? result : descriptor.proven(result, entry, trust.key());
-        }
-        return ResultEntryFactory.ofSubtask(
-                SubtaskResultEntry.template(result.job, root, subtask), subtask, result, trust.key());
     }
 
     /** Batches the requests that {@code asking} makes; see {@link Held#together}. */
@@ -565,9 +500,8 @@ public final class LeasedTask {
      * directly when the task lease is lost.
      */
     public void finish() {
-        PendingMatch<ControlEntry> match;
         PendingMatch<?> take;
-        StandingLock lock;
+        StopTriggers.Pending pending;
         synchronized (this) {
             if (state instanceof Finished) {
                 return;
@@ -579,17 +513,16 @@ public final class LeasedTask {
             take = state instanceof AwaitingLease awaiting ? awaiting.take() : null;
             state = new Finished(lease, state.batch());
             notifyAll();
-            match = watch;
-            lock = parentLock;
+            pending = triggers.end();
         }
-        if (lock != null) {
-            lock.close();
+        if (pending.parentLock() != null) {
+            pending.parentLock().close();
         }
         if (take != null && !take.future().isDone()) {
             take.withdraw();
         }
-        if (match != null) {
-            match.withdraw();
+        if (pending.watch() != null) {
+            pending.watch().withdraw();
         }
     }
 }

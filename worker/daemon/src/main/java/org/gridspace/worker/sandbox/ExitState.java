@@ -11,6 +11,8 @@ import org.gridspace.failure.DeathCertificate;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.ChildMain;
+import org.gridspace.sandbox.runtime.protocol.BadFrameException;
+import org.gridspace.sandbox.runtime.protocol.JvmCrashException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,7 @@ final class ExitState {
 
     private static final long OUTPUT_SLACK = 1 << 20;
     private static final long EXIT_SECONDS = 10;
+    private static final long CRASH_SECONDS = 5;
 
     private static final int LINE_IN_MESSAGE = 200;
 
@@ -139,6 +142,15 @@ final class ExitState {
     /** Records the reason that the process gave for exiting, without killing it. */
     void ending(ExitReason reason) {
         verdict.compareAndSet(null, reason);
+    }
+
+    /** Ends a process that has sent a bad frame, and returns an exception that describes the cause. */
+    SandboxProcessDiedException protocolViolation(BadFrameException e) {
+        if (e instanceof JvmCrashException) {
+            return awaitDeath(CRASH_SECONDS);
+        }
+        kill(new ExitReason("violated the protocol: " + e.getMessage()));
+        return awaitDeath();
     }
 
     /** Waits for an exiting process to terminate and returns an exception that describes the cause. */

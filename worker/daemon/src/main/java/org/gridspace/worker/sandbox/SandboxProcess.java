@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -16,7 +15,6 @@ import org.gridspace.sandbox.runtime.protocol.Frame;
 import org.gridspace.sandbox.runtime.protocol.FrameInput;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
-import org.gridspace.sandbox.runtime.protocol.JvmCrashException;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -28,26 +26,19 @@ public final class SandboxProcess implements TaskRunner {
     private static final Duration START_TIMEOUT =
             DiagnosticOptions.hasDebugger() ? Duration.ofDays(1) : Duration.ofMinutes(2);
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(15);
-    private static final long CRASH_SECONDS = 5;
     private static final int SMALL_FRAME = 1 << 16;
-
-    /** The time without a value after which a ping makes the running task the last of its batch. */
-    private static final long SLOW_TASK_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
     private final Process process;
     private final SandboxProcessContext context;
-    private final FrameInput in;
     private final FrameOutput out;
     private final ProcessLivenessTracker heartbeat;
     private final ExitState exitState;
     private final CpuTimeReader cpuTime;
     private final CpuBudget cpuBudget;
     private final StackRequests stacks;
-    private volatile @Nullable SandboxCall call;
+    private final CallSupervisor calls;
     private @Nullable TaskRequestHandler currentPort;
-    private @Nullable Frame unread; // the first frame of the task that runAhead has left running
-    private long aheadSinceNanos; // the start of that task
-    private volatile boolean isAhead;
+    private long aheadSinceNanos; // the start of the task that runAhead has left running
     private long reportedNanos;
     private final ResultParts parts;
     private Duration loaded = Duration.ZERO; // load time, charged to the first task
@@ -61,7 +52,6 @@ public final class SandboxProcess implements TaskRunner {
     SandboxProcess(Process process, SandboxProcessContext context) {
         this.process = process;
         this.context = context;
-        this.in = new FrameInput(process.getInputStream());
         this.out = new FrameOutput(process.getOutputStream());
         this.cpuTime = new CpuTimeReader(process.toHandle(), context.profile().runsPrograms());
         this.heartbeat = new ProcessLivenessTracker(new FrameOutput(process.getOutputStream()));
@@ -69,6 +59,7 @@ public final class SandboxProcess implements TaskRunner {
         this.parts = new ResultParts(
                 context.settings().resultBytes(), context.profile().limit(Resource.RESULT_FILES), exitState);
         this.stacks = new StackRequests(new ReplyPipe(process.getOutputStream(), exitState), context.watchdog());
+        this.calls = new CallSupervisor(new FrameInput(process.getInputStream()), context, heartbeat, exitState, cpuTime, stacks);
         this.cpuBudget = new CpuBudget(cpuTime, context.profile().cpuTime().toNanos());
     }
 
@@ -134,7 +125,7 @@ public final class SandboxProcess implements TaskRunner {
         try {
             return FailureFrames.findings(frame);
         } catch (BadFrameException e) {
-            throw protocolViolation(e);
+            throw exitState.protocolViolation(e);
         }
     }
 
@@ -230,7 +221,7 @@ public final class SandboxProcess implements TaskRunner {
             try {
                 exitState.kill(new ExitReason("rejected the job's jar: " + reply.text()));
             } catch (BadFrameException e) {
-                throw protocolViolation(e);
+                throw exitState.protocolViolation(e);
             }
             throw exitState.awaitDeath();
         }
@@ -248,7 +239,7 @@ public final class SandboxProcess implements TaskRunner {
 
     @Override
     public void cancel(int task) {
-        SandboxCall running = call;
+        SandboxCall running = calls.current();
         if (running == null) {
             close(); // the task may not have been sent yet
         } else {
@@ -305,18 +296,14 @@ public final class SandboxProcess implements TaskRunner {
         SandboxCall running = SandboxCall.batch(context.profile(), loaded);
         loaded = Duration.ZERO;
         aheadSinceNanos = running.startNanos();
-        heartbeat.beat();
-        isAhead = true;
         try {
-            unread = supervise(running, () -> {
+            calls.superviseBatch(running, () -> {
                 batch.writeTo(out).send();
                 running.sent();
                 return readValues(batch, running, values);
             });
         } catch (SandboxProcessDiedException e) {
             throw unlessInterrupted(e);
-        } finally {
-            isAhead = false;
         }
     }
 
@@ -327,7 +314,7 @@ public final class SandboxProcess implements TaskRunner {
         var pacer = new BatchReadPacer(process.getInputStream(), LockSupport::parkNanos);
         for (int left = batch.tasks().size() - 1; ; left--) {
             pacer.beforeRead(left);
-            Frame frame = read(Math.max(longestReply(), TaskRequestHandler.MAX_REQUEST));
+            Frame frame = calls.read(Math.max(longestReply(), TaskRequestHandler.MAX_REQUEST));
             if (frame.type() != FrameType.NEXT) {
                 return frame;
             }
@@ -374,12 +361,12 @@ public final class SandboxProcess implements TaskRunner {
             throw new IllegalArgumentException("the task is too large: " + task.length + " bytes");
         }
         parts.reset();
-        boolean hasStarted = unread != null;
+        boolean hasStarted = calls.hasUnread();
         SandboxCall running = SandboxCall.task(
                 context.profile(), hasStarted ? Duration.ofNanos(System.nanoTime() - aheadSinceNanos) : loaded);
         loaded = Duration.ZERO;
         try {
-            Frame reply = supervise(running, () -> {
+            Frame reply = calls.supervise(running, () -> {
                 if (!hasStarted) {
                     request.send(task, task.length);
                 }
@@ -397,7 +384,7 @@ public final class SandboxProcess implements TaskRunner {
             }
             return reply(reply);
         } catch (BadFrameException e) {
-            throw protocolViolation(e);
+            throw exitState.protocolViolation(e);
         } catch (SandboxProcessDiedException e) {
             throw unlessInterrupted(e);
         }
@@ -424,35 +411,11 @@ public final class SandboxProcess implements TaskRunner {
     /** Sends a frame and reads the reply. */
     private Frame exchange(FrameOutput request, SandboxCall next, int longest, FrameType... expected)
             throws SandboxProcessDiedException {
-        return supervise(next, () -> {
+        return calls.supervise(next, () -> {
             request.send();
             next.sent();
             return next(longest, expected);
         });
-    }
-
-    private interface Conversation {
-        Frame run() throws IOException, SandboxProcessDiedException;
-    }
-
-    /** Communicates with the process on the calling thread, under the supervision of the watchdog. */
-    private Frame supervise(SandboxCall next, Conversation conversation) throws SandboxProcessDiedException {
-        exitState.begin(next.startNanos());
-        call = next;
-        context.watchdog().wake();
-        try {
-            Frame reply = conversation.run();
-            if (!next.end()) {
-                throw exitState.awaitDeath();
-            }
-            return reply;
-        } catch (BadFrameException e) {
-            throw protocolViolation(e);
-        } catch (IOException e) {
-            throw exitState.awaitDeath();
-        } finally {
-            call = null;
-        }
     }
 
     /**
@@ -462,7 +425,7 @@ public final class SandboxProcess implements TaskRunner {
     private Frame next(int longest, FrameType... expected) throws IOException, SandboxProcessDiedException {
         TaskRequestHandler port = currentPort;
         while (true) {
-            Frame frame = read(port == null ? longest : Math.max(longest, TaskRequestHandler.MAX_REQUEST));
+            Frame frame = calls.read(port == null ? longest : Math.max(longest, TaskRequestHandler.MAX_REQUEST));
             if (List.of(expected).contains(frame.type())) {
                 frame.requireAtMost(longest);
                 return frame;
@@ -487,28 +450,6 @@ public final class SandboxProcess implements TaskRunner {
                 throw new BadFrameException("unexpected frame " + frame.type());
             }
         }
-    }
-
-    private Frame read(int longest) throws IOException, SandboxProcessDiedException {
-        Frame frame = unread != null ? unread : in.next(longest);
-        unread = null;
-        if (frame == null) {
-            throw exitState.awaitDeath();
-        }
-        heartbeat.beat();
-        if (frame.type() == FrameType.POSITION) {
-            stacks.receivePosition(frame);
-            return read(longest);
-        } else if (frame.type() != FrameType.STACKS) {
-            return frame;
-        }
-        String text = stacks.receive(frame);
-        SandboxCall running = call;
-        if (running != null && running.awaitsStack()) {
-            exitState.killAt(text);
-            throw exitState.awaitDeath();
-        }
-        return read(longest);
     }
 
     @Override
@@ -537,31 +478,9 @@ public final class SandboxProcess implements TaskRunner {
         }
     }
 
-    private SandboxProcessDiedException protocolViolation(BadFrameException e) {
-        if (e instanceof JvmCrashException) {
-            return exitState.awaitDeath(CRASH_SECONDS);
-        }
-        exitState.kill(new ExitReason("violated the protocol: " + e.getMessage()));
-        return exitState.awaitDeath();
-    }
-
     /** Checks the request in progress and returns whether there is one. Called by the watchdog. */
     boolean checkCall(long nowNanos) {
-        SandboxCall current = call;
-        if (current == null) {
-            return false;
-        }
-        current.check(nowNanos, context.profile(), cpuTime, exitState, stacks::ask);
-        if (current.isRunning() && (isAhead ? heartbeat.isDue(nowNanos, SLOW_TASK_NANOS) : heartbeat.isDue(nowNanos))) {
-            heartbeat.announce(nowNanos);
-            context.watchdog().runOnHelperThread(heartbeat::ping);
-        } else if (heartbeat.isStuck(nowNanos) && !DiagnosticOptions.hasDebugger()) {
-            exitState.kill(new ExitReason("stopped reading its input"));
-        }
-        if (heartbeat.isSilent(nowNanos) && !DiagnosticOptions.hasDebugger()) {
-            exitState.kill(new ExitReason("did not respond for 25 s and may have been suspended"));
-        }
-        return true;
+        return calls.check(nowNanos);
     }
 
     /**
