@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,14 +14,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import net.jini.core.lookup.ServiceRegistrar;
 import org.gridspace.common.MachineName;
 import org.gridspace.keys.Identity;
 import org.gridspace.vocabulary.HostPort;
@@ -40,10 +35,6 @@ public final class Gossip {
     public static final Gossip NONE = new Gossip(false, List.of());
 
     private static final Logger LOG = System.getLogger(Gossip.class.getName());
-    private static final long FRESH_MILLIS = 3_000;
-
-    /** The sample that a process with a tracker fetches for members without one. It exceeds a message if the grid does. */
-    private static final MemberQuery RELAYED_SAMPLE = MemberQuery.ALL.sample(2 * MembershipTable.SAMPLE_SIZE);
 
     private final boolean isOn;
 
@@ -53,14 +44,11 @@ public final class Gossip {
     /** Gives each process its own stable order of endpoints, so that no member is first for all. */
     private final long salt = ThreadLocalRandom.current().nextLong();
 
-    private final List<TrackerDiscovery> searches = new CopyOnWriteArrayList<>();
-    private final Set<TrackerDiscovery> learners = ConcurrentHashMap.newKeySet();
+    private final SharedSearches searches = new SharedSearches(Gossip::now);
     private final Map<UUID, Runnable> unannounced = new ConcurrentHashMap<>();
     private volatile List<HostPort> peers;
-    private volatile @Nullable SearchTargets aim;
     private volatile @Nullable ActiveState active;
     private volatile long lastExchangeMillis = now() - GridMember.LEASE_MILLIS;
-    private volatile long sampledMillis = lastExchangeMillis;
     private volatile boolean isAlone;
     private volatile int maxAnswers;
     private volatile boolean isBetweenGrids;
@@ -79,8 +67,6 @@ public final class Gossip {
 
     private record ActiveState(
             GridNetwork network, PeerCache peerCache, GridContacts contacts, GossipScheduler rounds) {}
-
-    private record SearchTargets(List<TrackerAddress> trackers, Set<String> groups) {}
 
     private Gossip(boolean isOn, List<HostPort> peers) {
         this.isOn = isOn;
@@ -119,24 +105,10 @@ public final class Gossip {
      * @throws AddressRefused if the address of a tracker may not be used
      */
     public void aim(List<TrackerAddress> trackers, Set<String> groups, List<HostPort> members) {
-        var next = new SearchTargets(List.copyOf(trackers), Set.copyOf(groups));
         boolean hasOtherPeers = !peers.equals(members);
         peers = List.copyOf(members);
-        if (!next.equals(aim)) {
-            aim = next;
-            searches.forEach(this::aim);
-        }
+        searches.aim(trackers, groups);
         schedule(hasOtherPeers ? GossipScheduler::search : GossipScheduler::wakeUp);
-    }
-
-    private void aim(TrackerDiscovery search) {
-        SearchTargets now = aim;
-        if (now != null) {
-            search.setGiven(now.trackers);
-            if (!now.groups.equals(search.groups())) {
-                search.setGroups(now.groups);
-            }
-        }
     }
 
     /** Registers a search that has started. The first search starts gossiping. */
@@ -155,14 +127,14 @@ public final class Gossip {
                 now.contacts.subscribe(search, this::changed);
             }
         }
-        aim(search);
+        searches.aim(search);
         search.learn(now.peerCache.trackers(), true);
         now.rounds.search();
     }
 
     /** Tells a search of the trackers that the contacts name, from now on. A search that only registers is not told. */
     void learnTrackers(TrackerDiscovery search) {
-        if (searches.contains(search) && learners.add(search)) {
+        if (searches.addLearner(search)) {
             changed();
         }
     }
@@ -170,14 +142,13 @@ public final class Gossip {
     /** Unregisters a search that has ended. The last search closes the gossip port. */
     synchronized void detach(TrackerDiscovery search) {
         ActiveState last = active;
-        boolean wasFirst = searches.indexOf(search) == 0;
-        searches.remove(search);
-        learners.remove(search);
+        boolean wasFirst = searches.remove(search);
         if (last == null || !wasFirst) {
             return;
         }
-        if (!searches.isEmpty()) {
-            last.contacts.subscribe(searches.get(0), this::changed);
+        Optional<TrackerDiscovery> next = searches.first();
+        if (next.isPresent()) {
+            last.contacts.subscribe(next.get(), this::changed);
         } else {
             active = null;
             last.contacts.close();
@@ -264,30 +235,22 @@ public final class Gossip {
 
     /** Returns the reason why authentication between this process and a tracker failed, if it did. */
     public Optional<String> refusal() {
-        return searches.stream()
-                .flatMap(search -> search.refusal().stream())
-                .map(IOException::getMessage)
-                .findFirst();
+        return searches.refusal();
     }
 
     /** Returns the trackers that currently answer. */
     public List<TrackerAddress> trackers() {
-        return searches.stream()
-                .flatMap(search -> search.answering().keySet().stream())
-                .distinct()
-                .toList();
+        return searches.answering();
     }
 
     /** Returns the trackers that should answer but do not. */
     public Stream<TrackerAddress> lostTrackers() {
-        return searches.stream().flatMap(search -> search.lost().stream()).distinct();
+        return searches.lost();
     }
 
     /** Asks each tracker that answers discovery for its members, and waits at most {@code timeout} for each. */
     public List<TrackerListing> listings(Duration timeout) {
-        Map<TrackerAddress, ServiceRegistrar> trackers = new LinkedHashMap<>();
-        searches.forEach(search -> trackers.putAll(search.answering()));
-        return TrackerListing.of(trackers, timeout);
+        return searches.listings(timeout);
     }
 
     /** Returns the members that run in this process. */
@@ -335,9 +298,9 @@ public final class Gossip {
 
     /** Determines from the searches whether a tracker is available, and records the result. */
     TrackerAvailability trackerAvailability() {
-        TrackerAvailability now = searches.stream().anyMatch(search -> search.getRegistrars().length > 0)
+        TrackerAvailability now = searches.withTracker().isPresent()
                 ? TrackerAvailability.LISTED
-                : searches.stream().anyMatch(search -> search.shouldGossip(!peers.isEmpty()))
+                : searches.shouldGossip(!peers.isEmpty())
                         ? TrackerAvailability.ALONE
                         : TrackerAvailability.UNDECIDED;
         isAlone = now == TrackerAvailability.ALONE;
@@ -370,7 +333,7 @@ public final class Gossip {
 
     /** Returns whether to warn that no tracker answers by multicast. A node does not need a tracker. */
     boolean missesTrackers() {
-        return aim == null && !replacesTrackers();
+        return !searches.isAimed() && !replacesTrackers();
     }
 
     /**
@@ -415,7 +378,7 @@ public final class Gossip {
      * contacted this process because they cannot reach one.
      */
     List<FoundMember> unlisted(MemberQuery query) {
-        return searchWithTracker().isPresent() ? query.select(known.firstHand(now())) : select(query);
+        return searches.withTracker().isPresent() ? query.select(known.firstHand(now())) : select(query);
     }
 
     private List<FoundMember> select(MemberQuery query) {
@@ -429,15 +392,7 @@ public final class Gossip {
      * search is active.
      */
     public List<FoundMember> members(MemberQuery query) {
-        try {
-            return searches.stream()
-                    .findFirst()
-                    .map(search -> search.queryMembers(query, TrackerClient.TIMEOUT_NANOS)
-                            .members())
-                    .orElse(List.of());
-        } catch (RejectedExecutionException e) {
-            return List.of(); // the search was closed in the meantime
-        }
+        return searches.queryMembers(query);
     }
 
     /**
@@ -451,7 +406,7 @@ public final class Gossip {
     /** Learns trackers from the contacts, and caches their endpoints. May block for some seconds. */
     void refreshContacts() {
         ActiveState now = active;
-        TrackerDiscovery search = searchWithTracker().orElse(null);
+        TrackerDiscovery search = searches.withTracker().orElse(null);
         if (now == null || search == null) {
             return;
         }
@@ -459,15 +414,8 @@ public final class Gossip {
         if (search.getRegistrars().length > 1 && !now.network.identity().isMember()) {
             search.queryMembers(MemberQuery.STANDALONE_SPACES, TrackerClient.TIMEOUT_NANOS); // compares the grids
         }
-        List<FoundMember> records = now.contacts.records();
-        learners.forEach(each -> each.learnFrom(records, true));
+        searches.learnFromContacts(now.contacts.records());
         cache(now, search.learned());
-    }
-
-    private Optional<TrackerDiscovery> searchWithTracker() {
-        return searches.stream()
-                .filter(search -> search.getRegistrars().length > 0)
-                .findFirst();
     }
 
     /** Adds the contacts to the known members because no tracker answers, and returns whether the grid has more. */
@@ -572,24 +520,8 @@ public final class Gossip {
 
     /** Answers a gossip request. Asks this process's trackers first, because the caller cannot reach any. */
     private GossipMessage answer(GossipMessage request) {
-        searchWithTracker().ifPresent(search -> lookUpFor(request, search));
+        searches.lookUpFor(request);
         told(request, null);
         return message(request.query(), null);
-    }
-
-    private void lookUpFor(GossipMessage request, TrackerDiscovery search) {
-        List<MemberQuery> queries = new ArrayList<>();
-        if (now() - sampledMillis > FRESH_MILLIS) {
-            TrackerClient.MemberList sample = search.queryMembers(RELAYED_SAMPLE, TrackerClient.TIMEOUT_NANOS);
-            if (sample.answers() == 0) {
-                return;
-            } else if (RELAYED_SAMPLE.isPartial(sample.members())) {
-                queries.add(MemberQuery.SPACES_WITH_DEMAND.sample(MembershipTable.SAMPLE_SIZE));
-                queries.add(MemberQuery.STANDALONE_SPACES.sample(GridContacts.MAX_OF_A_KIND));
-            }
-            sampledMillis = now();
-        }
-        Optional.ofNullable(request.query()).ifPresent(queries::add);
-        queries.forEach(query -> search.queryMembers(query, TrackerClient.TIMEOUT_NANOS));
     }
 }

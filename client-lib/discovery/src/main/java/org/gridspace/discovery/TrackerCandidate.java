@@ -3,6 +3,8 @@ package org.gridspace.discovery;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Arrays;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.keys.Identity;
@@ -84,6 +86,13 @@ final class TrackerCandidate {
     /** Returns whether the tracker should answer. Another member's address for it counts only while no tracker does. */
     boolean isExpected(boolean isAlone) {
         return given || hasAnswered || isAlone && isUsedByMember;
+    }
+
+    /** Returns whether the address is specified, reported, or answers for one of the groups. Null means all groups. */
+    boolean isWanted(@Nullable Set<String> groups) {
+        return given
+                || isReportedByMember
+                || answer != null && (groups == null || Arrays.stream(answer.groups()).anyMatch(groups::contains));
     }
 
     /** Returns whether the same tracker answers here as in the given response. */

@@ -42,11 +42,6 @@ import org.jspecify.annotations.Nullable;
 final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     private static final long HEARD_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /** Limits the effect of a flood of multicast announcements. */
-    private static final int MAX_CANDIDATES = 256;
-
-    private static final int MAX_LEARNED = 16;
-
     /** Interval for rechecking a reported tracker that belongs to another grid or is known by another address. */
     private static final long FOREIGN_MILLIS = 30_000;
 
@@ -59,7 +54,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     /** The time without an answer from any tracker before gossip starts, unless all of them refuse connections. */
     private static final long GOSSIP_DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Map<TrackerAddress, TrackerCandidate> candidates = new LinkedHashMap<>();
+    private final TrackerCandidates candidates = new TrackerCandidates();
     private final Map<ServiceID, UnicastDiscovery.DiscoveredTracker> found = new LinkedHashMap<>();
     private final TrackerListeners listeners = new TrackerListeners(this);
     private final ThreadPoolExecutor checks = new ThreadPoolExecutor(
@@ -93,15 +88,13 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         RiverLogging.quiet();
         checks.allowCoreThreadTimeOut(true);
         for (TrackerAddress address : network.trackers()) {
-            candidates.put(address, new TrackerCandidate(address, true));
+            candidates.add(address, true);
         }
         this.network = network;
         this.gossip = network.gossip();
         this.scope = TrackerProbe.scope(network);
         ownGroups.addAll(network.groups());
-        for (TrackerCandidate candidate : List.copyOf(candidates.values())) {
-            schedule(candidate, 0);
-        }
+        candidates.all().forEach(candidate -> schedule(candidate, 0));
         setGroups(groups);
         gossip.attach(this, network);
     }
@@ -146,26 +139,17 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
 
     /** Returns the trackers that currently answer. */
     synchronized Map<TrackerAddress, ServiceRegistrar> answering() {
-        Map<TrackerAddress, ServiceRegistrar> all = new LinkedHashMap<>();
-        candidates.forEach((address, candidate) ->
-                Optional.ofNullable(candidate.answer).ifPresent(answer -> all.put(address, answer.registrar())));
-        return all;
+        return candidates.answering();
     }
 
     /** Returns the answering trackers that other members have reported. */
     synchronized List<TrackerAddress> learned() {
-        return candidates.values().stream()
-                .filter(candidate -> candidate.isLearned() && candidate.answer != null)
-                .map(candidate -> candidate.address)
-                .toList();
+        return candidates.learned();
     }
 
     /** Returns the trackers that should answer, but whose last check has failed. */
     synchronized List<TrackerAddress> lost() {
-        return candidates.values().stream()
-                .filter(candidate -> candidate.isLost)
-                .map(candidate -> candidate.address)
-                .toList();
+        return candidates.lost();
     }
 
     /** Adds the trackers that members report. {@code areListed} is true if trackers listed these members. */
@@ -181,25 +165,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
 
     /** Adds reported trackers. {@code isVouchedFor} is true if they are known to belong to this grid. */
     synchronized void learn(Collection<TrackerAddress> trackers, boolean isVouchedFor) {
-        for (TrackerAddress address : trackers) {
-            TrackerCandidate known = candidates.get(address);
-            if (known == null
-                    && candidates.values().stream()
-                                    .filter(TrackerCandidate::isLearned)
-                                    .count()
-                            < MAX_LEARNED) {
-                known = new TrackerCandidate(address, false);
-                known.isReportedByMember = true;
-
-                candidates.put(address, known);
-                schedule(known, firstCheckMillis());
-            }
-            if (known != null && known.isReportedByMember) {
-                known.isVouchedFor |= isVouchedFor;
-                known.isUsedByMember |= !isVouchedFor;
-                known.lastReportedNanos = System.nanoTime();
-            }
-        }
+        candidates.learn(trackers, isVouchedFor, candidate -> schedule(candidate, firstCheckMillis()));
     }
 
     /**
@@ -261,16 +227,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     synchronized void setGiven(List<TrackerAddress> trackers) {
         network = new GridNetwork(
                 trackers, network.groups(), network.host(), network.insecureNetwork(), gossip, network.identity());
-        candidates.values().forEach(candidate -> candidate.given = false);
-        for (TrackerAddress address : trackers) {
-            TrackerCandidate known = candidates.get(address);
-            if (known == null) {
-                known = new TrackerCandidate(address, true);
-                candidates.put(address, known);
-                schedule(known, 0);
-            }
-            known.given = true;
-        }
+        candidates.setGiven(trackers, candidate -> schedule(candidate, 0));
         dropUnwanted();
     }
 
@@ -300,9 +257,9 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     }
 
     private void dropUnwanted() {
-        for (TrackerCandidate candidate : List.copyOf(candidates.values())) {
-            if (!isWanted(candidate)) {
-                candidates.remove(candidate.address);
+        for (TrackerCandidate candidate : candidates.all()) {
+            if (!candidate.isWanted(groups)) {
+                candidates.remove(candidate);
                 DelayedTasks.schedule(() -> release(candidate), LINGER_MILLIS, Runnable::run);
             }
         }
@@ -311,16 +268,6 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
 
     private synchronized void release(TrackerCandidate candidate) {
         candidate.releaseProbe();
-    }
-
-    private boolean isWanted(TrackerCandidate candidate) {
-        assert Thread.holdsLock(this);
-        if (candidate.given || candidate.isReportedByMember) {
-            return true;
-        }
-        Set<String> wanted = groups;
-        return candidate.answer != null
-                && (wanted == null || Arrays.stream(candidate.answer.groups()).anyMatch(wanted::contains));
     }
 
     private synchronized ServiceID[] knownIds() {
@@ -335,21 +282,12 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     }
 
     private synchronized void onMulticast(TrackerAddress address) {
-        if (closed) {
-            return;
+        if (!closed) {
+            candidates.noteAnnouncement(address, candidate -> {
+                schedule(candidate, firstCheckMillis());
+                notifyAll();
+            });
         }
-        TrackerCandidate known = candidates.get(address);
-        if (known == null) {
-            if (candidates.size() >= MAX_CANDIDATES) {
-                return;
-            }
-            known = new TrackerCandidate(address, false);
-            known.status = TrackerStatus.THERE;
-            candidates.put(address, known);
-            schedule(known, firstCheckMillis());
-            notifyAll();
-        }
-        known.lastReportedNanos = System.nanoTime();
     }
 
     /** Returns the delay before contacting a new tracker, of which all members may have heard at the same moment. */
@@ -380,7 +318,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         boolean isFirst;
         boolean isAlone;
         synchronized (this) {
-            if (closed || candidates.get(candidate.address) != candidate || candidate.isBeingChecked) {
+            if (closed || !candidates.contains(candidate) || candidate.isBeingChecked) {
                 return;
             }
             candidate.isBeingChecked = true;
@@ -401,19 +339,19 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         boolean isForeign = !mayCall || (isOnTrial && answer != null && !belongs(candidate, answer));
         synchronized (this) {
             candidate.isBeingChecked = false;
-            if (closed || candidates.get(candidate.address) != candidate) {
+            if (closed || !candidates.contains(candidate)) {
                 return;
             }
             if (isOfAnotherUser && !isOnTrial) {
                 candidate.reportAnotherUser();
             }
-            isForeign |= answer != null && isSecondAddress(candidate, answer);
+            isForeign |= answer != null && candidates.isSecondAddress(candidate, answer);
             adopt(candidate, result, isForeign);
             if (candidate.answer == null
                     && !candidate.given
                     && !(candidate.hasAnswered && found.isEmpty())
                     && System.nanoTime() - candidate.lastReportedNanos > HEARD_NANOS) {
-                candidates.remove(candidate.address);
+                candidates.remove(candidate);
                 candidate.releaseProbe();
             } else if (isForeign) {
                 candidate.releaseProbe();
@@ -423,12 +361,6 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
                 schedule(candidate, probe.isLatest(result) ? Math.max(leastMillis, probe.pauseMillis()) : 0);
             }
         }
-    }
-
-    /** Returns whether a tracker that the user has not specified also answers at another address. */
-    private boolean isSecondAddress(TrackerCandidate candidate, UnicastDiscovery.DiscoveredTracker answer) {
-        return !candidate.given
-                && candidates.values().stream().anyMatch(other -> other != candidate && other.leadsTo(answer));
     }
 
     private void adopt(TrackerCandidate candidate, TrackerProbe.Result result, boolean isForeign) {
@@ -464,11 +396,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     private void publish() {
         assert Thread.holdsLock(this);
         found.clear();
-        for (TrackerCandidate candidate : candidates.values()) {
-            if (candidate.answer != null) {
-                found.putIfAbsent(candidate.answer.registrar().getServiceID(), candidate.answer);
-            }
-        }
+        candidates.answers().forEach(answer -> found.putIfAbsent(answer.registrar().getServiceID(), answer));
         if (listeners.setTrackers(found.values())) {
             aloneSinceNanos = System.nanoTime();
             gossip.changed();
@@ -506,26 +434,18 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
 
     /** Returns the authentication failure between this process and a tracker, if there is one. */
     synchronized Optional<IOException> refusal() {
-        return candidates.values().stream()
-                .filter(candidate -> !candidate.isLearned())
-                .flatMap(candidate -> Stream.ofNullable(candidate.refusal))
-                .findFirst();
+        return candidates.refusal();
     }
 
     /** Returns the best status of the known trackers while none answers, or {@code REFUSED} if none is worth a wait. */
     synchronized TrackerStatus awaited() {
-        return candidates.values().stream()
-                .filter(candidate -> found.isEmpty())
-                .map(candidate -> candidate.status)
-                .reduce(TrackerStatus.REFUSED, TrackerStatus::better);
+        return found.isEmpty() ? candidates.bestStatus() : TrackerStatus.REFUSED;
     }
 
     /** Returns the best status of the specified trackers and of multicast or, without either, of learned trackers. */
     private TrackerStatus status() {
         assert Thread.holdsLock(this);
-        Stream<TrackerStatus> statuses = candidates.values().stream()
-                .filter(candidate -> !candidate.isLearned())
-                .map(candidate -> candidate.status);
+        Stream<TrackerStatus> statuses = candidates.ownStatuses();
         return multicast == null
                 ? statuses.reduce(TrackerStatus::better).orElseGet(this::awaited)
                 : statuses.reduce(asked ? TrackerStatus.SILENT : TrackerStatus.NONE_YET, TrackerStatus::better);
@@ -558,12 +478,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     /** Treats a tracker as lost until it answers the next probe. */
     @Override
     public synchronized void discard(ServiceRegistrar registrar) {
-        for (TrackerCandidate candidate : candidates.values()) {
-            if (candidate.answer != null
-                    && candidate.answer.registrar().getServiceID().equals(registrar.getServiceID())) {
-                candidate.answer = null;
-            }
-        }
+        candidates.discard(registrar);
         if (!closed) {
             publish();
         }
@@ -581,7 +496,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
         synchronized (this) {
             closed = true;
             search = multicast;
-            candidates.values().forEach(TrackerCandidate::releaseProbe);
+            candidates.all().forEach(TrackerCandidate::releaseProbe);
             notifyAll();
         }
         gossip.detach(this);
