@@ -14,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,10 +47,6 @@ public final class FieldReachability {
     private static final Set<String> SERIALIZATION =
             Set.of("readObject", "readObjectNoData", "readResolve", "writeObject", "writeReplace");
 
-    /** Supertypes through which outside code can call no methods other than those of {@code Object}. */
-    private static final Set<String> TRIVIAL_SUPERTYPES = Set.of(
-            "java/lang/Object", "java/lang/Record", "java/lang/Enum", "java/io/Serializable", "java/lang/Cloneable");
-
     private static final Set<String> OBJECT_METHODS =
             Set.of("toString()Ljava/lang/String;", "equals(Ljava/lang/Object;)Z", "hashCode()I");
 
@@ -64,15 +59,8 @@ public final class FieldReachability {
     /** Finds the class names in a descriptor or a generic signature. */
     private static final Pattern CLASS_NAME = Pattern.compile("L([^;<]+)");
 
-    /** Limits the time spent in a large library. */
-    private static final int MAX_CLASSES_PER_LIBRARY = 100;
-
-    private final ClassShippingRules rules;
-    private final Set<String> presumedClasses = new HashSet<>();
-    private final Map<String, Integer> unlistedClasses = new HashMap<>();
+    private final FollowedClasses followed;
     private final List<ReachableCode.Method> neededMethods = new ArrayList<>();
-    private boolean followsUnlistedClasses;
-    private final Map<ClassKey, Optional<ParsedClass>> trees = new HashMap<>();
     private final Set<String> seen = new HashSet<>();
     private final Map<String, ParsedClass> instantiated = new LinkedHashMap<>();
     private final DynamicMembers dynamicMembers = new DynamicMembers();
@@ -96,8 +84,6 @@ public final class FieldReachability {
     private final List<ParsedClass> enums = new ArrayList<>();
     private final List<ParsedClass> literals = new ArrayList<>();
 
-    private record ClassKey(String name, ClassLoader loader) {}
-
     /**
      * A static field that the task may use.
      *
@@ -108,18 +94,22 @@ public final class FieldReachability {
     public record StaticUse(ParsedClass owner, FieldNode field, boolean isNeeded) {}
 
     public FieldReachability(ClassShippingRules rules) {
-        this.rules = rules;
+        this(new FollowedClasses(rules));
+    }
+
+    private FieldReachability(FollowedClasses followed) {
+        this.followed = followed;
     }
 
     /** Makes the analysis follow {@linkplain ClassShippingRules#isUnlisted unlisted} classes too, but no reflection. */
     FieldReachability followingUnlistedClasses() {
-        followsUnlistedClasses = true;
+        followed.includeUnlisted();
         return this;
     }
 
     /** Returns whether the code refers to an unlisted class. */
     boolean usesUnlistedClasses() {
-        return !unlistedClasses.isEmpty();
+        return followed.hasMetUnlisted();
     }
 
     /** Returns the methods that the task may run, other than by reflection. */
@@ -153,7 +143,7 @@ public final class FieldReachability {
 
     /** Runs the analysis, starting from a task's objects and lambdas. */
     public FieldReachability from(TaskClasses classes) {
-        classes.enclosing().forEach(type -> enclosing.add(type, name -> tree(name, loaderOf(type))));
+        classes.enclosing().forEach(type -> enclosing.add(type, name -> followed.tree(name, loaderOf(type))));
         classes.lambdas().forEach(enclosing::checkLambda);
         Set<ClassLoader> loaders = new LinkedHashSet<>();
         for (Class<?> needed : classes.needed()) {
@@ -172,7 +162,7 @@ public final class FieldReachability {
             }
         }
         follow();
-        if (followsUnlistedClasses) {
+        if (followed.includesUnlisted()) {
             return this;
         }
         isNeeded = false;
@@ -236,8 +226,7 @@ public final class FieldReachability {
      * @param stripped the classes whose initializers do not run
      */
     Set<String> indirectlyUsedClasses(Set<String> stripped) {
-        var indirect = new FieldReachability(rules);
-        indirect.trees.putAll(trees);
+        var indirect = new FieldReachability(followed.withSameClasses());
         indirect.called.addAll(called);
         literals.forEach(indirect::markFieldTypes);
         Set<String> done = new HashSet<>(stripped);
@@ -274,10 +263,10 @@ public final class FieldReachability {
                         .results())
                 .forEach(name -> {
                     markClassLiteral(name.group(1), owner.loader());
-                    markFieldTypes(tree(name.group(1), owner.loader()));
+                    markFieldTypes(followed.tree(name.group(1), owner.loader()));
                 });
         if (owner.node().superName != null) {
-            markFieldTypes(tree(owner.node().superName, owner.loader()));
+            markFieldTypes(followed.tree(owner.node().superName, owner.loader()));
         }
     }
 
@@ -358,49 +347,16 @@ public final class FieldReachability {
 
     /** Returns the program's classes that the analysis has visited. */
     List<ParsedClass> classes() {
-        return trees.values().stream().flatMap(Optional::stream).toList();
+        return followed.all();
     }
 
     /** Returns whether a visited class belongs to the program. */
     boolean isProgram(String name) {
-        return trees.entrySet().stream()
-                .anyMatch(each ->
-                        each.getKey().name().equals(name) && each.getValue().isPresent());
-    }
-
-    /** Returns the parsed class, or null if it is missing or belongs to a library or the JDK. */
-    private @Nullable ParsedClass tree(String name, ClassLoader loader) {
-        if (name.startsWith("[") || ClassShippingRules.isProvidedBySandbox(name)) {
-            return null;
-        }
-        return trees.computeIfAbsent(new ClassKey(name, loader), place -> {
-                    ClassFile file = GeneratedClasses.findSourceClass(name, loader);
-                    return file == null || !isFollowed(name, file) ? Optional.empty() : readable(file);
-                })
-                .orElse(null);
-    }
-
-    private boolean isFollowed(String name, ClassFile file) {
-        ClassOrigin origin = rules.originOf(name, file.location());
-        if (origin == ClassOrigin.PRESUMED_PROGRAM) {
-            presumedClasses.add(name);
-        } else if (!origin.isProgram() && rules.isUnlisted(name, file.location())) {
-            int count = unlistedClasses.merge(ClassShippingRules.projectOf(name), 1, Integer::sum);
-            return followsUnlistedClasses && count <= MAX_CLASSES_PER_LIBRARY;
-        }
-        return origin.isProgram();
-    }
-
-    static Optional<ParsedClass> readable(ClassFile file) {
-        try {
-            return Optional.of(ParsedClass.of(file));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty(); // The class file version is newer than ASM supports.
-        }
+        return followed.isProgram(name);
     }
 
     private void call(String owner, String name, String descriptor, ClassLoader loader) {
-        ParsedClass at = tree(owner, loader);
+        ParsedClass at = followed.tree(owner, loader);
         while (at != null) {
             MethodNode method = at.method(name, descriptor);
             if (method != null) {
@@ -410,7 +366,7 @@ public final class FieldReachability {
             for (String anInterface : at.node().interfaces) {
                 call(anInterface, name, descriptor, at.loader());
             }
-            at = at.node().superName == null ? null : tree(at.node().superName, at.loader());
+            at = at.node().superName == null ? null : followed.tree(at.node().superName, at.loader());
         }
     }
 
@@ -418,7 +374,7 @@ public final class FieldReachability {
      * Records that a class may have instances, so that the JDK and libraries may call the methods that it overrides.
      */
     private void markInstantiated(String name, ClassLoader loader) {
-        ParsedClass tree = tree(name, loader);
+        ParsedClass tree = followed.tree(name, loader);
         if (tree == null || instantiated.putIfAbsent(name, tree) != null) {
             return;
         }
@@ -440,7 +396,7 @@ public final class FieldReachability {
             } else if (!isCalledOnlyByName) {
                 boolean mayBeCalled = called.contains(signature)
                         || OBJECT_METHODS.contains(signature)
-                        || !hasNoLibrarySupertype(tree) && !enclosing.defers(tree, () -> scan(tree, method));
+                        || !followed.hasNoLibrarySupertype(tree) && !enclosing.defers(tree, () -> scan(tree, method));
                 Collection<Runnable> to =
                         mayBeCalled ? pending : uncalled.computeIfAbsent(signature, key -> new ArrayList<>());
                 to.add(() -> scan(tree, method));
@@ -450,18 +406,6 @@ public final class FieldReachability {
             markInstantiated(tree.node().superName, tree.loader());
         }
         tree.node().interfaces.forEach(anInterface -> markInstantiated(anInterface, tree.loader()));
-    }
-
-    /**
-     * Returns whether all supertypes of a class belong to the program or are trivial, so that no library can call its
-     * methods.
-     */
-    private boolean hasNoLibrarySupertype(ParsedClass tree) {
-        return Stream.concat(Stream.ofNullable(tree.node().superName), tree.node().interfaces.stream())
-                .allMatch(name -> {
-                    ParsedClass above = TRIVIAL_SUPERTYPES.contains(name) ? null : tree(name, tree.loader());
-                    return TRIVIAL_SUPERTYPES.contains(name) || (above != null && hasNoLibrarySupertype(above));
-                });
     }
 
     /**
@@ -479,7 +423,7 @@ public final class FieldReachability {
     /** Handles a class literal: the code may create instances of the class through reflection. */
     private void markClassLiteral(String name, ClassLoader loader) {
         markInstantiated(name, loader);
-        ParsedClass tree = tree(name, loader);
+        ParsedClass tree = followed.tree(name, loader);
         if (tree != null) {
             literals.add(tree);
             tree.node().methods.stream()
@@ -525,7 +469,7 @@ public final class FieldReachability {
         } else if (isNeeded
                 && instruction instanceof LdcInsnNode constant
                 && constant.cst instanceof String text
-                && !presumedClasses.contains(in.name())) {
+                && !followed.isPresumed(in.name())) {
             strings.add(text);
         }
     }
@@ -535,7 +479,7 @@ public final class FieldReachability {
                 && REFLECTION.matcher(owner + "." + name).matches();
         passesValues |= SpaceStateCalls.passesValue(owner, name);
         usesSpaceState |= SpaceStateCalls.includes(owner, name)
-                || SpaceStateCalls.passesSpace(owner, descriptor) && tree(owner, loader) == null;
+                || SpaceStateCalls.passesSpace(owner, descriptor) && followed.tree(owner, loader) == null;
         if (isNeeded || usesReflection || !dynamicMembers.isEmpty()) {
             calls.putIfAbsent(new Member(owner, name, descriptor), loader);
         }
@@ -559,10 +503,10 @@ public final class FieldReachability {
     }
 
     private void use(boolean isStatic, String owner, String name, String descriptor, ClassLoader loader) {
-        if (isStatic && descriptor.length() > 1 && tree(owner, loader) == null) {
+        if (isStatic && descriptor.length() > 1 && followed.tree(owner, loader) == null) {
             useConstant(owner, name, loader);
         }
-        for (ParsedClass at = tree(owner, loader); at != null; at = tree(at.node().superName, at.loader())) {
+        for (ParsedClass at = followed.tree(owner, loader); at != null; at = followed.tree(at.node().superName, at.loader())) {
             FieldNode field = at.field(name, descriptor);
             if (field != null) {
                 if (isStatic) {

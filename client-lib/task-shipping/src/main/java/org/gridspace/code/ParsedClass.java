@@ -1,5 +1,6 @@
 package org.gridspace.code;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
@@ -17,6 +18,15 @@ public record ParsedClass(ClassNode node, ClassLoader loader) {
         var node = new ClassNode();
         new ClassReader(file.bytes()).accept(node, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
         return new ParsedClass(node, file.loader());
+    }
+
+    /** Like {@link #of}, but returns an empty optional if the class cannot be parsed. */
+    static Optional<ParsedClass> readable(ClassFile file) {
+        try {
+            return Optional.of(of(file));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // The class file version is newer than ASM supports.
+        }
     }
 
     public String name() {

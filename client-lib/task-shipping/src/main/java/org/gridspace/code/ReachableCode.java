@@ -152,7 +152,7 @@ final class ReachableCode {
         return classes.computeIfAbsent(
                         name,
                         unused -> Optional.ofNullable(ClassFile.find(name, loader))
-                                .flatMap(FieldReachability::readable))
+                                .flatMap(ParsedClass::readable))
                 .orElse(null);
     }
 }

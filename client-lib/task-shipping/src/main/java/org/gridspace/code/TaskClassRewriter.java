@@ -51,7 +51,7 @@ final class TaskClassRewriter {
         String host = owner.node().nestHostClass; // The JVM loads it along with the class.
         ClassFile file = host == null || visited.contains(host) ? null : GeneratedClasses.find(host, owner.loader());
         if (file != null) {
-            FieldReachability.readable(file).ifPresent(this::prepare);
+            ParsedClass.readable(file).ifPresent(this::prepare);
         }
     }
 

@@ -45,6 +45,7 @@ final class LocalHeap {
     private final NodeResolver resolver = new NodeResolver(this, nodeTable, applier);
     private final HeapWatcher watcher = new HeapWatcher(this);
     private final BackgroundFlusher flusher = new BackgroundFlusher(this);
+    private final DirtyMarker dirtyMarker = new DirtyMarker(lock, nodeTable, threads, refresher, flusher);
     private final MonitorReleaser monitorReleaser = new MonitorReleaser();
     private final MonitorPublisher monitorPublisher = new MonitorPublisher(this);
     private final GcRootReporter gcRoots = new GcRootReporter(this, nodeTable);
@@ -90,6 +91,10 @@ final class LocalHeap {
         return refresher;
     }
 
+    DirtyMarker dirtyMarker() {
+        return dirtyMarker;
+    }
+
     NodeResolver resolver() {
         return resolver;
     }
@@ -124,67 +129,6 @@ final class LocalHeap {
         return threads.own();
     }
 
-    // ---- field access
-
-    /** Marks a field as dirty because the program has read a mutable value from it. */
-    void handedOut(ObjectNode node, int field) {
-        DirtyFields dirtyFields = dirtyFields(node);
-        dirtyFields.written |= DirtyFields.bit(field);
-    }
-
-    /** Marks a field as dirty after a write. */
-    void wrote(ObjectNode node, int field) {
-        handedOut(node, field);
-        lock.lock();
-        try {
-            if (node.isStale()) { // may have changed remotely, so send it even if it looks unchanged
-                node.known[field] = SlotCodec.UNKNOWN;
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Marks a volatile field as dirty before a write. */
-    void writes(ObjectNode node, int field) {
-        DirtyFields dirtyFields = dirtyFields(node);
-        dirtyFields.written |= DirtyFields.bit(field);
-        dirtyFields.writeThrough |= DirtyFields.bit(field);
-    }
-
-    /** Records that the program has read an array from a field. */
-    void exposed(ObjectNode node, int field, Object array) {
-        int now = invalidations;
-        refresher.expose(array);
-        DirtyFields dirtyFields = dirtyFields(node);
-        dirtyFields.exposed = dirtyFields.invalidations == now
-                ? dirtyFields.exposed | DirtyFields.bit(field)
-                : DirtyFields.bit(field);
-        dirtyFields.invalidations = now;
-    }
-
-    /** Marks all local objects and arrays as possibly modified by the calling thread. */
-    void markAllDirty() {
-        List<Node> all;
-        lock.lock();
-        try {
-            all = nodeTable.all();
-            all.removeIf(node -> node.mustReload); // their contents have not been loaded yet
-            for (Node node : all) {
-                if (node instanceof ArrayNode array) {
-                    nodeTable.expose(array);
-                }
-            }
-        } finally {
-            lock.unlock();
-        }
-        for (Node node : all) {
-            if (node instanceof ObjectNode object) {
-                dirtyFields(object).written = -1;
-            }
-        }
-    }
-
     /** Returns the number of times that an array has become stale. */
     int invalidations() {
         return invalidations;
@@ -194,23 +138,6 @@ final class LocalHeap {
         invalidations = invalidations + 1; // the caller holds the lock
         SharedMemory.arrived(); // last, so that a thread that sees this update sees both
     }
-
-    private DirtyFields dirtyFields(ObjectNode node) {
-        ThreadHeapState state = state();
-        lock.lock();
-        try {
-            DirtyFields dirtyFields = state.dirtyFields(node);
-            node.lastAccess = dirtyFields;
-            return dirtyFields;
-        } finally {
-            lock.unlock();
-            if (state.heldMonitors().isEmpty()) {
-                flusher.onWrite();
-            }
-        }
-    }
-
-    // ---- releases and acquires
 
     /**
      * Publishes the calling thread's changes and returns the monitors in {@code back} to the space. On failure, writes

@@ -178,7 +178,7 @@ public final class SharedHeap implements AutoCloseable {
                 return function.get();
             } finally {
                 if (changes) {
-                    heap.markAllDirty();
+                    heap.dirtyMarker().markAllDirty();
                 }
             }
         } finally {

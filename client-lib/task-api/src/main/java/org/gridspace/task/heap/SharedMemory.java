@@ -88,9 +88,9 @@ public final class SharedMemory {
         }
         Object value = object.fields().sharedField(field);
         if (value != null && value.getClass().isArray()) {
-            node.heap.exposed(node, field, value);
+            node.heap.dirtyMarker().exposed(node, field, value, node.heap.invalidations());
         } else if (value != null && !(value instanceof HeapObject)) {
-            node.heap.handedOut(node, field);
+            node.heap.dirtyMarker().handedOut(node, field);
         }
     }
 
@@ -126,7 +126,7 @@ public final class SharedMemory {
     public static void writes(HeapObject object, int field) {
         ObjectNode node = object.node;
         if (node != null) {
-            node.heap.writes(node, field);
+            node.heap.dirtyMarker().writes(node, field);
         }
     }
 
@@ -140,7 +140,7 @@ public final class SharedMemory {
         if (dirtyFields == null
                 || dirtyFields.thread != Thread.currentThread()
                 || (dirtyFields.written & DirtyFields.bit(field)) == 0) {
-            node.heap.wrote(node, field);
+            node.heap.dirtyMarker().wrote(node, field);
         }
     }
 
@@ -148,7 +148,7 @@ public final class SharedMemory {
     public static void wroteVolatile(HeapObject object, int field) {
         ObjectNode node = object.node;
         if (node != null) {
-            node.heap.writes(node, field); // the object may have become shared in the meantime
+            node.heap.dirtyMarker().writes(node, field); // the object may have become shared in the meantime
             node.heap.release(java.util.List.of());
         }
     }
