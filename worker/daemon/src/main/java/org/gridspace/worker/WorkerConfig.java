@@ -3,6 +3,7 @@ package org.gridspace.worker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.disk.ControlGroup;
 import org.gridspace.job.OwnerSecret;
@@ -108,104 +109,38 @@ public record WorkerConfig(
 
     /** Returns a copy for the given network that uses the secret file of the network's identity. */
     public WorkerConfig in(GridNetwork other) {
-        return new WorkerConfig(
-                other,
-                policy,
-                slots,
-                sandbox,
-                OwnerSecret.file(other.identity()),
-                hold,
-                isHoldFixed,
-                memory,
-                rights,
-                programSecret,
-                lending,
-                confinement);
+        return with(copy -> {
+            copy.network = other;
+            copy.secret = OwnerSecret.file(other.identity());
+        });
     }
 
     /** Returns a copy with the given number of slots. */
     public WorkerConfig withSlots(int count) {
-        return new WorkerConfig(
-                network,
-                policy,
-                count,
-                sandbox,
-                secret,
-                hold,
-                isHoldFixed,
-                memory,
-                rights,
-                programSecret,
-                lending,
-                confinement);
+        return with(copy -> copy.slots = count);
     }
 
     /** Returns a copy with the given sandbox level. */
     public WorkerConfig withSandbox(@Nullable SandboxLevel level) {
-        return new WorkerConfig(
-                network,
-                policy,
-                slots,
-                level,
-                secret,
-                hold,
-                isHoldFixed,
-                memory,
-                rights,
-                programSecret,
-                lending,
-                confinement);
+        return with(copy -> copy.sandbox = level);
     }
 
     /** Returns a copy with the given file for the user's secret. */
     public WorkerConfig withSecret(Path file) {
-        return new WorkerConfig(
-                network,
-                policy,
-                slots,
-                sandbox,
-                file,
-                hold,
-                isHoldFixed,
-                memory,
-                rights,
-                programSecret,
-                lending,
-                confinement);
+        return with(copy -> copy.secret = file);
     }
 
     /** Returns a copy in which all task leases have the given duration. */
     public WorkerConfig withHold(Duration duration) {
-        return new WorkerConfig(
-                network,
-                policy,
-                slots,
-                sandbox,
-                secret,
-                duration,
-                true,
-                memory,
-                rights,
-                programSecret,
-                lending,
-                confinement);
+        return with(copy -> {
+            copy.hold = duration;
+            copy.isHoldFixed = true;
+        });
     }
 
     /** Returns a copy with the given memory limit for all sandbox processes together, in bytes. */
     public WorkerConfig withMemory(long bytes) {
-        return new WorkerConfig(
-                network,
-                policy,
-                slots,
-                sandbox,
-                secret,
-                hold,
-                isHoldFixed,
-                bytes,
-                rights,
-                programSecret,
-                lending,
-                confinement);
+        return with(copy -> copy.memory = bytes);
     }
 
     /** Returns a copy whose memory limit does not reduce the number of slots. */
@@ -215,59 +150,50 @@ public record WorkerConfig(
 
     /** Returns a copy for a worker that serves only the program that starts it. */
     public WorkerConfig forOneProgram(OwnerSecret ownSecret) {
-        return new WorkerConfig(
-                network, policy, slots, sandbox, secret, hold, isHoldFixed, memory, rights, ownSecret, lending, confinement);
+        return with(copy -> copy.programSecret = ownSecret);
     }
 
     /** Returns a copy that uses the given policy text instead of a policy file. */
     public WorkerConfig withRights(String text) {
-        return new WorkerConfig(
-                network,
-                policy,
-                slots,
-                sandbox,
-                secret,
-                hold,
-                isHoldFixed,
-                memory,
-                text,
-                programSecret,
-                lending,
-                confinement);
+        return with(copy -> copy.rights = text);
     }
 
     /** Returns a copy with the given confinement, for a worker that {@linkplain #forOneProgram serves one program}. */
     public WorkerConfig withConfinement(Confinement other) {
-        return new WorkerConfig(
-                network,
-                policy,
-                slots,
-                other == Confinement.NONE ? SandboxLevel.PROCESS : sandbox,
-                secret,
-                hold,
-                isHoldFixed,
-                memory,
-                rights,
-                programSecret,
-                lending,
-                other);
+        return with(copy -> {
+            copy.sandbox = other == Confinement.NONE ? SandboxLevel.PROCESS : sandbox;
+            copy.confinement = other;
+        });
     }
 
     /** Returns a copy with the given lending terms. */
     public WorkerConfig withLending(MachineSharingSettings terms) {
-        return new WorkerConfig(
-                network,
-                policy,
-                slots,
-                sandbox,
-                secret,
-                hold,
-                isHoldFixed,
-                memory,
-                rights,
-                programSecret,
-                terms,
-                confinement);
+        return with(copy -> copy.lending = terms);
+    }
+
+    private WorkerConfig with(Consumer<Copy> change) {
+        var copy = new Copy();
+        change.accept(copy);
+        return new WorkerConfig(copy.network, copy.policy, copy.slots, copy.sandbox, copy.secret, copy.hold, copy.isHoldFixed, copy.memory, copy.rights, copy.programSecret, copy.lending, copy.confinement);
+    }
+
+    /** The components of this configuration, in a form that can be changed. */
+    private final class Copy {
+        GridNetwork network = network();
+        Path policy = policy();
+        int slots = slots();
+        @Nullable
+        SandboxLevel sandbox = sandbox();
+        Path secret = secret();
+        Duration hold = hold();
+        boolean isHoldFixed = isHoldFixed();
+        long memory = memory();
+        @Nullable
+        String rights = rights();
+        @Nullable
+        OwnerSecret programSecret = programSecret();
+        MachineSharingSettings lending = lending();
+        Confinement confinement = confinement();
     }
 
     /**
