@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import org.gridspace.common.DaemonThreads;
 import org.gridspace.verify.check.CheckResult;
 import org.gridspace.verify.check.HistoryChecker;
 import org.gridspace.verify.check.Violation;
@@ -54,7 +55,7 @@ public final class SimulationVerifier {
      * @param onReport receives the reports in seed order, in the calling thread, and returns whether to continue
      */
     public void run(long from, LongPredicate isWanted, Predicate<SeedReport> onReport) throws InterruptedException {
-        ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM, SimulationVerifier::daemon);
+        ExecutorService threads = Executors.newFixedThreadPool(PARALLELISM, DaemonThreads.named("gridspace-verify"));
         try {
             Deque<Future<SeedReport>> running = new ArrayDeque<>();
             long next = from;
@@ -69,12 +70,6 @@ public final class SimulationVerifier {
         } finally {
             threads.shutdown();
         }
-    }
-
-    private static Thread daemon(Runnable task) {
-        var thread = new Thread(task, "gridspace-verify");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /**

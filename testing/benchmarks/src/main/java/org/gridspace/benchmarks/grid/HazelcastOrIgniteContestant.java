@@ -3,8 +3,6 @@ package org.gridspace.benchmarks.grid;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +14,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.gridspace.benchmarks.process.ChildProcess;
+import org.gridspace.benchmarks.process.FreePorts;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.process.TemporaryFolder;
 import org.gridspace.benchmarks.program.TaskProgram;
@@ -126,7 +125,7 @@ final class HazelcastOrIgniteContestant implements Contestant {
     /** Returns the addresses of the two servers, separated by a comma. */
     @Override
     public String startGrid(Session session) throws IOException, InterruptedException {
-        List<Integer> ports = freePorts();
+        List<Integer> ports = FreePorts.find(2); // not the default ports, which could lead to a real cluster
         String addresses = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         List<ChildProcess> servers = new ArrayList<>();
         for (int port : ports) {
@@ -138,15 +137,6 @@ final class HazelcastOrIgniteContestant implements Contestant {
             each.awaitReady(Session.START_TIMEOUT);
         }
         return addresses;
-    }
-
-    /** Avoids the default ports, so that the servers never join a real cluster on this machine. */
-    private static List<Integer> freePorts() throws IOException {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (var first = new ServerSocket(0, 1, loopback);
-                var second = new ServerSocket(0, 1, loopback)) {
-            return List.of(first.getLocalPort(), second.getLocalPort());
-        }
     }
 
     @Override

@@ -1,12 +1,11 @@
 package org.gridspace.benchmarks.peer;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.gridspace.benchmarks.process.ChildProcess;
+import org.gridspace.benchmarks.process.FreePorts;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.process.Supervised;
 import org.gridspace.benchmarks.process.TemporaryFolder;
@@ -27,7 +26,7 @@ public final class BareRaftPeer implements BenchmarkPeer {
 
     @Override
     public RunningServer start() throws IOException, InterruptedException {
-        String ports = freePorts();
+        String ports = FreePorts.find(REPLICAS).stream().map(String::valueOf).collect(Collectors.joining(","));
         TemporaryFolder folder = TemporaryFolder.create("gridspace-bench-raft");
         List<ChildProcess> servers = new ArrayList<>();
         Runnable end = () -> {
@@ -55,26 +54,6 @@ public final class BareRaftPeer implements BenchmarkPeer {
         } catch (IOException | InterruptedException | RuntimeException e) {
             end.run();
             throw e;
-        }
-    }
-
-    /**
-     * Returns distinct free ports. All sockets stay open until the last port is found. Another process can still take a
-     * port before its server binds it.
-     */
-    private static String freePorts() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int i = 0; i < REPLICAS; i++) {
-                held.add(new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK)));
-            }
-            return held.stream()
-                    .map(socket -> String.valueOf(socket.getLocalPort()))
-                    .collect(Collectors.joining(","));
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
         }
     }
 }

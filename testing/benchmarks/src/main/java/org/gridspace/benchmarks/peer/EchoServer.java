@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import org.gridspace.benchmarks.process.Supervised;
+import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
 
 /**
@@ -28,9 +29,7 @@ public final class EchoServer {
         out.flush();
         while (!listening.isClosed()) {
             Socket socket = listening.accept();
-            var thread = new Thread(() -> echo(socket, out), "gridspace-echo");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("gridspace-echo", () -> echo(socket, out));
         }
     }
 

@@ -4,11 +4,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.benchmarks.process.FreePorts;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
 
@@ -26,7 +25,7 @@ public final class InstalledServer {
     public static void main(String[] args) throws IOException, InterruptedException {
         PrintStream out = System.out;
         for (int i = 0; i < ATTEMPTS; i++) {
-            int port = freePort(); // another process may take the port first; then try again
+            int port = FreePorts.find(1).get(0); // another process may take the port first; then try again
             Process server = start(List.of(args).subList(1, args.length), port);
             var output = new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
             if (output.lines().anyMatch(line -> line.contains(args[0]))) {
@@ -55,12 +54,5 @@ public final class InstalledServer {
             // ignore all input
         }
         server.destroyForcibly().waitFor(); // the parent deletes the server's files next
-    }
-
-    /** Returns a loopback port that is free at the moment. */
-    static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK))) {
-            return socket.getLocalPort();
-        }
     }
 }

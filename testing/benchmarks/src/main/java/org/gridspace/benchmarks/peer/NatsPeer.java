@@ -2,10 +2,9 @@ package org.gridspace.benchmarks.peer;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import org.gridspace.benchmarks.process.FreePorts;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.process.TemporaryFolder;
 import org.gridspace.discovery.GridNetwork;
@@ -32,10 +31,7 @@ public record NatsPeer(InstalledPeer server) implements BenchmarkPeer {
 
     @Override
     public RunningServer start() throws IOException, InterruptedException {
-        Set<String> routes = new LinkedHashSet<>();
-        while (routes.size() < SERVERS) {
-            routes.add("nats://" + GridNetwork.LOOPBACK + ":" + InstalledServer.freePort());
-        }
+        List<String> routes = FreePorts.find(SERVERS).stream().map(port -> "nats://" + GridNetwork.LOOPBACK + ":" + port).toList();
         TemporaryFolder folder = TemporaryFolder.create("gridspace-bench-nats");
         List<RunningServer> servers = new ArrayList<>();
         Runnable stop = () -> {

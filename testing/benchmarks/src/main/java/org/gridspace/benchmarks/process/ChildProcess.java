@@ -56,7 +56,7 @@ public final class ChildProcess implements AutoCloseable {
             input.write((line + "\n").getBytes(StandardCharsets.UTF_8));
             input.flush();
         } catch (IOException e) {
-            throw new IOException(name + " has exited; last output: " + recentOutput.text(), e);
+            throw new IOException(withOutput("has exited"), e);
         }
     }
 
@@ -68,12 +68,11 @@ public final class ChildProcess implements AutoCloseable {
     public String answer(Duration timeout) throws IOException, InterruptedException {
         String answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
         if (answer == null) {
-            throw new IOException(
-                    name + " did not reply within " + timeout.toSeconds() + " s; last output: " + recentOutput.text());
+            throw new IOException(withOutput("did not reply within " + timeout.toSeconds() + " s"));
         }
         if (answer.equals(ENDED)) {
             answers.add(ENDED);
-            throw new IOException(name + " has exited; last output: " + recentOutput.text());
+            throw new IOException(withOutput("has exited"));
         }
         return answer;
     }
@@ -104,13 +103,15 @@ public final class ChildProcess implements AutoCloseable {
      */
     public void awaitExit(Duration timeout) throws IOException, InterruptedException {
         if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new IOException(
-                    name + " did not exit within " + timeout.toSeconds() + " s; last output: " + recentOutput.text());
+            throw new IOException(withOutput("did not exit within " + timeout.toSeconds() + " s"));
         }
         if (process.exitValue() != 0) {
-            throw new IOException(
-                    name + " has exited with code " + process.exitValue() + "; last output: " + recentOutput.text());
+            throw new IOException(withOutput("has exited with code " + process.exitValue()));
         }
+    }
+
+    private String withOutput(String problem) {
+        return name + " " + problem + "; last output: " + recentOutput.text();
     }
 
     /** Returns the process ID. */

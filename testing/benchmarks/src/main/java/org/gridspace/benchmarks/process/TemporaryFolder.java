@@ -4,8 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.stream.Stream;
+import org.gridspace.disk.TreeDeleter;
 
 /**
  * A temporary directory that is deleted with its contents when it is closed.
@@ -21,10 +20,8 @@ public record TemporaryFolder(Path path) implements AutoCloseable {
     /** Deletes the directory. No process may still be writing to it. */
     @Override
     public void close() {
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
+        try {
+            TreeDeleter.delete(path);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

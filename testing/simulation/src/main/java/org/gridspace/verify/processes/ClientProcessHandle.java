@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.util.List;
+import org.gridspace.common.DaemonThreads;
 import org.gridspace.verify.client.ClientCommand;
 import org.gridspace.verify.client.ClientEvent;
 import org.gridspace.verify.client.ClientProgram;
@@ -31,12 +32,8 @@ final class ClientProcessHandle {
                 context.topology().address(0),
                 HostProcessHandle.SPACE,
                 Long.toString(number * NUMBERS_PER_CLIENT));
-        program = new ManagedProcess(
-                "client" + number,
-                context.command(0, release.testProgramCommand(), JVM_OPTIONS, arguments),
-                context.log("client" + number),
-                line -> {});
-        ManagedProcess.start("client" + number, () -> read(timeline));
+        program = context.start("client" + number, release.testProgramCommand(), JVM_OPTIONS, arguments);
+        DaemonThreads.start("client" + number, () -> read(timeline));
         commands = new ObjectOutputStream(program.process().getOutputStream());
         commands.flush();
     }

@@ -51,8 +51,7 @@ final class HostGroup {
         for (int number = 1; number <= (size == 1 ? HOSTS_PER_PROCESS : size); number++) {
             portsBySpace.put(name + "-" + number, ports.next());
         }
-        ManagedProcess first = program(name + "-tracker", "tracker", "--port=0", "--http=0");
-        tracker = ProcessCluster.await(first.line("READY ")).split(" ")[3].substring("jini://".length());
+        tracker = ProcessCluster.awaitAddress(program(name + "-tracker", "tracker", "--port=0", "--http=0"));
         startHosts();
         try (GridDiscovery discovery = GridDiscovery.open(GridNetwork.loopback(TrackerAddress.parse(tracker)))) {
             ProcessCluster.await(
@@ -118,11 +117,7 @@ final class HostGroup {
     }
 
     private ManagedProcess program(String processName, List<String> arguments) throws IOException {
-        return new ManagedProcess(
-                processName,
-                context.command(0, context.release().testProgramCommand(), JVM_OPTIONS, arguments),
-                context.log(processName),
-                line -> {});
+        return context.start(processName, context.release().testProgramCommand(), JVM_OPTIONS, arguments);
     }
 
     /** Kills all hosts with SIGKILL. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.gridspace.common.DaemonThreads;
 
 /** An operating system process that a test run has started. Its standard error is appended to a log file. */
 final class ManagedProcess {
@@ -30,7 +31,7 @@ final class ManagedProcess {
     }
 
     private void read(Consumer<String> listener) {
-        start(name + " log", () -> {
+        DaemonThreads.start(name + " log", () -> {
             try (BufferedReader lines = process.errorReader(StandardCharsets.UTF_8);
                     Writer file = Files.newBufferedWriter(
                             log, StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.WRITE)) {
@@ -46,12 +47,6 @@ final class ManagedProcess {
         });
     }
 
-    static void start(String name, Runnable task) {
-        var thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
-    }
-
     /**
      * Returns a future that completes with the first line on standard output that has the given prefix, or fails if the
      * process exits without printing one. May be called only once.
@@ -64,7 +59,7 @@ final class ManagedProcess {
     List<CompletableFuture<String>> lines(List<String> prefixes) {
         List<CompletableFuture<String>> found =
                 prefixes.stream().map(start -> new CompletableFuture<String>()).toList();
-        start(name + " output", () -> {
+        DaemonThreads.start(name + " output", () -> {
             Exception problem = new IOException(name + " exited unexpectedly; see its log in " + log);
             try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {

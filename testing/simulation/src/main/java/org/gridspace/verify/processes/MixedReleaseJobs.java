@@ -56,21 +56,13 @@ final class MixedReleaseJobs {
                 "--policy=" + policy,
                 "--tracker=" + tracker,
                 "--host=" + context.topology().address(0));
-        return new ManagedProcess(
-                name,
-                context.command(0, release.productCommand(), JVM_OPTIONS, arguments),
-                context.log(name),
-                line -> {});
+        return context.start(name, release.productCommand(), JVM_OPTIONS, arguments);
     }
 
     private ManagedProcess master(String name, ProductRelease release) throws IOException {
         List<String> arguments = List.of(
                 MasterProgram.class.getName(), tracker, context.topology().address(0), HostProcessHandle.SPACE);
-        return new ManagedProcess(
-                name,
-                context.command(0, release.testProgramCommand(), JVM_OPTIONS, arguments),
-                context.log(name),
-                line -> {});
+        return context.start(name, release.testProgramCommand(), JVM_OPTIONS, arguments);
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.gridspace.common.DaemonThreads;
 
 /**
  * Repeatedly kills hosts just after a client has taken an entry, and restarts the hosts later. Entries that a surviving
@@ -27,11 +28,7 @@ public final class OutageCampaign implements AutoCloseable {
     private final RunContext context;
     private final AtomicInteger remainingSpaces;
     private final StablePorts ports = new StablePorts();
-    private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        var thread = new Thread(task, "gridspace-outage");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("gridspace-outage"));
 
     private OutageCampaign(OutagePlan plan, RunContext context) {
         this.plan = plan;

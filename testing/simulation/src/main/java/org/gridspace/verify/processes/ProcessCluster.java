@@ -67,12 +67,13 @@ final class ProcessCluster {
                 "--port=0",
                 "--http=0",
                 "--host=" + context.topology().address(0));
-        var program = new ManagedProcess(
-                "tracker",
-                context.command(0, context.initialRelease().productCommand(), List.of("-Xmx64m"), arguments),
-                context.log("tracker"),
-                line -> {});
-        tracker = await(program.line("READY ")).split(" ")[3].substring("jini://".length());
+        ManagedProcess program = context.start("tracker", context.initialRelease().productCommand(), List.of("-Xmx64m"), arguments);
+        tracker = awaitAddress(program);
+    }
+
+    /** Waits until a tracker is ready, and returns its address as {@code HOST:PORT}. */
+    static String awaitAddress(ManagedProcess tracker) throws IOException, InterruptedException {
+        return await(tracker.line("READY ")).split(" ")[3].substring("jini://".length());
     }
 
     /** Returns the permanent clients, without those that were started for a single round. */

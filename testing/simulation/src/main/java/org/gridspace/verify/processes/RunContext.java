@@ -73,6 +73,12 @@ record RunContext(
         return !release.equals(initialRelease);
     }
 
+    /** Starts a process on machine 0, with a log of the same name. See {@link #command} for the parameters. */
+    ManagedProcess start(String name, List<String> java, List<String> options, List<String> arguments)
+            throws IOException {
+        return new ManagedProcess(name, command(0, java, options, arguments), log(name), line -> {});
+    }
+
     /**
      * Returns a builder for a process that runs on the given machine and is killed when the test run ends.
      *
