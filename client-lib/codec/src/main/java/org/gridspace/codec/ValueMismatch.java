@@ -88,7 +88,8 @@ public final class ValueMismatch {
                                 : "the entry uses the enum " + has.className() + ", and the template "
                                         + asked.className());
             }
-            return inTemplate.otherEnumVersion(inEntry)
+            return inTemplate
+                    .otherEnumVersion(inEntry)
                     .map(cause ->
                             cause + ", and inside a collection or an object a constant's position must be equal too")
                     .or(() -> otherType(inTemplate, inEntry))
@@ -115,7 +116,8 @@ public final class ValueMismatch {
         return inTemplate.tags.equals(inEntry.tags)
                 ? Optional.empty()
                 : Optional.of(inEntry.typeMissingIn(inTemplate)
-                        .flatMap(has -> inTemplate.typeMissingIn(inEntry)
+                        .flatMap(has -> inTemplate
+                                .typeMissingIn(inEntry)
                                 .map(asked -> "the entry uses the type " + has + ", and the template " + asked))
                         .orElse("the entry and the template use different classes for the value or a part of it"));
     }

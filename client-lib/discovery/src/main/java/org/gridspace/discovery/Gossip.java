@@ -300,9 +300,7 @@ public final class Gossip {
     TrackerAvailability trackerAvailability() {
         TrackerAvailability now = searches.withTracker().isPresent()
                 ? TrackerAvailability.LISTED
-                : searches.shouldGossip(!peers.isEmpty())
-                        ? TrackerAvailability.ALONE
-                        : TrackerAvailability.UNDECIDED;
+                : searches.shouldGossip(!peers.isEmpty()) ? TrackerAvailability.ALONE : TrackerAvailability.UNDECIDED;
         isAlone = now == TrackerAvailability.ALONE;
         return now;
     }

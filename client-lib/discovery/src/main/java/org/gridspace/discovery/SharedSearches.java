@@ -128,8 +128,7 @@ final class SharedSearches {
 
     List<FoundMember> queryMembers(MemberQuery query) {
         try {
-            return first()
-                    .map(search -> search.queryMembers(query, TrackerClient.TIMEOUT_NANOS)
+            return first().map(search -> search.queryMembers(query, TrackerClient.TIMEOUT_NANOS)
                             .members())
                     .orElse(List.of());
         } catch (RejectedExecutionException e) {

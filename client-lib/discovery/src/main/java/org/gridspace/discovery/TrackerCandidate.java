@@ -92,7 +92,8 @@ final class TrackerCandidate {
     boolean isWanted(@Nullable Set<String> groups) {
         return given
                 || isReportedByMember
-                || answer != null && (groups == null || Arrays.stream(answer.groups()).anyMatch(groups::contains));
+                || answer != null
+                        && (groups == null || Arrays.stream(answer.groups()).anyMatch(groups::contains));
     }
 
     /** Returns whether the same tracker answers here as in the given response. */

@@ -114,15 +114,21 @@ final class TrackerCandidates {
     }
 
     List<TrackerAddress> learned() {
-        return where(candidate -> candidate.isLearned() && candidate.answer != null).map(candidate -> candidate.address).toList();
+        return where(candidate -> candidate.isLearned() && candidate.answer != null)
+                .map(candidate -> candidate.address)
+                .toList();
     }
 
     List<TrackerAddress> lost() {
-        return where(candidate -> candidate.isLost).map(candidate -> candidate.address).toList();
+        return where(candidate -> candidate.isLost)
+                .map(candidate -> candidate.address)
+                .toList();
     }
 
     Optional<IOException> refusal() {
-        return where(candidate -> !candidate.isLearned()).flatMap(candidate -> Stream.ofNullable(candidate.refusal)).findFirst();
+        return where(candidate -> !candidate.isLearned())
+                .flatMap(candidate -> Stream.ofNullable(candidate.refusal))
+                .findFirst();
     }
 
     /** Returns the statuses of the addresses that were specified or found by multicast. */
@@ -131,7 +137,9 @@ final class TrackerCandidates {
     }
 
     TrackerStatus bestStatus() {
-        return candidates.values().stream().map(candidate -> candidate.status).reduce(TrackerStatus.REFUSED, TrackerStatus::better);
+        return candidates.values().stream()
+                .map(candidate -> candidate.status)
+                .reduce(TrackerStatus.REFUSED, TrackerStatus::better);
     }
 
     private Stream<TrackerCandidate> where(Predicate<TrackerCandidate> condition) {

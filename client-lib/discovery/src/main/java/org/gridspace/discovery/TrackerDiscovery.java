@@ -396,7 +396,9 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
     private void publish() {
         assert Thread.holdsLock(this);
         found.clear();
-        candidates.answers().forEach(answer -> found.putIfAbsent(answer.registrar().getServiceID(), answer));
+        candidates
+                .answers()
+                .forEach(answer -> found.putIfAbsent(answer.registrar().getServiceID(), answer));
         if (listeners.setTrackers(found.values())) {
             aloneSinceNanos = System.nanoTime();
             gossip.changed();

@@ -38,7 +38,8 @@ public record SerializedOptional(String type, @Nullable Object value) implements
         return switch (type) {
             case "OptionalInt" -> value instanceof Integer number ? OptionalInt.of(number) : OptionalInt.empty();
             case "OptionalLong" -> value instanceof Long number ? OptionalLong.of(number) : OptionalLong.empty();
-            case "OptionalDouble" -> value instanceof Double number ? OptionalDouble.of(number) : OptionalDouble.empty();
+            case "OptionalDouble" ->
+                value instanceof Double number ? OptionalDouble.of(number) : OptionalDouble.empty();
             default -> Optional.ofNullable(value);
         };
     }

@@ -88,7 +88,8 @@ final class DefaultSerialVersionUid {
         writeMethods(classNode, out, false);
     }
 
-    private static void writeMethods(ClassNode classNode, DataOutputStream out, boolean constructors) throws IOException {
+    private static void writeMethods(ClassNode classNode, DataOutputStream out, boolean constructors)
+            throws IOException {
         List<MethodNode> methods = classNode.methods.stream()
                 .filter(each -> each.name.equals("<init>") == constructors)
                 .filter(each -> !each.name.equals("<clinit>") && (each.access & Opcodes.ACC_PRIVATE) == 0)

@@ -44,8 +44,9 @@ final class SharedClassWeaver {
         this.classNode = classNode;
         this.type = Type.getObjectType(classNode.name);
         this.fields = hierarchy.sharedFields(classNode.name);
-        this.inherited = (int)
-                fields.stream().filter(each -> !each.owner().equals(classNode.name)).count();
+        this.inherited = (int) fields.stream()
+                .filter(each -> !each.owner().equals(classNode.name))
+                .count();
         this.types = types;
     }
 
@@ -127,7 +128,8 @@ final class SharedClassWeaver {
             method.visitJumpInsn(Opcodes.IFNULL, isNull);
             emitNotification(method, prefix.equals(PEEK) ? "asked" : "lent", number);
             method.visitLabel(isNull);
-            method.visitFrame(Opcodes.F_NEW, 2, new Object[] {classNode.name, value.getInternalName()}, 0, new Object[0]);
+            method.visitFrame(
+                    Opcodes.F_NEW, 2, new Object[] {classNode.name, value.getInternalName()}, 0, new Object[0]);
             method.visitVarInsn(Opcodes.ALOAD, 1);
         }
         method.visitInsn(value.getOpcode(Opcodes.IRETURN));

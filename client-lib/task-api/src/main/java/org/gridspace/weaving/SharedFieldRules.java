@@ -177,7 +177,8 @@ final class SharedFieldRules {
         for (Map.Entry<String, String> each : ProcessLocalTypes.REMEDIES.entrySet()) {
             String refused = each.getKey();
             boolean isPackage = refused.endsWith("/");
-            if (hierarchy.ancestor(name, isPackage ? ancestor -> ancestor.startsWith(refused) : refused::equals) != null) {
+            if (hierarchy.ancestor(name, isPackage ? ancestor -> ancestor.startsWith(refused) : refused::equals)
+                    != null) {
                 return each.getValue();
             }
         }

@@ -506,7 +506,9 @@ public final class FieldReachability {
         if (isStatic && descriptor.length() > 1 && followed.tree(owner, loader) == null) {
             useConstant(owner, name, loader);
         }
-        for (ParsedClass at = followed.tree(owner, loader); at != null; at = followed.tree(at.node().superName, at.loader())) {
+        for (ParsedClass at = followed.tree(owner, loader);
+                at != null;
+                at = followed.tree(at.node().superName, at.loader())) {
             FieldNode field = at.field(name, descriptor);
             if (field != null) {
                 if (isStatic) {

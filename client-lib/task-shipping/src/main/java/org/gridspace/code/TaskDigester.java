@@ -267,8 +267,7 @@ public final class TaskDigester {
 
         private String labelOf(SerializedLambda lambda, int captured) {
             ClassFile file = GeneratedClasses.find(lambda.getImplClass(), rules.loader());
-            ParsedClass owner =
-                    file == null ? null : ParsedClass.readable(file).orElse(null);
+            ParsedClass owner = file == null ? null : ParsedClass.readable(file).orElse(null);
             MethodNode body =
                     owner == null ? null : owner.method(lambda.getImplMethodName(), lambda.getImplMethodSignature());
             String name = owner == null || body == null

@@ -174,7 +174,19 @@ public record WorkerConfig(
     private WorkerConfig with(Consumer<Copy> change) {
         var copy = new Copy();
         change.accept(copy);
-        return new WorkerConfig(copy.network, copy.policy, copy.slots, copy.sandbox, copy.secret, copy.hold, copy.isHoldFixed, copy.memory, copy.rights, copy.programSecret, copy.lending, copy.confinement);
+        return new WorkerConfig(
+                copy.network,
+                copy.policy,
+                copy.slots,
+                copy.sandbox,
+                copy.secret,
+                copy.hold,
+                copy.isHoldFixed,
+                copy.memory,
+                copy.rights,
+                copy.programSecret,
+                copy.lending,
+                copy.confinement);
     }
 
     /** The components of this configuration, in a form that can be changed. */
@@ -182,16 +194,21 @@ public record WorkerConfig(
         GridNetwork network = network();
         Path policy = policy();
         int slots = slots();
+
         @Nullable
         SandboxLevel sandbox = sandbox();
+
         Path secret = secret();
         Duration hold = hold();
         boolean isHoldFixed = isHoldFixed();
         long memory = memory();
+
         @Nullable
         String rights = rights();
+
         @Nullable
         OwnerSecret programSecret = programSecret();
+
         MachineSharingSettings lending = lending();
         Confinement confinement = confinement();
     }

@@ -389,7 +389,8 @@ public final class WorkerNode implements AutoCloseable {
     private WorkerStatus newStatus() {
         WantedSpaces.Space homeSpace = home;
         Map<String, Integer> weights = ledgerPersister.ledger().effectiveWeights(System.currentTimeMillis());
-        return new WorkerStatus(id, info().attributes(), weights, homeSpace == null ? null : homeSpace.id(), false, Set.of());
+        return new WorkerStatus(
+                id, info().attributes(), weights, homeSpace == null ? null : homeSpace.id(), false, Set.of());
     }
 
     @GuardedBy("this")

@@ -84,7 +84,8 @@ final class ArrayNode extends Node {
     /** Returns whether the given element is the same instance as the one whose encoding is known at this index. */
     boolean isKnownElement(int at, @Nullable Object element) {
         Object knownElement = elements[at];
-        return knownElement == element || element != null && knownElement instanceof WeakElement weak && weak.refersTo(element);
+        return knownElement == element
+                || element != null && knownElement instanceof WeakElement weak && weak.refersTo(element);
     }
 
     /** Records the element whose encoding is known at this index, and returns an action that undoes this. */

@@ -184,7 +184,9 @@ public final class Cell extends HeapObject implements Woven {
      */
     public void watch(Object key, @Nullable Object element, BooleanSupplier isStored) {
         ObjectNode shared = node;
-        if (shared != null && element != null && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
+        if (shared != null
+                && element != null
+                && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
             own(ValueWatcher.class, () -> {
                         atEnd(this::checkValues);
                         return new ValueWatcher(shared.heap);

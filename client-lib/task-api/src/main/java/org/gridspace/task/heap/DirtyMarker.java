@@ -12,7 +12,12 @@ final class DirtyMarker {
     private final BackgroundFlusher flusher;
 
     /** @param lock the heap lock */
-    DirtyMarker(ReentrantLock lock, NodeTable nodeTable, ThreadStateTable threads, NodeRefresher refresher, BackgroundFlusher flusher) {
+    DirtyMarker(
+            ReentrantLock lock,
+            NodeTable nodeTable,
+            ThreadStateTable threads,
+            NodeRefresher refresher,
+            BackgroundFlusher flusher) {
         this.lock = lock;
         this.nodeTable = nodeTable;
         this.threads = threads;

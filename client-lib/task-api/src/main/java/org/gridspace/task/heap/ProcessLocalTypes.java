@@ -104,7 +104,9 @@ public final class ProcessLocalTypes {
     public static Optional<String> remedyFor(Object captured) {
         Class<?> capturedType = captured.getClass();
         boolean isInternal = !Modifier.isPublic(capturedType.getModifiers()); // such as a ConcurrentHashMap segment
-        return isInternal || !capturedType.getName().startsWith("java.util.concurrent.") ? Optional.empty() : KNOWN.get(capturedType);
+        return isInternal || !capturedType.getName().startsWith("java.util.concurrent.")
+                ? Optional.empty()
+                : KNOWN.get(capturedType);
     }
 
     private static Optional<String> remedyFor(Class<?> type) {

@@ -31,7 +31,9 @@ public record NatsPeer(InstalledPeer server) implements BenchmarkPeer {
 
     @Override
     public RunningServer start() throws IOException, InterruptedException {
-        List<String> routes = FreePorts.find(SERVERS).stream().map(port -> "nats://" + GridNetwork.LOOPBACK + ":" + port).toList();
+        List<String> routes = FreePorts.find(SERVERS).stream()
+                .map(port -> "nats://" + GridNetwork.LOOPBACK + ":" + port)
+                .toList();
         TemporaryFolder folder = TemporaryFolder.create("gridspace-bench-nats");
         List<RunningServer> servers = new ArrayList<>();
         Runnable stop = () -> {

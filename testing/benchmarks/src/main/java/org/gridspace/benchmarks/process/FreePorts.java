@@ -17,7 +17,8 @@ public final class FreePorts {
             return List.of();
         }
         try (var held = new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK))) {
-            return Stream.concat(Stream.of(held.getLocalPort()), find(count - 1).stream()).toList();
+            return Stream.concat(Stream.of(held.getLocalPort()), find(count - 1).stream())
+                    .toList();
         }
     }
 }

@@ -67,7 +67,8 @@ final class ProcessCluster {
                 "--port=0",
                 "--http=0",
                 "--host=" + context.topology().address(0));
-        ManagedProcess program = context.start("tracker", context.initialRelease().productCommand(), List.of("-Xmx64m"), arguments);
+        ManagedProcess program =
+                context.start("tracker", context.initialRelease().productCommand(), List.of("-Xmx64m"), arguments);
         tracker = awaitAddress(program);
     }
 

@@ -157,8 +157,7 @@ public final class InputDownloads implements AutoCloseable {
         }
         if (!unneeded.isEmpty()) {
             served.keySet().forEach(key -> key.blobs.forEach(unneeded::remove));
-            deletions.execute(
-                    () -> unneeded.forEach(blob -> cache.store().deleteIfUnused(InputKey.ofArchive(blob))));
+            deletions.execute(() -> unneeded.forEach(blob -> cache.store().deleteIfUnused(InputKey.ofArchive(blob))));
         }
     }
 

@@ -150,8 +150,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
         var entry = new SplitClassPathEntry(blobOf(open), blobOf(sealed), key);
         BlobReference content =
                 secretName(open.blob() + " " + sealed.blob(), key.bytes(), entry.maxBytes(open.isFolder()));
-        return new StoredInput(
-                new InputKey(open.name(), open.isFolder(), content, true), entry.open(), entry::from);
+        return new StoredInput(new InputKey(open.name(), open.isFolder(), content, true), entry.open(), entry::from);
     }
 
     private static BlobReference blobOf(ClassPathEntry part) throws IOException {
@@ -163,8 +162,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
     }
 
     private static InputKey decrypted(BlobReference blob, byte[] secret) {
-        return new InputKey(
-                ClassPathEntry.SEALED, false, secretName(blob.toString(), secret, blob.length()), true);
+        return new InputKey(ClassPathEntry.SEALED, false, secretName(blob.toString(), secret, blob.length()), true);
     }
 
     /**
@@ -176,8 +174,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
         return new BlobReference(bytes, ChunkHash.of(name.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static InputLoan own(UUID job, ClassPathEntry part, boolean isOwn, InputCache cache)
-            throws IOException {
+    private static InputLoan own(UUID job, ClassPathEntry part, boolean isOwn, InputCache cache) throws IOException {
         if (!isOwn) {
             throw new IOException("the class path refers to files of this machine, which only workers started"
                     + " by the program's own Grid.local may read");
@@ -188,14 +185,13 @@ public final class ProgramClassPathFiles implements AutoCloseable {
                 BlobReference.parse(part.stored().substring(part.stored().indexOf('#') + 1));
         BlobReference state = published == null ? BlobReference.ofState(PathFingerprint.of(file)) : published;
         BlobReference content = secretName(state.toString(), new byte[0], state.length());
-        return cache.borrow(
-                new InputKey(part.name(), part.isFolder(), content, true), job, (wanted, to, quota) -> {
-                    copy(file, to, quota);
-                    if (!part.isFolder() && !state.equals(BlobReference.ofState(PathFingerprint.of(file)))) {
-                        throw new IOException(file + " has changed since the job began, so tasks would run other code"
-                                + " than the program. Submit them to a new executor");
-                    }
-                });
+        return cache.borrow(new InputKey(part.name(), part.isFolder(), content, true), job, (wanted, to, quota) -> {
+            copy(file, to, quota);
+            if (!part.isFolder() && !state.equals(BlobReference.ofState(PathFingerprint.of(file)))) {
+                throw new IOException(file + " has changed since the job began, so tasks would run other code"
+                        + " than the program. Submit them to a new executor");
+            }
+        });
     }
 
     private static void copy(Path from, Path to, FileQuota quota) throws IOException {

@@ -209,7 +209,9 @@ public final class LeasedTask {
             return;
         }
         PendingMatch<Held<QueuedTaskEntry>> take = client.takeHeldBy( // must be waiting before the master answers
-                batch.continuation(), batch.resultLeaseMillis(), feed.leasePolicy().longest());
+                batch.continuation(),
+                batch.resultLeaseMillis(),
+                feed.leasePolicy().longest());
         if (!awaitsLeaseFrom(take)) {
             take.withdraw();
         }

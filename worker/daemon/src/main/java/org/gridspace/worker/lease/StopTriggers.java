@@ -27,7 +27,9 @@ final class StopTriggers {
     private boolean hasEnded;
 
     /** The requests that the caller of {@link #end} must withdraw, without holding the lock. */
-    record Pending(@Nullable PendingMatch<ControlEntry> watch, @Nullable StandingLock parentLock) {}
+    record Pending(
+            @Nullable PendingMatch<ControlEntry> watch,
+            @Nullable StandingLock parentLock) {}
 
     StopTriggers(Object lock, Consumer<StopReason> stop) {
         this.lock = lock;

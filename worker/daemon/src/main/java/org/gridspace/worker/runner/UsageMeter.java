@@ -70,7 +70,8 @@ public final class UsageMeter {
             Map<ActiveJob, Long> used = new HashMap<>(runners.used());
             running.forEach((job, tasks) -> used.merge(job, (long) (tasks * slotNanos), Math::max));
             long now = System.currentTimeMillis();
-            used.forEach((job, usedNanos) -> ledger.charge(job.descriptor().owner(), job.id(), usedNanos / NANOS_PER_MILLI, now));
+            used.forEach((job, usedNanos) ->
+                    ledger.charge(job.descriptor().owner(), job.id(), usedNanos / NANOS_PER_MILLI, now));
             Map<Owner, Integer> byOwner = new HashMap<>();
             running.forEach((job, tasks) -> byOwner.merge(job.descriptor().owner(), tasks, Integer::sum));
             ledger.running(byOwner, now);

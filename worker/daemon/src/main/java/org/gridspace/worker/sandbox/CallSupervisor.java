@@ -30,7 +30,13 @@ final class CallSupervisor {
         Frame run() throws IOException, SandboxProcessDiedException;
     }
 
-    CallSupervisor(FrameInput in, SandboxProcessContext context, ProcessLivenessTracker heartbeat, ExitState exitState, CpuTimeReader cpuTime, StackRequests stacks) {
+    CallSupervisor(
+            FrameInput in,
+            SandboxProcessContext context,
+            ProcessLivenessTracker heartbeat,
+            ExitState exitState,
+            CpuTimeReader cpuTime,
+            StackRequests stacks) {
         this.in = in;
         this.context = context;
         this.heartbeat = heartbeat;

@@ -95,7 +95,11 @@ final class ProcessKinds {
 
     private SandboxLevelDetector detector(SandboxProfile profile, TaskNetwork taskNetwork) {
         return new SandboxLevelDetector(
-                profile, taskNetwork, image, SandboxProcessContext.of(profile, taskNetwork, resources.watchdog()), resources);
+                profile,
+                taskNetwork,
+                image,
+                SandboxProcessContext.of(profile, taskNetwork, resources.watchdog()),
+                resources);
     }
 
     /** Returns the level of the processes for any task, and a process that can be the first spare. */
@@ -122,10 +126,12 @@ final class ProcessKinds {
             boolean isPlain = profile.equals(plain);
             TaskNetwork taskNetwork = isPlain ? network : ownersNetwork;
             try {
-                LaunchPlan plan =
-                        detector(profile, taskNetwork).plan(isPlain ? detected.plan().level() : ownersLevel);
+                LaunchPlan plan = detector(profile, taskNetwork)
+                        .plan(isPlain ? detected.plan().level() : ownersLevel);
                 factory = resources.factory(
-                        plan, SandboxProcessContext.of(profile, taskNetwork, resources.watchdog()), resources.priority());
+                        plan,
+                        SandboxProcessContext.of(profile, taskNetwork, resources.watchdog()),
+                        resources.priority());
             } catch (PolicyProblem e) {
                 throw new IOException(e.getMessage(), e);
             }

@@ -57,7 +57,8 @@ public enum ProcessPriority {
     private static boolean lower(Path group) {
         try {
             String content = Files.readString(group);
-            if (!content.strip().endsWith(" " + NICEST) && !content.equals(Files.readString(Path.of("/proc/self/autogroup")))) {
+            if (!content.strip().endsWith(" " + NICEST)
+                    && !content.equals(Files.readString(Path.of("/proc/self/autogroup")))) {
                 Files.writeString(group, NICEST);
             }
             return true;

@@ -59,7 +59,8 @@ public final class SandboxProcess implements TaskRunner {
         this.parts = new ResultParts(
                 context.settings().resultBytes(), context.profile().limit(Resource.RESULT_FILES), exitState);
         this.stacks = new StackRequests(new ReplyPipe(process.getOutputStream(), exitState), context.watchdog());
-        this.calls = new CallSupervisor(new FrameInput(process.getInputStream()), context, heartbeat, exitState, cpuTime, stacks);
+        this.calls = new CallSupervisor(
+                new FrameInput(process.getInputStream()), context, heartbeat, exitState, cpuTime, stacks);
         this.cpuBudget = new CpuBudget(cpuTime, context.profile().cpuTime().toNanos());
     }
 

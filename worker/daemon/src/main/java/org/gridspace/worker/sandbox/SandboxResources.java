@@ -66,7 +66,8 @@ record SandboxResources(
     }
 
     SandboxProcessFactory factory(LaunchPlan plan, SandboxProcessContext context, ProcessPriority processPriority) {
-        return new SandboxProcessFactory(plan, this, context.granting(inputsPathInSandbox(plan.level()), "read"), processPriority);
+        return new SandboxProcessFactory(
+                plan, this, context.granting(inputsPathInSandbox(plan.level()), "read"), processPriority);
     }
 
     /** Returns the directory for job inputs. */

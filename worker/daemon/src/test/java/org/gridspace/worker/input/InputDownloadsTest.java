@@ -165,7 +165,8 @@ class InputDownloadsTest {
     void borrow_chunksInAnyOrder_areServedAtOnceButLentOnlyWhenComplete() throws Exception {
         StoredInput input = file("data", content);
         var network = new Scripted();
-        InputLoan loan = disk.cache(threads).borrow(List.of(input), job, network).get(0);
+        InputLoan loan =
+                disk.cache(threads).borrow(List.of(input), job, network).get(0);
 
         network.deliver(input, 8, 3);
 
@@ -234,7 +235,8 @@ class InputDownloadsTest {
     void borrow_thatNoTaskWaitsFor_stopsAndKeepsItsChunks() throws Exception {
         StoredInput input = file("data", content);
         var network = new Scripted();
-        InputLoan loan = disk.cache(threads).borrow(List.of(input), job, network).get(0);
+        InputLoan loan =
+                disk.cache(threads).borrow(List.of(input), job, network).get(0);
         network.deliver(input, 1);
         loan.end();
 
