@@ -117,9 +117,9 @@ final class ShareBalancer {
             members.computeIfAbsent(key, any -> new ArrayList<>()).add(worker);
         }
         Map<GroupKey, WorkerGroup> next = new LinkedHashMap<>();
-        members.forEach((key, its) -> {
+        members.forEach((key, groupWorkers) -> {
             WorkerGroup group = groups.getOrDefault(key, new WorkerGroup(key.weights, spaces));
-            group.update(its, competing, nowMillis - balancedAtMillis);
+            group.update(groupWorkers, competing, nowMillis - balancedAtMillis);
             next.put(key, group);
         });
         groups = next;

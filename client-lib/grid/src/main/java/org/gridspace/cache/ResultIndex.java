@@ -32,11 +32,11 @@ final class ResultIndex {
     /** Reads the logs of runs, given oldest first. If they do not fit into the memory, the older ones are left out. */
     ResultIndex(List<Path> runs, long maxBytes) {
         for (int i = runs.size() - 1; i >= 0 && isComplete; i--) {
-            ResultLog.scan(runs.get(i), (result, its) -> {
-                isComplete = (long) BYTES_PER_KEY * (size + its.size()) + (long) BYTES_PER_RESULT * results.size()
+            ResultLog.scan(runs.get(i), (result, resultKeys) -> {
+                isComplete = (long) BYTES_PER_KEY * (size + resultKeys.size()) + (long) BYTES_PER_RESULT * results.size()
                         <= maxBytes;
                 if (isComplete) {
-                    add(result, its);
+                    add(result, resultKeys);
                 }
                 return isComplete;
             });
@@ -44,15 +44,15 @@ final class ResultIndex {
         link();
     }
 
-    private void add(StoredResult result, List<Digest> its) {
+    private void add(StoredResult result, List<Digest> resultKeys) {
         if (results.size() + 1 >= firstKeys.length) {
             firstKeys = Arrays.copyOf(firstKeys, 2 * firstKeys.length);
         }
-        if (size + its.size() > owners.length) {
-            owners = Arrays.copyOf(owners, size + size / 2 + its.size());
+        if (size + resultKeys.size() > owners.length) {
+            owners = Arrays.copyOf(owners, size + size / 2 + resultKeys.size());
             keys = Arrays.copyOf(keys, 2 * owners.length);
         }
-        for (Digest key : its) {
+        for (Digest key : resultKeys) {
             keys[2 * size] = key.high();
             keys[2 * size + 1] = key.low();
             owners[size++] = results.size();

@@ -85,8 +85,8 @@ final class NamedHeapRegistry {
          */
         @Nullable
         Root present() {
-            Root its = root;
-            return its == null || its.heap().isOver() ? null : its;
+            Root cached = root;
+            return cached == null || cached.heap().isOver() ? null : cached;
         }
 
         boolean isBeingCreatedByCurrentThread() {
@@ -98,15 +98,15 @@ final class NamedHeapRegistry {
          * between them.
          */
         Root find(String name, Supplier<HeapCalls> calls, Supplier<? extends HeapObject> first) {
-            Connection its = open(name, calls);
-            var found = new Root(its, its.heap.root(ROOT, () -> make(name, its, first)));
+            Connection opened = open(name, calls);
+            var found = new Root(opened, opened.heap.root(ROOT, () -> make(name, opened, first)));
             root = found;
             return found;
         }
 
-        private HeapObject make(String name, Connection its, Supplier<? extends HeapObject> first) {
-            if (!its.calls.find(name, HeapLimits.LEASE_MILLIS).equals(its.id)) {
-                its.heap.onRemoved(); // asking for the root has created a heap without a name in its place
+        private HeapObject make(String name, Connection opened, Supplier<? extends HeapObject> first) {
+            if (!opened.calls.find(name, HeapLimits.LEASE_MILLIS).equals(opened.id)) {
+                opened.heap.onRemoved(); // asking for the root has created a heap without a name in its place
                 throw new HeapFailure(
                         HeapFailure.Reason.ENDED, name + " was removed while it was requested; request it again", null);
             }
@@ -121,19 +121,19 @@ final class NamedHeapRegistry {
         private Connection open(String name, Supplier<HeapCalls> calls) {
             opening.lock();
             try {
-                Connection its = connection;
-                if (its != null && its.heap.isOver()) {
-                    its.heap.onRemoved();
-                    its = null;
+                Connection current = connection;
+                if (current != null && current.heap.isOver()) {
+                    current.heap.onRemoved();
+                    current = null;
                 }
-                if (its == null) {
+                if (current == null) {
                     HeapCalls heapCalls = calls.get();
                     HeapId id = heapCalls.find(name, HeapLimits.LEASE_MILLIS);
-                    its = new Connection(
+                    current = new Connection(
                             id, heapCalls, SharedHeap.open(id, heapCalls, identity, HeapLimits.LEASE_MILLIS));
-                    connection = its;
+                    connection = current;
                 }
-                return its;
+                return current;
             } finally {
                 opening.unlock();
             }
@@ -163,7 +163,7 @@ final class NamedHeapRegistry {
     Root root(String kind, String name, Supplier<HeapCalls> calls, Supplier<? extends HeapObject> first) {
         checkName(name);
         String qualifiedName = kind + ":" + name;
-        NamedHeap namedHeap = namedHeaps.computeIfAbsent(qualifiedName, its -> new NamedHeap());
+        NamedHeap namedHeap = namedHeaps.computeIfAbsent(qualifiedName, absent -> new NamedHeap());
         Root present = namedHeap.present();
         if (present != null) {
             return present;
@@ -187,10 +187,10 @@ final class NamedHeapRegistry {
     /** Abandons all heaps because the space is about to stop. */
     void forget() {
         for (NamedHeap namedHeap : namedHeaps.values()) {
-            Connection its = namedHeap.connection;
-            if (its != null) {
-                its.calls.close();
-                its.heap.forget();
+            Connection opened = namedHeap.connection;
+            if (opened != null) {
+                opened.calls.close();
+                opened.heap.forget();
             }
         }
     }

@@ -156,9 +156,9 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
         if (!isOwners || memory == null) {
             return worker;
         }
-        Map<String, String> its = new HashMap<>(worker);
-        its.put(MEMORY, memory);
-        return its;
+        Map<String, String> attributes = new HashMap<>(worker);
+        attributes.put(MEMORY, memory);
+        return attributes;
     }
 
     /** Returns the value of a numeric registration attribute, or 0 if it is missing or not a number. */

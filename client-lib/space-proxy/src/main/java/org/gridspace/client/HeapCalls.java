@@ -132,9 +132,9 @@ public final class HeapCalls implements HeapPort {
      * resolve the name of {@code type} to the same class, returns the loader of {@code type} instead.
      */
     private static ClassLoader loader(Class<?> program, Class<?> type) {
-        ClassLoader its = program.getClassLoader();
+        ClassLoader programLoader = program.getClassLoader();
         try {
-            return Class.forName(type.getName(), false, its) == type ? its : type.getClassLoader();
+            return Class.forName(type.getName(), false, programLoader) == type ? programLoader : type.getClassLoader();
         } catch (ClassNotFoundException | LinkageError e) {
             return type.getClassLoader();
         }

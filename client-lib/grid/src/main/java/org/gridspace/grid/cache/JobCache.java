@@ -281,9 +281,9 @@ public final class JobCache {
     public void keep(CacheMiss miss, int taskNumber, ResultVote vote, ResultCopy copy) {
         try {
             report.onComputed(miss.countIn(vote.value()));
-            ResultKeys its = miss.keysOf(vote.value(), taskNumber);
-            if (its != null) {
-                copy.store(its, vote);
+            ResultKeys resultKeys = miss.keysOf(vote.value(), taskNumber);
+            if (resultKeys != null) {
+                copy.store(resultKeys, vote);
             }
         } catch (NotCacheableException e) {
             report.onUncached(e);

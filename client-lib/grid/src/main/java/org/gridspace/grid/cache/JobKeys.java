@@ -255,10 +255,10 @@ public final class JobKeys {
                 .forEach(path ->
                         jars.classNames().add(path.replaceFirst("\\.class$", "").replace('/', '.')));
         Digest held = Digest.of(kind.heldClasses().toString());
-        List<Digest> its =
+        List<Digest> codeMarks =
                 List.of(held.then(code.byBody()), held.then(code.byName()).then(held));
-        marks.addAll(its);
-        KeyHistory.Identity identity = history.identify(code.digest(), Digest.of(code.parts()), its);
+        marks.addAll(codeMarks);
+        KeyHistory.Identity identity = history.identify(code.digest(), Digest.of(code.parts()), codeMarks);
 
         String name = code.lambdas().keySet() + " " + held + " " + marks.size();
         List<String> changes =

@@ -59,9 +59,9 @@ final class RankedWorkers {
             if (best != null && ORDER.compare(first, best) > 0) {
                 break;
             }
-            Ranked its = owners.test(first.worker.reputation()) ? bestOf(first.worker.reputation(), workers) : null;
-            if (its != null && (best == null || ORDER.compare(its, best) < 0)) {
-                best = its;
+            Ranked ownersBest = owners.test(first.worker.reputation()) ? bestOf(first.worker.reputation(), workers) : null;
+            if (ownersBest != null && (best == null || ORDER.compare(ownersBest, best) < 0)) {
+                best = ownersBest;
             }
         }
         return best == null ? null : best.worker;

@@ -309,8 +309,8 @@ final class TaskScheduler {
         }
         selector.recordResult(assignment.worker(), assignment.ageMillis(clock.getAsLong()));
         long now = System.nanoTime();
-        DispatchedTask its = task.dispatchedTask();
-        threads.execute(() -> its.read(result, context.isTrusted(result), now)
+        DispatchedTask dispatched = task.dispatchedTask();
+        threads.execute(() -> dispatched.read(result, context.isTrusted(result), now)
                 .thenAcceptAsync(vote -> onVote(task, assignment, vote), dispatcherExecutor));
         return true;
     }

@@ -81,8 +81,8 @@ final class TaskState {
      * in advance whether its result will be checked.
      */
     void addAssignment(TaskAssignment assignment) {
-        OwnerReputation its = assignment.worker().reputation();
-        reputableOwner = !hasBegun && !scheduling.checksAll() && its.checkRate() < 1 ? its : null;
+        OwnerReputation owner = assignment.worker().reputation();
+        reputableOwner = !hasBegun && !scheduling.checksAll() && owner.checkRate() < 1 ? owner : null;
         hasBegun = true;
         stuckSinceMillis = -1;
         assignments.add(assignment);
@@ -159,16 +159,16 @@ final class TaskState {
         reputableOwner = reputableOwner != null && ballot.vote.failure() == null && random >= reputableOwner.checkRate()
                 ? reputableOwner
                 : null;
-        List<Ballot> its = voteGroups.stream()
+        List<Ballot> agreeing = voteGroups.stream()
                 .filter(group ->
                         group.stream().allMatch(other -> ballot.vote.agreesWith(other.vote, scheduling.same())))
                 .findFirst()
                 .orElseGet(ArrayList::new);
-        if (its.isEmpty()) {
-            voteGroups.add(its);
+        if (agreeing.isEmpty()) {
+            voteGroups.add(agreeing);
         }
-        its.add(ballot);
-        return its.size() >= quorum() ? its : List.of();
+        agreeing.add(ballot);
+        return agreeing.size() >= quorum() ? agreeing : List.of();
     }
 
     /** Returns the ballots that disagree with the given ones, including those with unreadable results. */

@@ -100,22 +100,22 @@ final class WorkerReportHandler {
     /** Records a crash during a task, and returns false if the task has failed because of it. */
     @GuardedBy("this")
     private boolean survives(DispatchedTask task, WorkerReportEntry report) {
-        Crashes its = crashes.computeIfAbsent(task, first -> new HashMap<>())
+        Crashes recorded = crashes.computeIfAbsent(task, first -> new HashMap<>())
                 .computeIfAbsent(report.subtask, first -> new Crashes(new HashSet<>(), new ArrayList<>()));
-        if (!its.ids.add(String.valueOf(report.crash))) {
+        if (!recorded.ids.add(String.valueOf(report.crash))) {
             return true;
         }
         task.addHistory("interrupted by a crash of the " + describe(report));
         if (Boolean.TRUE.equals(report.ranAlone)) {
-            its.counted.add(describe(report));
+            recorded.counted.add(describe(report));
         }
-        if (its.counted.size() >= MAX_CRASHES) {
+        if (recorded.counted.size() >= MAX_CRASHES) {
             task.fail(new WorkerLost(task.label() + " of job " + job + " is not run again, because "
                     + MAX_CRASHES + " workers crashed while they were running only this task: "
-                    + String.join("; ", its.counted)));
+                    + String.join("; ", recorded.counted)));
             return false;
         }
-        if (its.ids.size() == CRASHES_BEFORE_ISOLATION) {
+        if (recorded.ids.size() == CRASHES_BEFORE_ISOLATION) {
             task.addHistory("runs alone on its worker from now on");
             task.runAlone();
         }

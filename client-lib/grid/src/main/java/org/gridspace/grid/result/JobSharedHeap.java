@@ -60,14 +60,14 @@ public final class JobSharedHeap {
     }
 
     private synchronized SharedHeap heap(TaskFuture<?> task) {
-        SharedHeap its = heap;
-        if (its == null) {
+        SharedHeap current = heap;
+        if (current == null) {
             SharedValues made = codecs.apply(task);
-            its = SharedHeap.open(HeapId.of(job), HeapCalls.of(client, made), client.identity(), leaseMillis);
+            current = SharedHeap.open(HeapId.of(job), HeapCalls.of(client, made), client.identity(), leaseMillis);
             values = made;
-            heap = its;
+            heap = current;
         }
-        return its;
+        return current;
     }
 
     private synchronized @Nullable SharedValues values() {
@@ -80,8 +80,8 @@ public final class JobSharedHeap {
 
     /** Returns whether the job has shared objects in its space. */
     public boolean isInUse() {
-        SharedHeap its = heapIfOpen();
-        return its != null && its.isInUse();
+        SharedHeap opened = heapIfOpen();
+        return opened != null && opened.isInUse();
     }
 
     /** Switches to another space. Requires that the heap is not {@linkplain #isInUse in use}. */
@@ -102,16 +102,16 @@ public final class JobSharedHeap {
         if (mentions == null) {
             return packing.pack(null);
         }
-        SharedHeap its = heap(task);
+        SharedHeap opened = heap(task);
         SharedValues shared = values();
-        return mentions.writing(() -> its.send(() -> packing.pack(shared)));
+        return mentions.writing(() -> opened.send(() -> packing.pack(shared)));
     }
 
     /** Ensures that the job's heap exists in the space, since tasks cannot create it. */
     public void ensureCreated(TaskFuture<?> task) {
-        SharedHeap its = heap(task);
-        if (!its.isInUse()) {
-            its.acquire();
+        SharedHeap opened = heap(task);
+        if (!opened.isInUse()) {
+            opened.acquire();
         }
     }
 
@@ -123,10 +123,10 @@ public final class JobSharedHeap {
      * @throws HeapFailure if the space is unreachable
      */
     public boolean catchUp(long arrivedNanos) {
-        SharedHeap its = heapIfOpen();
-        if (its == null || !its.isInUse()) {
+        SharedHeap opened = heapIfOpen();
+        if (opened == null || !opened.isInUse()) {
             return true;
-        } else if (its.isOver()) {
+        } else if (opened.isOver()) {
             return false;
         }
         synchronized (this) {
@@ -136,11 +136,11 @@ public final class JobSharedHeap {
         }
         long now = System.nanoTime();
         try {
-            its.acquire();
+            opened.acquire();
         } catch (HeapFailure e) {
             if (e.reason() == HeapFailure.Reason.UNREACHABLE) {
                 throw e;
-            } else if (its.isOver()) {
+            } else if (opened.isOver()) {
                 return false;
             }
             LOG.log(
@@ -160,14 +160,14 @@ public final class JobSharedHeap {
      * state.
      */
     public void close() {
-        SharedHeap its;
+        SharedHeap opened;
         synchronized (this) {
-            its = heapIfOpen();
+            opened = heapIfOpen();
             closed = true;
         }
-        if (its != null) {
+        if (opened != null) {
             try {
-                its.finish();
+                opened.finish();
             } catch (HeapFailure e) {
                 LOG.log(
                         System.Logger.Level.WARNING,

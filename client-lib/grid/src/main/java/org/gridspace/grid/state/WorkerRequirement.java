@@ -103,16 +103,16 @@ public record WorkerRequirement(
                 .toList();
         if (newEnough.isEmpty()) {
             Set<Integer> available = new TreeSet<>(Set.of(QueuedTaskEntry.OLDEST_JAVA));
-            workers.forEach(worker -> OfferedJava.of(worker.attributes()).forEach(its -> available.add(its.feature())));
+            workers.forEach(worker -> OfferedJava.of(worker.attributes()).forEach(offered -> available.add(offered.feature())));
             return (workers.isEmpty() ? "but the grid has no worker" : "but the grid's workers have Java " + available)
                     + "; the tasks wait for a worker on a machine with JDK " + java + " or later";
         }
         return "which the grid's workers run at the sandbox level "
                 + newEnough.stream()
-                        .filter(its -> sandbox.isMetBy(its.level()))
+                        .filter(offered -> sandbox.isMetBy(offered.level()))
                         .findFirst()
                         .map(
-                                its -> its.level() + ", but only for the user who started them; the tasks wait for a"
+                                offered -> offered.level() + ", but only for the user who started them; the tasks wait for a"
                                         + " worker of this program's owner, or for one that runs this Java version at the level full")
                         .orElse(newEnough.get(0).level() + ", but the job requires " + sandbox
                                 + "; the tasks wait for a worker that provides that level for this Java version");
@@ -124,7 +124,7 @@ public record WorkerRequirement(
 
     private boolean acceptsTasks(Map<String, String> worker) {
         return OfferedJava.forTask(worker, java)
-                .filter(its -> its.takes(sandbox, owner.equals(worker.get("owner"))))
+                .filter(offered -> offered.takes(sandbox, owner.equals(worker.get("owner"))))
                 .isPresent();
     }
 }
