@@ -14,7 +14,7 @@ public sealed interface ClaimRequest extends Operation {
     /** The first protocol version with conditional writes, grouped claims and limits, and with removing and counting by a template. */
     int CONDITIONS_SINCE = 7;
 
-    /** The first version in which a crash uses no attempt of the entries that were claimed ahead. */
+    /** The first protocol version and feature level at which a crash uses no attempt of the entries that were claimed ahead. */
     int FREE_AHEAD_SINCE = 7;
 
     @Override

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
-import org.gridspace.server.engine.command.FeatureLevel;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.AfterEach;
@@ -220,7 +220,7 @@ class ClaimAheadTest extends ConsumerRig {
     class BelowLevel7 extends ConsumerRig {
         @Override
         int level() {
-            return FeatureLevel.CLAIMS_AHEAD - 1;
+            return ClaimRequest.FREE_AHEAD_SINCE - 1;
         }
 
         @Test

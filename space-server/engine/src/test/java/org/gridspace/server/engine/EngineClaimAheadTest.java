@@ -7,7 +7,6 @@ import java.util.function.LongFunction;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.EngineLimits;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -39,7 +38,7 @@ class EngineClaimAheadTest extends EngineScenario {
     @BeforeEach
     void raiseLevel(TestInfo test) {
         boolean isBelow = test.getDisplayName().contains("atLevel6");
-        apply(new ServiceCommand.RaiseLevel(FeatureLevel.CLAIMS_AHEAD - (isBelow ? 1 : 0)));
+        apply(new ServiceCommand.RaiseLevel(ClaimRequest.FREE_AHEAD_SINCE - (isBelow ? 1 : 0)));
         engine.keepHistory(() -> Long.MAX_VALUE, number -> "program" + number);
     }
 
@@ -123,7 +122,7 @@ class EngineClaimAheadTest extends EngineScenario {
     void expiry_atLevel6_countsAlsoIfTheLevelIsRaisedMeanwhile() {
         writeMany(1, "b");
         claim(0, 1);
-        apply(new ServiceCommand.RaiseLevel(FeatureLevel.CLAIMS_AHEAD));
+        apply(new ServiceCommand.RaiseLevel(ClaimRequest.FREE_AHEAD_SINCE));
         crash();
         now += 100;
 

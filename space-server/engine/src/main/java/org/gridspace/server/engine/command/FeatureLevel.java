@@ -56,9 +56,6 @@ public final class FeatureLevel {
     /** The first level at which writes can have conditions and claims groups, and at which templates without a class skip bookkeeping. */
     public static final int CONDITIONS = 7;
 
-    /** The first level at which the space remembers that a claim was made ahead. */
-    public static final int CLAIMS_AHEAD = 7;
-
     /** The newest level that this release supports. */
     public static final int NEWEST = 7;
 

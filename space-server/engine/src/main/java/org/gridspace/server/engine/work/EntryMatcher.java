@@ -40,6 +40,7 @@ import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -509,7 +510,7 @@ public final class EntryMatcher {
      * start in bursts.
      */
     private boolean mayClaimAhead(EntryBatch batch, long id) {
-        boolean hasRoom = context.level() < FeatureLevel.CLAIMS_AHEAD
+        boolean hasRoom = context.level() < ClaimRequest.FREE_AHEAD_SINCE
                 || !transactions.isHalfFull() && batch.bytesWith(store.table().fields(id)) <= AHEAD_BYTES;
         return hasRoom
                 && store.attempts().mayBeClaimedAhead(id)
@@ -517,7 +518,7 @@ public final class EntryMatcher {
     }
 
     private Transaction beginClaim(MatchParameters.Claims claims, EntryBatch batch, Session session, long id) {
-        boolean isAhead = batch.size() >= claims.count() && context.level() >= FeatureLevel.CLAIMS_AHEAD;
+        boolean isAhead = batch.size() >= claims.count() && context.level() >= ClaimRequest.FREE_AHEAD_SINCE;
         Transaction transaction = transactions.begin(session, Long.MAX_VALUE, context.nowMillis());
         transaction.claim(
                 new Transaction.Claim(id, claims.retry(), isAhead ? context.nowMillis() : Transaction.Claim.NOT_AHEAD));
