@@ -25,7 +25,6 @@ import org.gridspace.failure.GridException;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.grid.outcome.JobTasks;
-import org.gridspace.grid.result.ResultReader;
 import org.gridspace.grid.state.HandlerAttempt;
 import org.gridspace.grid.state.JobContext;
 import org.gridspace.grid.state.TaskFuture;
@@ -306,7 +305,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
                     ? String.valueOf(failure.getMessage())
                     : StackTraces.summary(failure);
             boolean isWorkersFault = future.hasResult(ResultEntry.Kind.REFUSED)
-                    || future.hasResult(ResultEntry.Kind.NOT_LOADABLE) && reason.contains(ResultReader.OLDER_WORKER)
+                    || future.isWorkerOutdated()
                     || future.hasResult(ResultEntry.Kind.FAILED) && isStorageFailure(reason);
             boolean wasNeverQueued =
                     !future.hasResult() && (failure instanceof RequestDenied || failure instanceof PolicyDenied);
