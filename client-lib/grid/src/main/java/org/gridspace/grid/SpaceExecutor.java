@@ -317,7 +317,7 @@ final class SpaceExecutor extends AbstractExecutorService
     private <T extends @Nullable Object> ExecutorFuture<T> send(
             ExecutorFuture<T> task, ToLongFunction<Object> streams) {
         try {
-            master.submit(task, streams);
+            master.taskSubmitter().submit(task, streams);
         } catch (IllegalArgumentException e) {
             Object body = task.body();
             throw body == null

@@ -1,0 +1,194 @@
+package org.gridspace.grid;
+
+import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
+import org.gridspace.cache.SavedFailure;
+import org.gridspace.code.PackedTask;
+import org.gridspace.grid.cache.JobCache;
+import org.gridspace.grid.connection.CurrentConnection;
+import org.gridspace.grid.connection.SpaceStateUse;
+import org.gridspace.grid.outcome.FailureSaver;
+import org.gridspace.grid.outcome.JobTasks;
+import org.gridspace.grid.outcome.TaskRecorder;
+import org.gridspace.grid.result.JobSharedHeap;
+import org.gridspace.grid.state.BatchAttempt;
+import org.gridspace.grid.state.CacheMiss;
+import org.gridspace.grid.state.JobContext;
+import org.gridspace.grid.state.JobLifecycle;
+import org.gridspace.grid.state.JobSettings;
+import org.gridspace.grid.state.SubmittedTask;
+import org.gridspace.grid.state.TaskFuture;
+import org.gridspace.grid.state.TaskStatusReader;
+import org.gridspace.grid.submit.JobEntryWriter;
+import org.gridspace.grid.upload.CapturedValueStore;
+import org.gridspace.grid.upload.Uploads;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.task.heap.HeapFailure;
+import org.gridspace.task.heap.ReferencedSharedObjects;
+import org.gridspace.task.heap.SharedObjectUsageFlag;
+import org.jspecify.annotations.Nullable;
+
+/** Serializes the tasks of one job and sends them to its space, unless the job's cache has their results. Thread-safe. */
+final class TaskSubmitter {
+    private final JobContext context;
+    private final JobLifecycle lifecycle;
+    private final CurrentConnection connection;
+    private final JobEntryWriter sender;
+    private final JobSharedHeap heap;
+    private final SpaceStateUse state;
+    private final JobTasks tasks;
+    private final @Nullable JobCache cache;
+    private final LongConsumer onFirstTask;
+    private final TaskStatusReader statusReader;
+    private final @Nullable FailureSaver failures;
+
+    /** @param onFirstTask gets the size of the job's inputs in bytes, just before the first task is sent */
+    TaskSubmitter(
+            JobContext context,
+            CurrentConnection connection,
+            JobEntryWriter sender,
+            JobSharedHeap heap,
+            SpaceStateUse state,
+            JobTasks tasks,
+            @Nullable JobCache cache,
+            LongConsumer onFirstTask) {
+        this.context = context;
+        this.lifecycle = context.lifecycle();
+        this.connection = connection;
+        this.sender = sender;
+        this.heap = heap;
+        this.state = state;
+        this.tasks = tasks;
+        this.cache = cache;
+        this.onFirstTask = onFirstTask;
+        this.statusReader = new TaskStatusReader(context.grid()::client, context.id());
+        this.failures =
+                JobSettings.flag(SavedFailure.PROPERTY, cache != null) ? new FailureSaver(context, sender) : null;
+    }
+
+    /**
+     * Serializes a task and sends it to the space. During an outage, the task is sent when the space is back.
+     *
+     * @param streams returns the stream for each of the task's random number generators
+     * @throws IllegalArgumentException if the task cannot be serialized or is too large
+     * @throws RejectedExecutionException after a shutdown, or if the space is lost
+     */
+    void submit(TaskFuture<?> future, ToLongFunction<Object> streams) {
+        lifecycle.requireOpen();
+        Object task = future.body();
+        if (task == null) {
+            return; // cancelled before it was submitted
+        }
+        BatchAttempt batch = future.attempt();
+        CacheMiss miss = batch == null ? null : batch.miss();
+        if (cache != null && batch == null && future.handlerAttempt() == null) {
+            miss = cache.tryReuse(task, future, streams);
+            if (miss == null) {
+                return;
+            }
+        }
+        var last = new AtomicReference<@Nullable CapturedValueStore>();
+        boolean sent = false;
+        try {
+            ReferencedSharedObjects mentions = SharedObjectUsageFlag.hasBegun() ? new ReferencedSharedObjects() : null;
+            PackedTask packed = pack(task, future, mentions, streams, last);
+            CapturedValueStore captured = Objects.requireNonNull(last.get());
+            TaskRecorder recorder =
+                    miss == null && failures == null ? null : new TaskRecorder(cache, miss, failures, packed, captured);
+            send(future, packed, captured, mentions, recorder);
+            sent = true;
+            if (miss != null) {
+                miss.onSent();
+            }
+        } catch (HeapFailure e) {
+            if (e.reason() == HeapFailure.Reason.UNREACHABLE) {
+                context.outage().report(e);
+            }
+            throw e;
+        } finally {
+            if (!sent) {
+                release(last.get());
+            }
+        }
+    }
+
+    /** Does everything that precedes the submission of a task, so that the job appears in the space before it has work. */
+    void announce(TaskFuture<?> future) {
+        lifecycle.requireOpen();
+        var last = new AtomicReference<@Nullable CapturedValueStore>();
+        try {
+            PackedTask packed = pack(Objects.requireNonNull(future.body()), future, null, generator -> 0, last);
+            Uploads.run(() -> {
+                sender.prepare(packed, onFirstTask);
+                return packed;
+            });
+        } finally {
+            release(last.get());
+        }
+    }
+
+    /** Serializes a task. {@code last} receives the store of its large values, which the caller must release. */
+    private PackedTask pack(
+            Object task,
+            TaskFuture<?> future,
+            @Nullable ReferencedSharedObjects mentions,
+            ToLongFunction<Object> streams,
+            AtomicReference<@Nullable CapturedValueStore> last) {
+        return Uploads.run(() -> heap.pack(future, mentions, shared -> {
+            CapturedValueStore values = sender.captured(shared);
+            release(last.getAndSet(values));
+            return sender.pack(task, future, values, streams);
+        }));
+    }
+
+    private void send(
+            TaskFuture<?> future,
+            PackedTask packed,
+            CapturedValueStore captured,
+            @Nullable ReferencedSharedObjects mentions,
+            @Nullable TaskRecorder recorder) {
+        if (packed.bytes().length > QueuedTaskEntry.MAX_BYTES) {
+            throw new IllegalArgumentException("the serialized task has " + packed.bytes().length
+                    + " bytes; the limit is " + QueuedTaskEntry.MAX_BYTES
+                    + " while any of the space's hosts runs an earlier release. Upgrade the hosts, or capture less");
+        }
+        if (packed.usesSharedObjects() && context.options().scheduling().needs().quorum() > 1) {
+            throw new IllegalArgumentException("a task that uses shared objects cannot run under a quorum,"
+                    + " because each attempt would modify them; submit the task to a job without a quorum");
+        }
+        if (packed.usesSpaceState() || mentions != null && !mentions.isEmpty()) {
+            state.onStatefulTask();
+            sender.broadcasts().keepDropped();
+        }
+        context.grid().onCode().accept(packed.code().sha256(), future.loader());
+
+        SubmittedTask submitted = lifecycle.admit(future);
+        submitted.retain(packed.code(), captured, mentions);
+        boolean sent = false;
+        try {
+            QueuedTaskEntry entry = Uploads.run(() -> {
+                sender.prepare(packed, onFirstTask);
+                if (packed.usesSharedObjects()) {
+                    heap.ensureCreated(future);
+                }
+                return sender.entry(packed);
+            });
+            connection.get().status().recordJavaVersion(Objects.requireNonNull(entry.java));
+            tasks.send(submitted, entry, !packed.usesSharedObjects(), statusReader, recorder);
+            sent = true;
+        } finally {
+            if (!sent) {
+                lifecycle.drop(submitted);
+            }
+        }
+    }
+
+    private static void release(@Nullable CapturedValueStore captured) {
+        if (captured != null) {
+            captured.release();
+        }
+    }
+}
