@@ -22,13 +22,10 @@ public final class ClientName {
 
     private ClientName() {}
 
-    /**
-     * Sends the client's name to the space. The space remembers it only until its leader changes.
-     *
-     * @param failing the number of failing listeners in the session
-     */
-    static void introduce(Session session, int failing) {
-        if (session.version() >= INTRODUCED_SINCE) {
+    /** Sends the client's name to the space. The space remembers it only until its leader changes. */
+    static void introduce(Session session) {
+        if (!session.isScoped && session.environment.isReal() && session.version() >= INTRODUCED_SINCE) {
+            int failing = session.events().failing();
             String own = session.program.isEmpty() ? OF_THIS_PROGRAM : of(session.program, machine());
             String name = own + (failing == 0 ? "" : FAILING + Math.min(MAX_FAILING, failing));
             session.submit(number -> new Request.Introduce(number, name), 0, ReplySink.NONE);
@@ -39,7 +36,7 @@ public final class ClientName {
     public static void introduceAs(Session session, String program) {
         if (!session.program.equals(program)) {
             session.program = program;
-            session.introduce();
+            introduce(session);
         }
     }
 

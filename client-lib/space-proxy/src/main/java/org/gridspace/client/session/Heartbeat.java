@@ -57,10 +57,8 @@ final class Heartbeat {
                 : idleNanos;
         if (!pending) {
             long idle = Math.max(now - connection.lastReceivedNanos(), now - connection.lastSentNanos());
-            idle = Math.max(
-                    idle,
-                    session.unrenewedNanos()); // not every request renews the lease, and the machine may have been
-            // suspended
+            // Not every request renews the lease, and the machine may have been suspended.
+            idle = Math.max(idle, session.lease.unrenewedNanos());
             long silence = silence(connection, now);
             if (idle < idleNanos && silence < timeoutNanos) {
                 return Math.min(idleNanos - idle, timeoutNanos - silence);

@@ -48,7 +48,7 @@ final class ReplyDispatcher {
         IOException end = claim(from, replies, found);
         int delivered = 0;
         try {
-            session.receiveEvents(replies);
+            receiveEvents(replies);
             for (ReplyDelivery one : found) {
                 if (one.isClaimed) {
                     one.accepted = one.request.sink.answered(one.reply, one.type, one.request.sentAtMillis);
@@ -62,6 +62,19 @@ final class ReplyDispatcher {
         }
         if (end != null) {
             throw end;
+        }
+    }
+
+    /** Passes any events among the replies to the inbox and schedules their acknowledgement. */
+    void receiveEvents(List<Reply> replies) {
+        long upTo = session.events().arrived(replies);
+        if (upTo > 0) {
+            lock.lock();
+            try {
+                requests.eventsArrived(upTo);
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
@@ -88,10 +101,10 @@ final class ReplyDispatcher {
                 } else if (sequence == Session.OPENING) {
                     session.closeConfirmed();
                 } else if (request != null) { // null means that a resent request was answered twice
-                    if (session.isOn(from)) {
+                    if (from == session.connection()) {
                         requests.confirmed(request);
                         if (request.request.renews()) {
-                            session.renewedBy(request);
+                            session.lease.renewedBy(request);
                         }
                     }
                     if (reply instanceof Reply.Refused refused && refused.reason() == Refusal.SESSION_ENDED) {

@@ -12,7 +12,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.gridspace.entry.EntryType;
-import org.gridspace.vocabulary.DualClockTime;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireLimits;
@@ -41,6 +40,8 @@ public final class Session {
     volatile String program = ""; // see ClientName.introduceAs
 
     final RegistrationHandover handover;
+    final SessionLease lease;
+    final AcknowledgementSender acknowledgements;
 
     private final Function<Reply, Exception> refusals;
     private final SessionSettings access;
@@ -75,8 +76,6 @@ public final class Session {
 
     private volatile boolean refusing;
     private volatile int version = WireLimits.OLDEST_VERSION;
-    private volatile long leaseNanos;
-    private volatile DualClockTime renewed;
 
     /** The secret name of a session. Anyone who knows it can act for the session. */
     public record Name(long high, long low) {
@@ -96,7 +95,7 @@ public final class Session {
         this.access = access;
         this.space = access.places().get(0);
         this.environment = access.environment();
-        this.renewed = environment.now();
+        this.lease = new SessionLease(environment);
         this.name = name;
         this.isScoped = isScoped;
         this.refusals = access.refusals();
@@ -106,6 +105,7 @@ public final class Session {
         this.events = new EventInbox(environment);
         this.requests = new OutstandingRequests(environment, access.config().acknowledgeMillis());
         this.dispatcher = new ReplyDispatcher(this, lock, requests);
+        this.acknowledgements = new AcknowledgementSender(this, lock, requests);
         this.unsettled = new EndedSessionReporter(this, lock, requests);
         this.typeIds = new TypeLookupCache<>(
                 this,
@@ -273,7 +273,7 @@ public final class Session {
 
     /** Returns whether the session is open and its lease, measured from the last known renewal, has not expired. */
     public boolean isWithinLease() {
-        return !refusing && environment.now().nanosSince(renewed) < leaseNanos;
+        return !refusing && lease.isValid();
     }
 
     /**
@@ -410,43 +410,13 @@ public final class Session {
         } finally {
             lock.unlock();
         }
-        receiveEvents(early);
+        dispatcher.receiveEvents(early);
         fresh.flush();
         reader.opened(fresh);
         if (!isIntroducing) { // an earlier introduction may still be unanswered after a reconnect
-            introduce();
+            ClientName.introduce(this);
         }
         opened.complete(this);
-    }
-
-    /** Sends the client's name and number of failing listeners, for display to people who inspect the space. */
-    void introduce() {
-        if (!isScoped && environment.isReal()) {
-            ClientName.introduce(this, events().failing());
-        }
-    }
-
-    /** Records that the space has renewed the session lease at or after the given time. */
-    void renewedAt(DualClockTime sent) {
-        if (leaseNanos == 0 || sent.nanos() - renewed.nanos() > 0) {
-            renewed = sent;
-        }
-    }
-
-    /** Returns the time since the last known renewal of the lease, in nanoseconds. */
-    long unrenewedNanos() {
-        return environment.now().nanosSince(renewed);
-    }
-
-    /** Records the lease renewal that the reply to the given request implies. */
-    void renewedBy(PendingRequest request) {
-        renewedAt(request.renewed(leaseNanos));
-    }
-
-    /** Records the lease that the space has granted for a request sent at the given time. */
-    void leased(DualClockTime sent, long leaseMillis) {
-        renewedAt(sent);
-        leaseNanos = TimeUnit.MILLISECONDS.toNanos(leaseMillis);
     }
 
     void detached() {
@@ -464,9 +434,10 @@ public final class Session {
         dispatcher.received(from, replies);
     }
 
-    /** Returns whether the given connection is the current one. Requires the lock. */
-    boolean isOn(Connection some) {
-        return some == connection;
+    /** Returns the current connection, or null if there is none. Requires the lock. */
+    @Nullable
+    Connection connection() {
+        return connection;
     }
 
     /** Returns whether a newer connection has replaced the given one. Requires the lock. */
@@ -481,43 +452,6 @@ public final class Session {
     /** Wakes the threads that are waiting for requests to finish. Requires the lock. */
     void signalChange() {
         changed.signalAll();
-    }
-
-    /** Passes any events among the replies to the inbox and schedules their acknowledgement. */
-    void receiveEvents(List<Reply> replies) {
-        long upTo = events.arrived(replies);
-        if (upTo > 0) {
-            lock.lock();
-            try {
-                requests.eventsArrived(upTo);
-            } finally {
-                lock.unlock();
-            }
-        }
-    }
-
-    /** Sends the acknowledgements that are due. Returns the nanoseconds until the next check. */
-    @SuppressWarnings("GuardedBy") // the delay is constant
-    long acknowledge() {
-        return acknowledge(requests.ackDelayNanos());
-    }
-
-    /** Sends acknowledgements that have waited for the given time. Returns the nanoseconds until the next check. */
-    long acknowledge(long maxDelayNanos) {
-        Connection target;
-        long left;
-        lock.lock();
-        try {
-            target = connection;
-            left = requests.acknowledge(target, maxDelayNanos);
-        } finally {
-            lock.unlock();
-        }
-        if (left > 0 || target == null) {
-            return left;
-        }
-        target.flush();
-        return maxDelayNanos;
     }
 
     boolean isClosing() {

@@ -247,7 +247,7 @@ final class SessionLoop implements Runnable {
     private void connect(Request opening, long timeoutMillis) throws IOException {
         Connection connection = opener.open(opening, timeoutMillis);
         leaseMillis = opener.leaseMillis();
-        session.leased(opener.requestedAt(), leaseMillis);
+        session.lease.granted(opener.requestedAt(), leaseMillis);
         current = connection;
         attachedNanos = environment.nanoTime();
         session.addresses().found(attachedNanos);
@@ -263,7 +263,7 @@ final class SessionLoop implements Runnable {
                 return;
             }
             long wait = heartbeat.beat(connection);
-            wait = Math.min(session.acknowledge(), wait);
+            wait = Math.min(session.acknowledgements.sendDue(), wait);
             if (session.isClosing()) {
                 if (tryClose(connection)) {
                     return;
@@ -295,7 +295,7 @@ final class SessionLoop implements Runnable {
      */
     private boolean tryClose(Connection connection) {
         if (session.isStaying()) {
-            session.acknowledge(0);
+            session.acknowledgements.send(0);
             return true;
         }
         long now = environment.nanoTime();
@@ -304,7 +304,7 @@ final class SessionLoop implements Runnable {
         }
         boolean isFinished = session.isScoped || session.isQuiet();
         if (!closingSent && (isFinished || session.unsettled().canAbandon())) {
-            session.acknowledge(0);
+            session.acknowledgements.send(0);
             closingSent = true;
             connection.add(
                     isFinished

@@ -329,7 +329,7 @@ final class Subscription implements Runnable {
     private void setFailing(boolean now) {
         if (failing != now) {
             failing = now;
-            session.introduce();
+            ClientName.introduce(session);
         }
     }
 
