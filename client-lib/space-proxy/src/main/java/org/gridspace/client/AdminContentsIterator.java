@@ -89,7 +89,7 @@ final class AdminContentsIterator implements AdminIterator {
         }
         deletable = false;
         try {
-            BlockingCalls.awaitLease(client.cancelLease(LeaseKind.ENTRY, entries.lastEntryId(), null));
+            BlockingCalls.awaitLease(LeaseCalls.cancel(client, LeaseKind.ENTRY, entries.lastEntryId(), null));
         } catch (UnknownLeaseException e) {
             return; // the entry has already been taken or has expired
         }

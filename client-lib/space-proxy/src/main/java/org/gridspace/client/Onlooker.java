@@ -143,7 +143,7 @@ public final class Onlooker {
 
     /** Reads a matching entry in packed form. */
     public PendingMatch<PackedEntry> read(PackedTemplate template, long timeoutMillis) {
-        return client.matchPacked(MatchKind.READ, template, timeoutMillis, 0, null);
+        return client.matchCall(MatchKind.READ, template, timeoutMillis, 0).start();
     }
 
     /** Writes an entry and returns its ID. */

@@ -253,7 +253,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
         Optional<PackedEntry> found = BlockingCalls.awaitMatch(
-                client.matchAwaited(kind, new PackedTemplate(packed), timeout, number, kind.takes() ? guards : null));
+                client.matchCall(kind, new PackedTemplate(packed), timeout, number).guardedBy(kind.takes() ? guards : null).awaited().start());
         if (found.isEmpty()) {
             return null;
         }
@@ -366,7 +366,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
         List<PackedEntry> taken = BlockingCalls.awaitUnderTransaction(
-                        client.takeAllAwaited(packed, timeout, maxEntries, number, guards))
+                        client.takeAllCall(packed, timeout, maxEntries, number).guardedBy(guards).awaited().start())
                 .orElse(List.of());
         boolean ofAnyClass = ((Collection<?>) templates).stream().anyMatch(Objects::isNull);
         var usable = new ArrayList<Entry>(taken.size());

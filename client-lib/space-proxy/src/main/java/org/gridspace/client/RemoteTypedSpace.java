@@ -145,14 +145,14 @@ final class RemoteTypedSpace implements TypedSpace {
     private <T> Optional<T> match(MatchKind kind, Query<T> query, Duration timeout) throws InterruptedException {
         long millis = millis(timeout);
         requireUninterrupted();
-        return await(client().matchAwaited(kind, query.template(), millis, transaction, guards(kind)))
+        return await(client().matchCall(kind, query.template(), millis, transaction).guardedBy(guards(kind)).awaited().start())
                 .map(QuerySet.of(query)::unpack);
     }
 
     private <T> CompletableFuture<Optional<T>> matchAsync(MatchKind kind, Query<T> query, Duration timeout) {
         long millis = millis(timeout);
         return matchFuture(
-                client -> client.matchPacked(kind, query.template(), millis, transaction, guards(kind)),
+                client -> client.matchCall(kind, query.template(), millis, transaction).guardedBy(guards(kind)).start(),
                 found -> Optional.of(QuerySet.of(query).unpack(found)),
                 Optional.empty());
     }
@@ -186,7 +186,7 @@ final class RemoteTypedSpace implements TypedSpace {
         JiniDurations.limit(limit);
         requireUninterrupted();
         return queries.unpackAll(
-                await(client().takeAllAwaited(queries.templates(), millis, limit, transaction, space.guards()))
+                await(client().takeAllCall(queries.templates(), millis, limit, transaction).guardedBy(space.guards()).awaited().start())
                         .orElse(List.of()));
     }
 
@@ -206,7 +206,7 @@ final class RemoteTypedSpace implements TypedSpace {
         long millis = millis(timeout);
         JiniDurations.limit(limit);
         return matchFuture(
-                client -> client.takeAll(queries.templates(), millis, limit, transaction, space.guards()),
+                client -> client.takeAllCall(queries.templates(), millis, limit, transaction).guardedBy(space.guards()).start(),
                 found -> outcome.apply(queries.unpackAll(found)),
                 outcome.apply(new ArrayList<>()));
     }
@@ -273,7 +273,7 @@ final class RemoteTypedSpace implements TypedSpace {
         long millis = transactionLease(lease);
         RemoteSpace at = standard();
         SpaceClient client = clientOf(at);
-        return new RemoteTypedTransaction(at, client, await(client.begin(millis)));
+        return new RemoteTypedTransaction(at, client, await(client.transactions().beginInSession(millis)));
     }
 
     @Override
@@ -281,7 +281,7 @@ final class RemoteTypedSpace implements TypedSpace {
         long millis = transactionLease(lease);
         RemoteSpace at = standard();
         return callAsync(
-                at, client -> client.begin(millis).thenApply(number -> new RemoteTypedTransaction(at, client, number)));
+                at, client -> client.transactions().beginInSession(millis).thenApply(number -> new RemoteTypedTransaction(at, client, number)));
     }
 
     private long transactionLease(Duration lease) {

@@ -22,13 +22,13 @@ final class RemoteTypedTransaction implements TypedTransaction {
 
     @Override
     public void commit() {
-        RemoteTypedSpace.await(client.end(number, true));
+        RemoteTypedSpace.await(client.transactions().end(number, true));
         end();
     }
 
     @Override
     public CompletableFuture<Void> commitAsync() {
-        return RemoteTypedSpace.typed(client.end(number, true).whenComplete((done, problem) -> {
+        return RemoteTypedSpace.typed(client.transactions().end(number, true).whenComplete((done, problem) -> {
             if (problem == null) {
                 end();
             }
@@ -38,7 +38,7 @@ final class RemoteTypedTransaction implements TypedTransaction {
     @Override
     public void close() {
         if (end()) {
-            client.end(number, false); // no need to wait: if the abort is lost, the transaction expires
+            client.transactions().end(number, false); // no need to wait: if the abort is lost, the transaction expires
         }
     }
 

@@ -30,7 +30,7 @@ public final class Renewals {
 
     private static void renew(SpaceClient client, MatchSetPager contents, MatchSetPager.Page page, long leaseMillis) {
         for (MatchSetPager.Item item : page.items()) {
-            client.renewLease(LeaseKind.ENTRY, item.entryId(), leaseMillis, null);
+            LeaseCalls.renew(client, LeaseKind.ENTRY, item.entryId(), leaseMillis, null);
         }
         if (!page.last() && !page.items().isEmpty()) {
             long last = page.items().get(page.items().size() - 1).entryId();

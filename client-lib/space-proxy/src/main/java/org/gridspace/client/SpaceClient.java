@@ -233,31 +233,16 @@ public final class SpaceClient implements AutoCloseable {
 
     /** Like {@link #read}, with the template and the result in packed form. */
     public PendingMatch<PackedEntry> readPacked(PackedEntry template, long timeoutMillis) {
-        return matchPacked(MatchKind.READ, new PackedTemplate(template), timeoutMillis, 0, null);
+        return matchCall(MatchKind.READ, new PackedTemplate(template), timeoutMillis, 0).start();
     }
 
     /** Like {@link #take}, with the template and the result in packed form. */
     public PendingMatch<PackedEntry> takePacked(PackedEntry template, long timeoutMillis) {
-        return matchPacked(MatchKind.TAKE, new PackedTemplate(template), timeoutMillis, 0, null);
+        return matchCall(MatchKind.TAKE, new PackedTemplate(template), timeoutMillis, 0).start();
     }
 
-    /** Starts a packed read or take whose result the caller will wait for immediately. */
-    PendingMatch<PackedEntry> matchAwaited(
-            MatchKind kind, PackedTemplate template, long timeoutMillis, long transaction, @Nullable Guards guards) {
-        return packedMatch(kind, template, timeoutMillis, transaction)
-                .guardedBy(guards)
-                .awaited()
-                .start();
-    }
-
-    PendingMatch<PackedEntry> matchPacked(
-            MatchKind kind, PackedTemplate template, long timeoutMillis, long transaction, @Nullable Guards guards) {
-        return packedMatch(kind, template, timeoutMillis, transaction)
-                .guardedBy(guards)
-                .start();
-    }
-
-    private MatchCall<PackedEntry> packedMatch(
+    /** Creates a packed read or take, which the caller must start. */
+    MatchCall<PackedEntry> matchCall(
             MatchKind kind, PackedTemplate template, long timeoutMillis, long transaction) {
         return new MatchCall<>(
                 session(),
@@ -302,7 +287,7 @@ public final class SpaceClient implements AutoCloseable {
      */
     public PendingMatch<List<PackedEntry>> takeAllPacked(
             Collection<PackedTemplate> templates, long timeoutMillis, long maxEntries, long transaction) {
-        return takeAll(templates, timeoutMillis, maxEntries, transaction, null);
+        return takeAllCall(templates, timeoutMillis, maxEntries, transaction).start();
     }
 
     /** Removes up to {@code most} matching entries without waiting and returns the count. Some matches may remain. */
@@ -312,32 +297,8 @@ public final class SpaceClient implements AutoCloseable {
                 .thenApply(found -> found.map(List::size).orElse(0));
     }
 
-    /** Like {@link #takeAllPacked}, with guards. */
-    PendingMatch<List<PackedEntry>> takeAll(
-            Collection<PackedTemplate> templates,
-            long timeoutMillis,
-            long maxEntries,
-            long transaction,
-            @Nullable Guards guards) {
-        return takeAll(templates, timeoutMillis, maxEntries, transaction)
-                .guardedBy(guards)
-                .start();
-    }
-
-    /** Like {@link #takeAll}, for a caller that will wait for the result immediately. */
-    PendingMatch<List<PackedEntry>> takeAllAwaited(
-            Collection<PackedTemplate> templates,
-            long timeoutMillis,
-            long maxEntries,
-            long transaction,
-            @Nullable Guards guards) {
-        return takeAll(templates, timeoutMillis, maxEntries, transaction)
-                .guardedBy(guards)
-                .awaited()
-                .start();
-    }
-
-    private TakeBatchCall takeAll(
+    /** Creates the call for {@link #takeAllPacked}, which the caller must start. */
+    TakeBatchCall takeAllCall(
             Collection<PackedTemplate> templates, long timeoutMillis, long maxEntries, long transaction) {
         return new TakeBatchCall(
                 session(),
@@ -397,21 +358,6 @@ public final class SpaceClient implements AutoCloseable {
         return HeapCall.start(session(), reading);
     }
 
-    /** Begins a transaction that is aborted if the session ends, and returns its number. */
-    CompletableFuture<Long> begin(long leaseMillis) {
-        return new SimpleCall<>(Reply.Begun.class, (Reply.Begun begun, long sent) -> begun.transaction())
-                .send(session(), 0, sequence -> new Request.Begin(sequence, 0, leaseMillis));
-    }
-
-    /** Commits or aborts a transaction. */
-    CompletableFuture<Void> end(long transaction, boolean commit) {
-        return commit
-                ? SimpleCall.withoutResult(Reply.Committed.class)
-                        .send(session(), 0, sequence -> new Request.Commit(sequence, transaction, List.of()))
-                : SimpleCall.withoutResult(Reply.Done.class)
-                        .send(session(), 0, sequence -> new Request.Abort(sequence, transaction));
-    }
-
     /** Counts the visible entries of each type, including types that no longer have any entries. */
     public CompletableFuture<List<TypeCount>> census() {
         return new SimpleCall<>(
@@ -420,30 +366,6 @@ public final class SpaceClient implements AutoCloseable {
                                 .map(line -> new TypeCount(line.type(), line.entries()))
                                 .toList())
                 .send(session(), 0, Request.TakeCensus::new);
-    }
-
-    /** Renews a lease from now and returns its new expiration time in wall-clock milliseconds. */
-    CompletableFuture<Long> renewLease(LeaseKind kind, long id, long leaseMillis, @Nullable Guards guards) {
-        long lease = JiniDurations.lease(leaseMillis);
-        Session target = session();
-        CompletableFuture<Long> renewal = new SimpleCall<>(
-                        Reply.Granted.class,
-                        (Reply.Granted granted, long sent) -> JiniDurations.expiration(sent, granted.leaseMillis()))
-                .send(target, 0, sequence -> Guards.over(guards, new Request.RenewLease(sequence, kind, id, lease)));
-        if (kind == LeaseKind.REGISTRATION) {
-            renewal.whenComplete((end, problem) -> target.events().renewed(id, end, problem));
-        }
-        return renewal;
-    }
-
-    /** Cancels a lease. */
-    CompletableFuture<Boolean> cancelLease(LeaseKind kind, long id, @Nullable Guards guards) {
-        Session target = session();
-        if (kind == LeaseKind.REGISTRATION) {
-            target.events().cancelled(id);
-        }
-        return new SimpleCall<>(Reply.Done.class, (Reply.Done done, long sent) -> true)
-                .send(target, 0, sequence -> Guards.over(guards, new Request.CancelLease(sequence, kind, id)));
     }
 
     /**

@@ -67,7 +67,7 @@ public final class SpaceLease implements Lease, Serializable {
 
     @Override
     public void cancel() throws UnknownLeaseException, RemoteException {
-        BlockingCalls.awaitLease(client().cancelLease(kind, id, guards));
+        BlockingCalls.awaitLease(LeaseCalls.cancel(client(), kind, id, guards));
         cancelled();
     }
 
@@ -82,7 +82,7 @@ public final class SpaceLease implements Lease, Serializable {
         if (duration == 0) {
             cancel();
         } else {
-            expiration = BlockingCalls.awaitLease(client().renewLease(kind, id, duration, guards));
+            expiration = BlockingCalls.awaitLease(LeaseCalls.renew(client(), kind, id, duration, guards));
         }
     }
 
@@ -97,12 +97,12 @@ public final class SpaceLease implements Lease, Serializable {
         if (durationMillis == 0) {
             return cancelAsync();
         }
-        return mapped(client -> client.renewLease(kind, id, durationMillis, guards), this::renewedUntil);
+        return mapped(client -> LeaseCalls.renew(client, kind, id, durationMillis, guards), this::renewedUntil);
     }
 
     /** Cancels the lease asynchronously. The future fails for the same reasons as that of {@link #renewAsync}. */
     public CompletableFuture<Void> cancelAsync() {
-        return mapped(client -> client.cancelLease(kind, id, guards), done -> cancelled());
+        return mapped(client -> LeaseCalls.cancel(client, kind, id, guards), done -> cancelled());
     }
 
     private <T> CompletableFuture<Void> mapped(Function<SpaceClient, CompletableFuture<T>> call, Consumer<T> then) {

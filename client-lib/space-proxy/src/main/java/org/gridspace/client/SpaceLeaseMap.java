@@ -87,7 +87,7 @@ final class SpaceLeaseMap extends AbstractMap implements LeaseMap {
         var underway = new LinkedHashMap<SpaceLease, CompletableFuture<Boolean>>();
         for (Object key : durations.keySet()) {
             var lease = (SpaceLease) key;
-            underway.put(lease, client.cancelLease(lease.kind(), lease.id(), lease.guards()));
+            underway.put(lease, LeaseCalls.cancel(client, lease.kind(), lease.id(), lease.guards()));
         }
         var problems = new HashMap<Object, Object>();
         underway.forEach((lease, cancellation) -> {
@@ -103,10 +103,10 @@ final class SpaceLeaseMap extends AbstractMap implements LeaseMap {
 
     private static CompletableFuture<Long> renewal(SpaceClient client, SpaceLease lease, long duration) {
         if (duration == 0) {
-            return client.cancelLease(lease.kind(), lease.id(), lease.guards())
+            return LeaseCalls.cancel(client, lease.kind(), lease.id(), lease.guards())
                     .thenApply(done -> System.currentTimeMillis());
         }
-        return client.renewLease(lease.kind(), lease.id(), duration, lease.guards());
+        return LeaseCalls.renew(client, lease.kind(), lease.id(), duration, lease.guards());
     }
 
     /**

@@ -69,7 +69,7 @@ public final class Survey {
 
     /** Reads a matching entry as soon as one exists, without a timeout. */
     public PendingMatch<PackedEntry> awaitAny(Query<?> query) {
-        return client.matchPacked(MatchKind.READ, query.template(), Long.MAX_VALUE, 0, null);
+        return client.matchCall(MatchKind.READ, query.template(), Long.MAX_VALUE, 0).start();
     }
 
     /** Like {@link #watchEntries}, but does not pass the entry. */

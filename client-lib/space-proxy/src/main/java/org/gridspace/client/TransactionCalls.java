@@ -65,6 +65,21 @@ final class TransactionCalls {
         List.copyOf(beginning.keySet()).forEach(this::awaitBegun);
     }
 
+    /** Begins a transaction that is aborted if the session ends, and returns its number. */
+    CompletableFuture<Long> beginInSession(long leaseMillis) {
+        return new SimpleCall<>(Reply.Begun.class, (Reply.Begun begun, long sent) -> begun.transaction())
+                .send(client.session(), 0, sequence -> new Request.Begin(sequence, 0, leaseMillis));
+    }
+
+    /** Commits or aborts a transaction from {@link #beginInSession}. */
+    CompletableFuture<Void> end(long transaction, boolean commit) {
+        return commit
+                ? SimpleCall.withoutResult(Reply.Committed.class)
+                        .send(client.session(), 0, sequence -> new Request.Commit(sequence, transaction, List.of()))
+                : SimpleCall.withoutResult(Reply.Done.class)
+                        .send(client.session(), 0, sequence -> new Request.Abort(sequence, transaction));
+    }
+
     /** Returns the space's number for a transaction of an external manager. Fails as described in {@link RefusalTranslator}. */
     CompletableFuture<Long> enlist(ServerTransaction transaction) throws RemoteException {
         CompletableFuture<Long> call;
