@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.session.ReplyFuture;
 import org.gridspace.client.session.ReplySink;
 import org.gridspace.client.session.Session;

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;

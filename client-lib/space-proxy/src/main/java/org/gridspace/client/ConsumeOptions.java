@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.vocabulary.Timeout;
 import org.jspecify.annotations.Nullable;
 

@@ -4,6 +4,8 @@ import java.rmi.ConnectException;
 import java.rmi.RemoteException;
 import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
+import org.gridspace.client.heap.HeapCall;
+import org.gridspace.client.heap.TrustedClassNames;
 import org.gridspace.client.session.Session;
 import org.gridspace.code.SharedValues;
 import org.gridspace.codec.EntryCodec;

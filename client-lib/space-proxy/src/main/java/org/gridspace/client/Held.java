@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import net.jini.core.entry.Entry;
 import org.gridspace.annotation.Internal;
+import org.gridspace.client.argument.BatchArguments;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.wire.LeaseKind;

@@ -1,6 +1,7 @@
 package org.gridspace.client;
 
 import java.util.concurrent.CompletableFuture;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.session.Session;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Reply;

@@ -31,6 +31,8 @@ import net.jini.space.JavaSpace05;
 import net.jini.space.MatchSet;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.argument.BatchArguments;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.codec.UnstorableValue;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.PolicyDenied;

@@ -15,6 +15,7 @@ import java.util.concurrent.Flow;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.vocabulary.EventKind;

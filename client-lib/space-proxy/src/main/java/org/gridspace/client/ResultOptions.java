@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.argument.JiniDurations;
 
 /**
  * Determines how a consumer writes the entries that its handler returns. Immutable.

@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.time.Duration;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.common.Backoff;
 import org.gridspace.vocabulary.RetryPolicy;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,8 @@ import java.time.ZoneId;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.argument.JiniDurations;
+import org.gridspace.client.consumer.CronExpression;
 import org.jspecify.annotations.Nullable;
 
 /** The times at which {@link TypedSpace#schedule} writes an entry. Immutable. */

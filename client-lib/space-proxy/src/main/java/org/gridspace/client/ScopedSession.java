@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import net.jini.core.entry.Entry;
 import org.gridspace.annotation.Internal;
+import org.gridspace.client.relay.MessageRenumberer;
 import org.gridspace.client.session.ReplySink;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;

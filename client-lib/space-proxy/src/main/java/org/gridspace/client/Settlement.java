@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.HandlerRunner.Verdict;
 import org.gridspace.client.consumer.TestHooks;

@@ -15,6 +15,7 @@ import net.jini.core.lease.LeaseDeniedException;
 import net.jini.core.lease.LeaseMap;
 import net.jini.core.lease.UnknownLeaseException;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.wire.LeaseKind;

@@ -11,6 +11,7 @@ import net.jini.core.lease.Lease;
 import net.jini.core.lease.LeaseMap;
 import net.jini.core.lease.LeaseMapException;
 import net.jini.core.lease.UnknownLeaseException;
+import org.gridspace.client.argument.JiniDurations;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import java.rmi.RemoteException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.gridspace.annotation.Internal;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.session.Session;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;

@@ -23,6 +23,7 @@ import net.jini.id.ReferentUuids;
 import net.jini.id.Uuid;
 import net.jini.id.UuidFactory;
 import org.gridspace.annotation.Internal;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.TransactionState;

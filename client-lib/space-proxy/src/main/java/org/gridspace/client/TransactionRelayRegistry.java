@@ -13,6 +13,8 @@ import java.util.Set;
 import net.jini.core.transaction.server.TransactionManager;
 import net.jini.core.transaction.server.TransactionParticipant;
 import net.jini.id.ReferentUuid;
+import org.gridspace.client.relay.SerializedProxy;
+import org.gridspace.client.relay.TransactionRelay;
 import org.gridspace.keys.Identity;
 import org.gridspace.vocabulary.ChunkHash;
 

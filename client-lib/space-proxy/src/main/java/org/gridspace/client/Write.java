@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.vocabulary.ConditionalEntry;
 import org.jspecify.annotations.Nullable;
 

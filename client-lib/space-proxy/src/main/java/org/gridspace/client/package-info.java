@@ -4,7 +4,7 @@
  * the asynchronous {@link org.gridspace.client.SpaceClient}.
  *
  * <p>Callers encode and send their requests on their own threads. Futures are completed on the thread that reads the
- * replies; see {@code org.gridspace.client.session}. This package may import that package, {@code org.gridspace.entry},
+ * replies; see {@code org.gridspace.client.session}. This package may import its subpackages, {@code org.gridspace.entry},
  * {@code .failure}, {@code .wire}, {@code .codec} and River's interfaces.
  */
 @NullMarked

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import net.jini.core.transaction.Transaction;
 import net.jini.core.transaction.server.ServerTransaction;
 import net.jini.core.transaction.server.TransactionManager;
+import org.gridspace.client.relay.TransactionRelay;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.contract.Mahalo;
 import org.gridspace.server.contract.Note;

@@ -1,16 +1,16 @@
-package org.gridspace.client;
+package org.gridspace.client.relay;
 
 import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
-/** Copies a request or a reply with a new sequence number, so that a {@link ScopedSession} can forward it. */
-final class MessageRenumberer {
+/** Copies a request or a reply with a new sequence number, so that a {@code ScopedSession} can forward it. */
+public final class MessageRenumberer {
     private MessageRenumberer() {}
 
     /** Returns a copy of the request with the given number, or null if requests of its kind are not forwarded. */
-    static @Nullable Request renumber(Request request, long number) {
+    public static @Nullable Request renumber(Request request, long number) {
         if (request instanceof Request.Write write) {
             return new Request.Write(number, write.transaction(), write.entry());
         } else if (request instanceof Request.Match match) {
@@ -62,7 +62,7 @@ final class MessageRenumberer {
      *
      * @throws IllegalArgumentException if no forwarded request can have this kind of reply
      */
-    static Reply renumber(Reply reply, long number) {
+    public static Reply renumber(Reply reply, long number) {
         if (reply instanceof Reply.Done) {
             return new Reply.Done(number);
         } else if (reply instanceof Reply.Refused refused) {

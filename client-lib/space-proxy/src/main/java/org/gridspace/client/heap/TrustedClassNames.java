@@ -1,4 +1,4 @@
-package org.gridspace.client;
+package org.gridspace.client.heap;
 
 import java.util.AbstractSet;
 import java.util.Collections;
@@ -10,11 +10,11 @@ import org.gridspace.task.heap.Cell;
  * The names of the classes that may be deserialized from shared objects that programs look up by name. The same classes
  * are allowed in entries. The names cannot be enumerated, so only {@link #contains} is meaningful. Thread-safe.
  */
-final class TrustedClassNames extends AbstractSet<String> {
+public final class TrustedClassNames extends AbstractSet<String> {
     private final EntryCodec codec;
     private final ClassLoader loader;
 
-    TrustedClassNames(EntryCodec codec, ClassLoader loader) {
+    public TrustedClassNames(EntryCodec codec, ClassLoader loader) {
         this.codec = codec;
         this.loader = loader;
     }

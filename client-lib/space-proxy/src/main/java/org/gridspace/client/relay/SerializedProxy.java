@@ -1,4 +1,4 @@
-package org.gridspace.client;
+package org.gridspace.client.relay;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isReadable whether a space will deserialize it, that is, whether {@link ProxyFilter} allows all of its classes
  */
-record SerializedProxy(byte[] bytes, boolean isReadable) {
+public record SerializedProxy(byte[] bytes, boolean isReadable) {
     /** Serializes a proxy. */
-    static SerializedProxy of(@Nullable Object proxy) throws MarshalException {
+    public static SerializedProxy of(@Nullable Object proxy) throws MarshalException {
         var bytes = new ByteArrayOutputStream(1024);
         try (var out = new FilterCheckingStream(bytes)) {
             out.writeObject(proxy);

@@ -1,4 +1,4 @@
-package org.gridspace.client;
+package org.gridspace.client.heap;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -13,7 +13,7 @@ import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks one request to a heap of shared objects until its reply arrives. Thread-safe. */
-final class HeapCall implements ReplySink {
+public final class HeapCall implements ReplySink {
     private final Session session;
     private final boolean awaited;
     private final ReplyFuture<Reply> reply = new ReplyFuture<>();
@@ -23,14 +23,14 @@ final class HeapCall implements ReplySink {
      *
      * @param awaited whether the calling thread will immediately wait for the {@link #outcome}
      */
-    HeapCall(Session session, boolean awaited) {
+    public HeapCall(Session session, boolean awaited) {
         this.session = session;
         this.awaited = awaited;
         reply.bindTo(session);
     }
 
-    /** Implements {@link SpaceClient#readHeap}. */
-    static CompletableFuture<Reply> start(Session session, HeapReading reading) {
+    /** Implements {@code SpaceClient.readHeap}. */
+    public static CompletableFuture<Reply> start(Session session, HeapReading reading) {
         var call = new HeapCall(session, false);
         session.submit(number -> new HeapRequest.ReadHeap(number, reading), 0, call);
         return call.reply.exceptionally(
@@ -44,7 +44,7 @@ final class HeapCall implements ReplySink {
      * @param mayTakeLong whether the reply may take a long time
      * @return the reply, or the exception that explains why there is none
      */
-    Object outcome(long sequence, boolean mayTakeLong) {
+    public Object outcome(long sequence, boolean mayTakeLong) {
         boolean interrupted = false;
         if (sequence != 0) {
             try {

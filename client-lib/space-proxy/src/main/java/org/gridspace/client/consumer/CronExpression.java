@@ -1,4 +1,4 @@
-package org.gridspace.client;
+package org.gridspace.client.consumer;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gridspace.failure.DeathCertificate;
 
-/** A cron expression with five fields, as described at {@link Schedule#cron}. Immutable. */
-final class CronExpression {
+/** A cron expression with five fields, as described at {@code Schedule.cron}. Immutable. */
+public final class CronExpression {
     private static final int MAX_LENGTH = 1024;
 
     /** The longest time between two equal dates on the same day of the week, which is that of February 29. */
@@ -52,7 +52,7 @@ final class CronExpression {
     private record Field(String title, int first, int last, String names) {}
 
     /** @throws IllegalArgumentException if the expression is invalid, or matches no date */
-    CronExpression(String expression) {
+    public CronExpression(String expression) {
         if (expression.length() > MAX_LENGTH) {
             throw new IllegalArgumentException("a cron expression can have at most " + MAX_LENGTH + " characters");
         }
@@ -138,7 +138,7 @@ final class CronExpression {
     }
 
     /** Returns the first matching time after the given one. */
-    Instant next(Instant after, ZoneId zone) {
+    public Instant next(Instant after, ZoneId zone) {
         for (LocalDate date = LocalDate.ofInstant(after, zone); ; date = date.plusDays(1)) {
             if (!matches(date)) {
                 continue;

@@ -1,4 +1,4 @@
-package org.gridspace.client;
+package org.gridspace.client.argument;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the entries and raw collections passed to {@code JavaSpace05} methods, as its specification requires. */
 @SuppressWarnings("rawtypes")
-final class BatchArguments {
+public final class BatchArguments {
     private BatchArguments() {}
 
     /** Checks that every element of a batch is an {@link Entry} and returns the typed list. */
-    static List<Entry> entries(List entries) {
+    public static List<Entry> entries(List entries) {
         var checked = new ArrayList<Entry>(entries.size());
         for (Object entry : entries) {
             checked.add(entry(Objects.requireNonNull(entry, "an entry to write is null")));
@@ -22,7 +22,7 @@ final class BatchArguments {
     }
 
     /** Checks that there is one valid lease duration for each entry and returns the typed list. */
-    static List<Long> leases(List entries, List leases) {
+    public static List<Long> leases(List entries, List leases) {
         Objects.requireNonNull(entries, "the list of entries is null");
         Objects.requireNonNull(leases, "the list of leases is null");
         if (entries.isEmpty() || entries.size() != leases.size()) {
@@ -43,7 +43,7 @@ final class BatchArguments {
     }
 
     /** Checks that every template is an {@link Entry} or null and returns the typed list. */
-    static List<@Nullable Entry> templates(Collection templates) {
+    public static List<@Nullable Entry> templates(Collection templates) {
         Objects.requireNonNull(templates, "the collection of templates is null");
         var checked = new ArrayList<@Nullable Entry>(templates.size());
         for (Object template : templates) {
@@ -59,7 +59,7 @@ final class BatchArguments {
         return (Entry) entry;
     }
 
-    static Entry requireEntry(@Nullable Entry entry) {
+    public static Entry requireEntry(@Nullable Entry entry) {
         if (entry == null) {
             throw new NullPointerException("the entry to write is null; null is valid only as a template");
         }

@@ -1,17 +1,17 @@
-package org.gridspace.client;
+package org.gridspace.client.argument;
 
 import java.time.Duration;
 import net.jini.core.lease.Lease;
 
 /** Validates and converts the lease durations, timeouts and limits of the Jini API. Durations are in milliseconds. */
-final class JiniDurations {
+public final class JiniDurations {
     private JiniDurations() {}
 
     /**
      * Converts a lease duration to its wire form, in which {@link Lease#ANY} is 0. The caller must handle a duration of
      * 0 separately.
      */
-    static long lease(long millis) {
+    public static long lease(long millis) {
         if (millis == Lease.ANY) {
             return 0;
         }
@@ -23,7 +23,7 @@ final class JiniDurations {
     }
 
     /** Converts a lease duration to its wire form like {@link #lease}, but rejects 0. */
-    static long positiveLease(long millis) {
+    public static long positiveLease(long millis) {
         if (millis == 0) {
             throw new IllegalArgumentException("the lease duration must not be 0 ms; use a positive one");
         }
@@ -31,12 +31,12 @@ final class JiniDurations {
     }
 
     /** Converts a lease duration of the typed API to its wire form. */
-    static long lease(Duration lease) {
+    public static long lease(Duration lease) {
         return positiveLease(millis(lease));
     }
 
     /** Converts a duration of the typed API to milliseconds, rounding up. */
-    static long millis(Duration duration) {
+    public static long millis(Duration duration) {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("the duration must not be negative: " + duration);
         }
@@ -48,7 +48,7 @@ final class JiniDurations {
     }
 
     /** Checks that a maximum number of entries is at least 1 and returns it. */
-    static long limit(long entries) {
+    public static long limit(long entries) {
         if (entries <= 0) {
             throw new IllegalArgumentException("the maximum number of entries must be at least 1: " + entries);
         }
@@ -56,7 +56,7 @@ final class JiniDurations {
     }
 
     /** Checks that a timeout is not negative and returns it. */
-    static long timeout(long millis) {
+    public static long timeout(long millis) {
         if (millis < 0) {
             throw new IllegalArgumentException("the timeout must not be negative: " + millis
                     + "; use 0 not to wait, or Long.MAX_VALUE to wait forever");
@@ -65,7 +65,7 @@ final class JiniDurations {
     }
 
     /** Returns the expiration time of a lease that starts at {@code fromMillis}. {@link Lease#FOREVER} is preserved. */
-    static long expiration(long fromMillis, long leaseMillis) {
+    public static long expiration(long fromMillis, long leaseMillis) {
         long end = fromMillis + leaseMillis;
         return leaseMillis == Lease.FOREVER || end < 0 ? Lease.FOREVER : end;
     }

@@ -1,4 +1,4 @@
-package org.gridspace.client;
+package org.gridspace.client.relay;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -20,7 +20,7 @@ import org.gridspace.keys.Identity;
  *
  * @param <T> the Jini interface that spaces call
  */
-final class TransactionRelay<T extends Remote> implements InvocationHandler, AutoCloseable {
+public final class TransactionRelay<T extends Remote> implements InvocationHandler, AutoCloseable {
     private final Exporter exporter;
     /** Strong reference to the exported object, which the exporter does not keep reachable. */
     private final T exportedProxy;
@@ -33,7 +33,7 @@ final class TransactionRelay<T extends Remote> implements InvocationHandler, Aut
      *
      * @param methods the names of the methods to forward
      */
-    TransactionRelay(Class<T> type, Set<String> methods, String host, Identity member, T target)
+    public TransactionRelay(Class<T> type, Set<String> methods, String host, Identity member, T target)
             throws ExportException {
         this.target = target;
         this.exportedProxy =
@@ -43,12 +43,12 @@ final class TransactionRelay<T extends Remote> implements InvocationHandler, Aut
     }
 
     /** Returns the stub to send to a space. */
-    T stub() {
+    public T stub() {
         return stub;
     }
 
     /** Forwards future calls to the given proxy, which may have a more recent address of its service. */
-    void setTarget(T latest) {
+    public void setTarget(T latest) {
         target = latest;
     }
 

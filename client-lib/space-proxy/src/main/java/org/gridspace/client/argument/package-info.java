@@ -1,0 +1,9 @@
+/**
+ * Validates and converts the arguments of the client's API, on the caller's thread. This package may import only Jini's types.
+ */
+@Internal
+@NullMarked
+package org.gridspace.client.argument;
+
+import org.gridspace.annotation.Internal;
+import org.jspecify.annotations.NullMarked;
