@@ -33,8 +33,9 @@ final class ResultIndex {
     ResultIndex(List<Path> runs, long maxBytes) {
         for (int i = runs.size() - 1; i >= 0 && isComplete; i--) {
             ResultLog.scan(runs.get(i), (result, resultKeys) -> {
-                isComplete = (long) BYTES_PER_KEY * (size + resultKeys.size()) + (long) BYTES_PER_RESULT * results.size()
-                        <= maxBytes;
+                isComplete =
+                        (long) BYTES_PER_KEY * (size + resultKeys.size()) + (long) BYTES_PER_RESULT * results.size()
+                                <= maxBytes;
                 if (isComplete) {
                     add(result, resultKeys);
                 }

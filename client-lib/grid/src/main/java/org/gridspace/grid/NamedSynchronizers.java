@@ -113,7 +113,8 @@ final class NamedSynchronizers {
     }
 
     <V> GridAtomicReference<V> atomicReference(String name) {
-        return keepable("atomicReference", name, Cell::new, GridAtomicReference<V>::new, reference -> reference.get() == null);
+        return keepable(
+                "atomicReference", name, Cell::new, GridAtomicReference<V>::new, reference -> reference.get() == null);
     }
 
     <K, V> ConcurrentMap<K, V> map(String name) {

@@ -74,8 +74,8 @@ public record RevocationList(long number, Set<String> names, Map<String, String>
             throws GeneralSecurityException {
         long next = Math.max(number + 1, now.toEpochMilli()); // increases even after restoring a backup
         var pairs = new StringBuilder();
-        allOwners.forEach(
-                (member, owner) -> pairs.append(member).append(' ').append(owner).append('\n'));
+        allOwners.forEach((member, owner) ->
+                pairs.append(member).append(' ').append(owner).append('\n'));
         String lines = next + "\n" + String.join("\n", all) + "\n" + pairs;
         return new RevocationList(next, all, allOwners, lines + Pem.signature(lines, authority));
     }

@@ -13,7 +13,8 @@ final class LeaseCalls {
     private LeaseCalls() {}
 
     /** Renews a lease from now and returns its new expiration time in wall-clock milliseconds. */
-    static CompletableFuture<Long> renew(SpaceClient client, LeaseKind kind, long id, long leaseMillis, @Nullable Guards guards) {
+    static CompletableFuture<Long> renew(
+            SpaceClient client, LeaseKind kind, long id, long leaseMillis, @Nullable Guards guards) {
         long lease = JiniDurations.lease(leaseMillis);
         Session target = client.session();
         CompletableFuture<Long> renewal = new SimpleCall<>(

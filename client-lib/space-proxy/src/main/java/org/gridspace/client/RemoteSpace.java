@@ -254,8 +254,11 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         }
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
-        Optional<PackedEntry> found = BlockingCalls.awaitMatch(
-                client.matchCall(kind, new PackedTemplate(packed), timeout, number).guardedBy(kind.takes() ? guards : null).awaited().start());
+        Optional<PackedEntry> found =
+                BlockingCalls.awaitMatch(client.matchCall(kind, new PackedTemplate(packed), timeout, number)
+                        .guardedBy(kind.takes() ? guards : null)
+                        .awaited()
+                        .start());
         if (found.isEmpty()) {
             return null;
         }
@@ -368,7 +371,10 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
         List<PackedEntry> taken = BlockingCalls.awaitUnderTransaction(
-                        client.takeAllCall(packed, timeout, maxEntries, number).guardedBy(guards).awaited().start())
+                        client.takeAllCall(packed, timeout, maxEntries, number)
+                                .guardedBy(guards)
+                                .awaited()
+                                .start())
                 .orElse(List.of());
         boolean ofAnyClass = ((Collection<?>) templates).stream().anyMatch(Objects::isNull);
         var usable = new ArrayList<Entry>(taken.size());

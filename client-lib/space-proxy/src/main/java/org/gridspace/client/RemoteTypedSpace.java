@@ -146,14 +146,19 @@ final class RemoteTypedSpace implements TypedSpace {
     private <T> Optional<T> match(MatchKind kind, Query<T> query, Duration timeout) throws InterruptedException {
         long millis = millis(timeout);
         requireUninterrupted();
-        return await(client().matchCall(kind, query.template(), millis, transaction).guardedBy(guards(kind)).awaited().start())
+        return await(client().matchCall(kind, query.template(), millis, transaction)
+                        .guardedBy(guards(kind))
+                        .awaited()
+                        .start())
                 .map(QuerySet.of(query)::unpack);
     }
 
     private <T> CompletableFuture<Optional<T>> matchAsync(MatchKind kind, Query<T> query, Duration timeout) {
         long millis = millis(timeout);
         return matchFuture(
-                client -> client.matchCall(kind, query.template(), millis, transaction).guardedBy(guards(kind)).start(),
+                client -> client.matchCall(kind, query.template(), millis, transaction)
+                        .guardedBy(guards(kind))
+                        .start(),
                 found -> Optional.of(QuerySet.of(query).unpack(found)),
                 Optional.empty());
     }
@@ -186,9 +191,11 @@ final class RemoteTypedSpace implements TypedSpace {
         long millis = millis(timeout);
         JiniDurations.limit(limit);
         requireUninterrupted();
-        return queries.unpackAll(
-                await(client().takeAllCall(queries.templates(), millis, limit, transaction).guardedBy(space.guards()).awaited().start())
-                        .orElse(List.of()));
+        return queries.unpackAll(await(client().takeAllCall(queries.templates(), millis, limit, transaction)
+                        .guardedBy(space.guards())
+                        .awaited()
+                        .start())
+                .orElse(List.of()));
     }
 
     @Override
@@ -207,7 +214,9 @@ final class RemoteTypedSpace implements TypedSpace {
         long millis = millis(timeout);
         JiniDurations.limit(limit);
         return matchFuture(
-                client -> client.takeAllCall(queries.templates(), millis, limit, transaction).guardedBy(space.guards()).start(),
+                client -> client.takeAllCall(queries.templates(), millis, limit, transaction)
+                        .guardedBy(space.guards())
+                        .start(),
                 found -> outcome.apply(queries.unpackAll(found)),
                 outcome.apply(new ArrayList<>()));
     }
@@ -274,7 +283,8 @@ final class RemoteTypedSpace implements TypedSpace {
         long millis = transactionLease(lease);
         RemoteSpace at = standard();
         SpaceClient client = clientOf(at);
-        return new RemoteTypedTransaction(at, client, await(client.transactions().beginInSession(millis)));
+        return new RemoteTypedTransaction(
+                at, client, await(client.transactions().beginInSession(millis)));
     }
 
     @Override
@@ -282,7 +292,10 @@ final class RemoteTypedSpace implements TypedSpace {
         long millis = transactionLease(lease);
         RemoteSpace at = standard();
         return callAsync(
-                at, client -> client.transactions().beginInSession(millis).thenApply(number -> new RemoteTypedTransaction(at, client, number)));
+                at,
+                client -> client.transactions()
+                        .beginInSession(millis)
+                        .thenApply(number -> new RemoteTypedTransaction(at, client, number)));
     }
 
     private long transactionLease(Duration lease) {

@@ -236,17 +236,18 @@ public final class SpaceClient implements AutoCloseable {
 
     /** Like {@link #read}, with the template and the result in packed form. */
     public PendingMatch<PackedEntry> readPacked(PackedEntry template, long timeoutMillis) {
-        return matchCall(MatchKind.READ, new PackedTemplate(template), timeoutMillis, 0).start();
+        return matchCall(MatchKind.READ, new PackedTemplate(template), timeoutMillis, 0)
+                .start();
     }
 
     /** Like {@link #take}, with the template and the result in packed form. */
     public PendingMatch<PackedEntry> takePacked(PackedEntry template, long timeoutMillis) {
-        return matchCall(MatchKind.TAKE, new PackedTemplate(template), timeoutMillis, 0).start();
+        return matchCall(MatchKind.TAKE, new PackedTemplate(template), timeoutMillis, 0)
+                .start();
     }
 
     /** Creates a packed read or take, which the caller must start. */
-    MatchCall<PackedEntry> matchCall(
-            MatchKind kind, PackedTemplate template, long timeoutMillis, long transaction) {
+    MatchCall<PackedEntry> matchCall(MatchKind kind, PackedTemplate template, long timeoutMillis, long transaction) {
         return new MatchCall<>(
                 session(),
                 kind,

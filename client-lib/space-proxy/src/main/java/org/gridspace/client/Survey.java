@@ -69,7 +69,8 @@ public final class Survey {
 
     /** Reads a matching entry as soon as one exists, without a timeout. */
     public PendingMatch<PackedEntry> awaitAny(Query<?> query) {
-        return client.matchCall(MatchKind.READ, query.template(), Long.MAX_VALUE, 0).start();
+        return client.matchCall(MatchKind.READ, query.template(), Long.MAX_VALUE, 0)
+                .start();
     }
 
     /** Like {@link #watchEntries}, but does not pass the entry. */

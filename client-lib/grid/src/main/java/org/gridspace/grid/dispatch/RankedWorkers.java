@@ -59,7 +59,8 @@ final class RankedWorkers {
             if (best != null && ORDER.compare(first, best) > 0) {
                 break;
             }
-            Ranked ownersBest = owners.test(first.worker.reputation()) ? bestOf(first.worker.reputation(), workers) : null;
+            Ranked ownersBest =
+                    owners.test(first.worker.reputation()) ? bestOf(first.worker.reputation(), workers) : null;
             if (ownersBest != null && (best == null || ORDER.compare(ownersBest, best) < 0)) {
                 best = ownersBest;
             }

@@ -310,7 +310,8 @@ final class TaskScheduler {
         selector.recordResult(assignment.worker(), assignment.ageMillis(clock.getAsLong()));
         long now = System.nanoTime();
         DispatchedTask dispatched = task.dispatchedTask();
-        threads.execute(() -> dispatched.read(result, context.isTrusted(result), now)
+        threads.execute(() -> dispatched
+                .read(result, context.isTrusted(result), now)
                 .thenAcceptAsync(vote -> onVote(task, assignment, vote), dispatcherExecutor));
         return true;
     }

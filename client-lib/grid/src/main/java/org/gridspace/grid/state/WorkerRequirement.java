@@ -103,7 +103,8 @@ public record WorkerRequirement(
                 .toList();
         if (newEnough.isEmpty()) {
             Set<Integer> available = new TreeSet<>(Set.of(QueuedTaskEntry.OLDEST_JAVA));
-            workers.forEach(worker -> OfferedJava.of(worker.attributes()).forEach(offered -> available.add(offered.feature())));
+            workers.forEach(
+                    worker -> OfferedJava.of(worker.attributes()).forEach(offered -> available.add(offered.feature())));
             return (workers.isEmpty() ? "but the grid has no worker" : "but the grid's workers have Java " + available)
                     + "; the tasks wait for a worker on a machine with JDK " + java + " or later";
         }
@@ -112,7 +113,8 @@ public record WorkerRequirement(
                         .filter(offered -> sandbox.isMetBy(offered.level()))
                         .findFirst()
                         .map(
-                                offered -> offered.level() + ", but only for the user who started them; the tasks wait for a"
+                                offered -> offered.level()
+                                        + ", but only for the user who started them; the tasks wait for a"
                                         + " worker of this program's owner, or for one that runs this Java version at the level full")
                         .orElse(newEnough.get(0).level() + ", but the job requires " + sandbox
                                 + "; the tasks wait for a worker that provides that level for this Java version");
