@@ -1,7 +1,7 @@
 package org.gridspace.client;
 
-import static org.gridspace.client.JiniDurations.lease;
-import static org.gridspace.client.JiniDurations.millis;
+import static org.gridspace.client.argument.JiniDurations.lease;
+import static org.gridspace.client.argument.JiniDurations.millis;
 
 import java.rmi.RemoteException;
 import java.time.Duration;
