@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.command.VersionProvider;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "completion",
         mixinStandardHelpOptions = true,
+        versionProvider = VersionProvider.class,
         header = "Print a shell completion script.",
         description = "Print a script that lets your shell complete gridspace commands"
                 + " and options. To load it in every new shell, add the line for"

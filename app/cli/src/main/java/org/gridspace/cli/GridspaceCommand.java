@@ -1,5 +1,6 @@
 package org.gridspace.cli;
 
+import org.gridspace.cli.command.VersionProvider;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

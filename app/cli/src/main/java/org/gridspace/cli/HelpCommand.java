@@ -4,6 +4,7 @@ import java.util.concurrent.Callable;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.jspecify.annotations.Nullable;
+import org.gridspace.cli.command.VersionProvider;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,6 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "help",
         mixinStandardHelpOptions = true,
+        versionProvider = VersionProvider.class,
         header = "List all commands, or show the help for one.",
         description = "Show the arguments and options of COMMAND, or list all commands.")
 final class HelpCommand implements Callable<Integer> {

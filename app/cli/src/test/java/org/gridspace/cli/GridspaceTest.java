@@ -93,6 +93,15 @@ class GridspaceTest {
     }
 
     @Test
+    void version_afterACommand_isShownToo() {
+        for (String line : List.of("queues", "keys", "keys init", "policy", "completion", "help")) {
+            assertThat(Ran.gridspace((line + " -V").split(" ")).out())
+                    .as(line)
+                    .isEqualTo(Ran.gridspace("--version").out());
+        }
+    }
+
+    @Test
     void version_featureLevel_followsTheLinesThatScriptsRead() {
         assertThat(Ran.gridspace("--version").out().lines().skip(1))
                 .containsExactly("Java " + Runtime.version(), "Feature level " + FeatureLevel.NEWEST);

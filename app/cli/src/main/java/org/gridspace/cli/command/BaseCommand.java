@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
  * Base class of the commands; provides the help options, {@code --verbose} and the output streams. {@code call} returns
  * the exit code, and any exception that it throws is reported to the user.
  */
-@Command(mixinStandardHelpOptions = true)
+@Command(mixinStandardHelpOptions = true, versionProvider = VersionProvider.class)
 public abstract class BaseCommand implements Callable<Integer> {
     private static final String VERBOSE = "--verbose";
     private static final String LOG_LEVEL = "gridspace.log.level"; // read by log4j2.xml

@@ -10,6 +10,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "keys",
         mixinStandardHelpOptions = true,
+        versionProvider = VersionProvider.class,
         header = "Secure a grid and manage the credentials of its members.",
         description = {
             "Create a certificate authority for a grid, and issue, list or revoke"

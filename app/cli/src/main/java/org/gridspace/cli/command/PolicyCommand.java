@@ -10,6 +10,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "policy",
         mixinStandardHelpOptions = true,
+        versionProvider = VersionProvider.class,
         header = "Inspect a sandbox policy file.",
         description = "Inspect the Java policy files that define what tasks may do.",
         subcommands = PolicyExplainCommand.class)
