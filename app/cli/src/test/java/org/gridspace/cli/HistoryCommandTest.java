@@ -23,7 +23,7 @@ import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
-import org.gridspace.webui.model.StoryTeller;
+import org.gridspace.webui.model.StoryFormatter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -143,7 +143,7 @@ class HistoryCommandTest {
         for (String reason : List.of("one", "two", "no such street")) {
             space.claim(order("A-2"), THRICE, LONG).orElseThrow().retryIn(Duration.ZERO, reason);
         }
-        continueAs(StoryTeller.CONSOLE);
+        continueAs(StoryFormatter.CONSOLE);
         long dead = new ObjectMapper()
                 .readTree(history(ORDER, "id=A-2", "--json").out())
                 .at("/entries/0/number")

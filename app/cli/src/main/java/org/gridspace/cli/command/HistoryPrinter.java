@@ -22,7 +22,7 @@ import org.gridspace.insight.Cell;
 import org.gridspace.insight.Story;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.gridspace.webui.model.EntryHistory;
-import org.gridspace.webui.model.StoryTeller;
+import org.gridspace.webui.model.StoryFormatter;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the histories of entries as text or JSON, oldest entry first. */
@@ -81,7 +81,7 @@ final class HistoryPrinter {
         fields(entry).forEach((name, value) -> heading.append(" " + name + "=" + Json.text(value)));
         out.println(DeathCertificate.cleaned(heading.toString(), MAX_HEADING_CHARS)
                 + (heading.length() > MAX_HEADING_CHARS ? "…" : ""));
-        for (StoryTeller.Line line : entry.page().lines(story)) {
+        for (StoryFormatter.Line line : entry.page().lines(story)) {
             out.println((line.at() == 0 ? "--:--:--" : time(line.at())) + "  "
                     + DeathCertificate.cleaned(line.says(), line.says().length()));
         }
@@ -101,7 +101,7 @@ final class HistoryPrinter {
                         "reason", line.reason(),
                         "links",
                                 line.links().stream()
-                                        .map(StoryTeller.Link::entry)
+                                        .map(StoryFormatter.Link::entry)
                                         .toList()))
                 .toList();
         return Json.object(

@@ -76,7 +76,7 @@ public final class TransactionsCommand extends OneSpaceCommand {
         if (System.console() == null) {
             throw UsageErrors.of("--abort cannot ask for confirmation without a terminal; add --yes");
         }
-        err().println(chosen.holder().says() + " (" + chosen.holder().life() + ") " + chosen.does()
+        err().println(chosen.holder().description() + " (" + chosen.holder().life() + ") " + chosen.does()
                 + " in this transaction. Aborting returns the entries that it has taken"
                 + " and discards the entries that it has written.");
         String answer = System.console().readLine("Abort it? [y/N] ");
@@ -101,7 +101,7 @@ public final class TransactionsCommand extends OneSpaceCommand {
         for (TransactionSummary each : open) {
             table.add(
                     each.transaction(),
-                    each.holder().says(),
+                    each.holder().description(),
                     each.sinceMillis() < 0 ? "" : QuantityFormat.time(each.sinceMillis()),
                     QuantityFormat.time(each.leftMillis()),
                     each.entry() == 0 ? "" : each.what(),

@@ -41,7 +41,7 @@ final class TwoPhaseCommitFormats {
                     TwoPhaseCommitCommand.Answered.class,
                     (command, sink) -> {
                         sink.number(command.transaction());
-                        sink.constant(command.says());
+                        sink.constant(command.reply());
                     },
                     source -> new TwoPhaseCommitCommand.Answered(
                             source.number(), source.constant(TwoPhaseCommitCommand.ManagerReply.values()))),

@@ -297,7 +297,7 @@ final class ReferenceTransactions {
                 giveUp(deal, deal.foreign, failure.reason());
             }
         } else if (command instanceof TwoPhaseCommitCommand.Answered answered) {
-            answered(space.deals.get(answered.transaction()), answered.says());
+            answered(space.deals.get(answered.transaction()), answered.reply());
         } else {
             voting.apply(command);
         }

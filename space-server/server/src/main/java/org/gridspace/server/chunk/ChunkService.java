@@ -93,9 +93,9 @@ public final class ChunkService implements AutoCloseable {
             throw new IOException("the host is shutting down");
         }
         if (present == null) {
-            ChunkDirectory its = folder == null ? ChunkDirectory.open(persistentDirectory) : folder;
-            folder = its;
-            present = new ChunkStore(its.path(), System::nanoTime, its::freeBytes);
+            ChunkDirectory opened = folder == null ? ChunkDirectory.open(persistentDirectory) : folder;
+            folder = opened;
+            present = new ChunkStore(opened.path(), System::nanoTime, opened::freeBytes);
             store = present;
             forHosts.scheduleWithFixedDelay(
                     present::removeExpired, CLEANUP_INTERVAL_MINUTES, CLEANUP_INTERVAL_MINUTES, TimeUnit.MINUTES);

@@ -100,8 +100,8 @@ public final class MemberUploads {
 
     /** Records a reference that the store already counts. An earlier record could release another member's reference. */
     synchronized void add(Uploader by, ChunkHash name, int length) {
-        Map<ChunkHash, Charge> its = charges.computeIfAbsent(by, first -> new HashMap<>());
-        Charge charge = its.merge(
+        Map<ChunkHash, Charge> byChunk = charges.computeIfAbsent(by, first -> new HashMap<>());
+        Charge charge = byChunk.merge(
                 name,
                 new Charge(Math.max(MIN_CHARGE_BYTES, length), 1),
                 (known, one) -> new Charge(known.bytes, known.references + 1));
@@ -115,16 +115,16 @@ public final class MemberUploads {
 
     /** Forgets one reference to a chunk, and returns whether there was one. */
     private boolean remove(Uploader of, ChunkHash name) {
-        Map<ChunkHash, Charge> its = charges.get(of);
-        Charge charge = its == null ? null : its.remove(name);
-        if (its == null || charge == null) {
+        Map<ChunkHash, Charge> byChunk = charges.get(of);
+        Charge charge = byChunk == null ? null : byChunk.remove(name);
+        if (byChunk == null || charge == null) {
             return false;
         } else if (charge.references > 1) {
-            its.put(name, new Charge(charge.bytes, charge.references - 1));
+            byChunk.put(name, new Charge(charge.bytes, charge.references - 1));
         } else {
             count(of, -charge.bytes);
         }
-        if (its.isEmpty()) {
+        if (byChunk.isEmpty()) {
             charges.remove(of);
         }
         return true;
@@ -149,9 +149,9 @@ public final class MemberUploads {
 
     /** Forgets one reference of the given uploaders to each chunk, and returns the names of the chunks that had one. */
     synchronized List<ChunkHash> release(Predicate<Uploader> uploaders, List<ChunkHash> names) {
-        List<Uploader> its = charges.keySet().stream().filter(uploaders).toList();
+        List<Uploader> selected = charges.keySet().stream().filter(uploaders).toList();
         return names.stream()
-                .filter(name -> its.stream().anyMatch(each -> remove(each, name)))
+                .filter(name -> selected.stream().anyMatch(each -> remove(each, name)))
                 .toList();
     }
 

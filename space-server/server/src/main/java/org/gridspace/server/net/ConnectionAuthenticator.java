@@ -169,13 +169,13 @@ final class ConnectionAuthenticator implements AutoCloseable {
      * message, so that the client may retry.
      */
     private void count(Member member, Channel channel) throws IOException {
-        Set<Channel> its = admitted.computeIfAbsent(member.name(), name -> ConcurrentHashMap.newKeySet());
-        if (its.size() >= limits.connectionsOf(member)) {
-            throw new IOException(member + " has reached its limit of " + its.size() + " connections");
+        Set<Channel> memberChannels = admitted.computeIfAbsent(member.name(), name -> ConcurrentHashMap.newKeySet());
+        if (memberChannels.size() >= limits.connectionsOf(member)) {
+            throw new IOException(member + " has reached its limit of " + memberChannels.size() + " connections");
         }
         channel.attr(MEMBER).set(member);
-        its.add(channel);
-        channel.closeFuture().addListener(closed -> its.remove(channel));
+        memberChannels.add(channel);
+        channel.closeFuture().addListener(closed -> memberChannels.remove(channel));
         closeIfRevoked(channel);
     }
 

@@ -107,11 +107,11 @@ final class ConnectionBufferLimiter {
         all.values().forEach(backlog -> sums.merge(backlog.who, backlog.bytes, Long::sum));
         String most =
                 Collections.max(sums.entrySet(), Map.Entry.comparingByValue()).getKey();
-        List<Map.Entry<BufferedConnection, Backlog>> its = all.entrySet().stream()
+        List<Map.Entry<BufferedConnection, Backlog>> backlogs = all.entrySet().stream()
                 .filter(each -> each.getValue().who.equals(most))
                 .toList();
-        boolean hasStalled = nanos.getAsLong() - its.get(0).getValue().sinceNanos > STALLED_NANOS;
-        return its.get(hasStalled ? 0 : its.size() - 1).getKey();
+        boolean hasStalled = nanos.getAsLong() - backlogs.get(0).getValue().sinceNanos > STALLED_NANOS;
+        return backlogs.get(hasStalled ? 0 : backlogs.size() - 1).getKey();
     }
 
     /** Stops tracking a closed connection. */

@@ -171,10 +171,10 @@ public final class SpaceServer implements AutoCloseable {
         EventLoopGroup other = threadFor(config);
         boolean started = false;
         try {
-            var its = new SpaceEventLoop(
+            var eventLoop = new SpaceEventLoop(
                     config, other.next(), loop.registry(), Polling.DEFAULT, log, address.port(), leadershipListener);
             var there = new SpaceAddress(address.host(), address.port(), config.spaceId(), config.name());
-            var server = new SpaceServer(there, other, null, new DefaultChannelGroup(other.next()), its, config);
+            var server = new SpaceServer(there, other, null, new DefaultChannelGroup(other.next()), eventLoop, config);
             started = true;
             return server;
         } finally {
@@ -268,8 +268,8 @@ public final class SpaceServer implements AutoCloseable {
 
     /** Returns the access control of a space in this process, or null if this process does not host that space. */
     public @Nullable SpaceAccessControl permits(UUID space) {
-        SpaceEventLoop its = loop.registry().find(space);
-        return its == null ? null : its.service().permits();
+        SpaceEventLoop spaceLoop = loop.registry().find(space);
+        return spaceLoop == null ? null : spaceLoop.service().permits();
     }
 
     /** Returns the replicas that are served at this server's port, including its own. */

@@ -20,30 +20,30 @@ final class ManagerProxyCache {
 
     /** Records a serialized proxy that a client has just sent for a manager. */
     synchronized void add(String manager, byte[] form) {
-        Deque<ByteBuffer> its = ways.computeIfAbsent(manager, name -> new ArrayDeque<>());
+        Deque<ByteBuffer> proxies = ways.computeIfAbsent(manager, name -> new ArrayDeque<>());
         ByteBuffer proxy = ByteBuffer.wrap(form);
-        its.remove(proxy);
-        its.addFirst(proxy);
-        if (its.size() > MAX_PROXIES_PER_MANAGER) {
-            its.removeLast();
+        proxies.remove(proxy);
+        proxies.addFirst(proxy);
+        if (proxies.size() > MAX_PROXIES_PER_MANAGER) {
+            proxies.removeLast();
         }
     }
 
     /** Returns all known proxies for a manager, including the given one, with the most promising first. */
     synchronized List<byte[]> candidates(String manager, byte[] form) {
-        Deque<ByteBuffer> its = ways.computeIfAbsent(manager, name -> new ArrayDeque<>());
-        if (!its.contains(ByteBuffer.wrap(form))) {
-            its.addLast(ByteBuffer.wrap(form));
+        Deque<ByteBuffer> proxies = ways.computeIfAbsent(manager, name -> new ArrayDeque<>());
+        if (!proxies.contains(ByteBuffer.wrap(form))) {
+            proxies.addLast(ByteBuffer.wrap(form));
         }
-        return its.stream().map(ByteBuffer::array).toList();
+        return proxies.stream().map(ByteBuffer::array).toList();
     }
 
     /** Moves a proxy that did not respond to the end of the list. */
     synchronized void demote(String manager, byte[] form) {
-        Deque<ByteBuffer> its = ways.get(manager);
+        Deque<ByteBuffer> proxies = ways.get(manager);
         ByteBuffer proxy = ByteBuffer.wrap(form);
-        if (its != null && its.remove(proxy)) {
-            its.addLast(proxy);
+        if (proxies != null && proxies.remove(proxy)) {
+            proxies.addLast(proxy);
         }
     }
 }

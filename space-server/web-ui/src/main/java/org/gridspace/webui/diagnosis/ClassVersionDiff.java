@@ -34,7 +34,7 @@ final class ClassVersionDiff {
                         (missing.isEmpty() ? "the additional " + (more.size() == 1 ? "field " : "fields ") : "but has ")
                                 + quoted(more));
             }
-            changed.forEach(each -> parts.add("“" + each.field + "” as " + EntryType.simpleName(each.its)));
+            changed.forEach(each -> parts.add("“" + each.field + "” as " + EntryType.simpleName(each.theirs)));
             return parts.isEmpty() ? "it has different superclasses" : "it has " + String.join(", ", parts);
         }
 
@@ -61,17 +61,17 @@ final class ClassVersionDiff {
     }
 
     /** A field whose declared type differs between the two versions. */
-    record Changed(String field, String mine, String its) {}
+    record Changed(String field, String mine, String theirs) {}
 
     static Difference between(EntryType one, EntryType other) {
         Map<String, String> mine = fields(one);
-        Map<String, String> its = fields(other);
-        List<Changed> changed = its.entrySet().stream()
+        Map<String, String> theirs = fields(other);
+        List<Changed> changed = theirs.entrySet().stream()
                 .filter(each -> !each.getValue().equals(mine.getOrDefault(each.getKey(), each.getValue())))
                 .map(each ->
                         new Changed(each.getKey(), mine.getOrDefault(each.getKey(), each.getValue()), each.getValue()))
                 .toList();
-        return new Difference(without(mine.keySet(), its.keySet()), without(its.keySet(), mine.keySet()), changed);
+        return new Difference(without(mine.keySet(), theirs.keySet()), without(theirs.keySet(), mine.keySet()), changed);
     }
 
     private static Map<String, String> fields(EntryType type) {

@@ -65,18 +65,18 @@ public final class ConditionFormat {
      */
     static String other(Cell value, Answer.Demand demand) {
         Cell wanted = wanted(demand);
-        String its = FieldValueFormat.quoted(value);
+        String actual = FieldValueFormat.quoted(value);
         if (demand.comparison() == Filter.Comparison.IS_NOT) {
-            return its;
+            return actual;
         } else if (!isSameKind(value, wanted) && FieldValueFormat.kind(value).equals(FieldValueFormat.kind(wanted))) {
-            return its + " of type " + FieldValueFormat.typeName(value);
-        } else if (demand.comparison() == Filter.Comparison.IS && its.equals(FieldValueFormat.quoted(wanted))) {
-            return its
+            return actual + " of type " + FieldValueFormat.typeName(value);
+        } else if (demand.comparison() == Filter.Comparison.IS && actual.equals(FieldValueFormat.quoted(wanted))) {
+            return actual
                     + (FieldValueFormat.isTruncated(value)
                             ? ", which starts the same but differs later"
                             : ", which looks the same but is a different value");
         }
-        return its;
+        return actual;
     }
 
     private static boolean isSameKind(Cell one, Cell other) {
@@ -109,7 +109,7 @@ public final class ConditionFormat {
                 continue;
             }
             if (EnumValues.isConstant(wanted)) {
-                arguments.append(' ').append(quoted(demand.field() + "=" + value.says()));
+                arguments.append(' ').append(quoted(demand.field() + "=" + value.readable()));
             } else if (!value.kind().equals("object")) {
                 arguments.append(' ').append(quoted(demand.field() + "=" + value.kind() + ":" + value.text()));
             }

@@ -9,14 +9,14 @@ final class ConditionMatcher {
     private ConditionMatcher() {}
 
     static boolean isMet(Answer.Demand demand, Cell cell) {
-        byte[] its = cell.shown();
+        byte[] actual = cell.shown();
         byte[] wanted = demand.value().shown();
-        if (its == null || wanted == null) {
+        if (actual == null || wanted == null) {
             return false;
         }
         boolean isSameLength =
                 cell.length() == demand.value().length(); // the compared bytes may be only a prefix of the value
-        return demand.comparison().isMet(its, 0, its.length, wanted)
+        return demand.comparison().isMet(actual, 0, actual.length, wanted)
                 && (demand.comparison() != Filter.Comparison.IS || isSameLength);
     }
 }

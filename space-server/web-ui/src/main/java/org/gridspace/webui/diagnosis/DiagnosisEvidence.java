@@ -67,7 +67,7 @@ final class DiagnosisEvidence {
         return demands.stream()
                 .filter(demand -> demand.field().equals(column))
                 .map(demand -> demand.comparison() == Filter.Comparison.IS
-                        ? FieldValueFormat.of(demand.value()).says()
+                        ? FieldValueFormat.of(demand.value()).readable()
                         : ConditionFormat.brief(List.of(demand)).substring(column.length() + 1))
                 .collect(Collectors.joining(", "));
     }
@@ -82,7 +82,7 @@ final class DiagnosisEvidence {
             Cell cell = place < 0 || place >= row.cells().size()
                     ? Cell.NULL
                     : row.cells().get(place);
-            cells.add(FieldValueFormat.of(cell).says());
+            cells.add(FieldValueFormat.of(cell).readable());
             if (found.fits() == 0 && isMissed(at, columns.get(column), cell)) {
                 hits.add(column);
             }
@@ -106,7 +106,7 @@ final class DiagnosisEvidence {
                 ? QuantityFormat.count(found.there())
                 : QuantityFormat.count(found.looked()) + " of " + QuantityFormat.count(found.there()) + " checked";
         String others = naming.otherVersion()
-                .map(its -> ", and " + QuantityFormat.count(its.entries()) + " of another version")
+                .map(version -> ", and " + QuantityFormat.count(version.entries()) + " of another version")
                 .orElse("");
         checks.add(new WaitDiagnosis.Check(
                 found.there() > 0 ? WaitDiagnosis.OK : WaitDiagnosis.WARN,

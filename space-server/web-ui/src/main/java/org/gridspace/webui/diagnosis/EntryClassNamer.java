@@ -64,20 +64,20 @@ final class EntryClassNamer {
                 .toList();
     }
 
-    private boolean isNamed(EntryType its) {
-        return its.levels().stream().anyMatch(level -> level.className().equals(className));
+    private boolean isNamed(EntryType candidate) {
+        return candidate.levels().stream().anyMatch(level -> level.className().equals(className));
     }
 
     /**
      * Returns how the fields of another version differ from those of the client's class or, for a hypothetical request,
      * from the fields in the conditions.
      */
-    ClassVersionDiff.Difference difference(EntryType its) {
+    ClassVersionDiff.Difference difference(EntryType candidate) {
         if (found.asked().number() != 0) {
-            return ClassVersionDiff.between(type, its);
+            return ClassVersionDiff.between(type, candidate);
         }
         List<String> demanded = demanded();
-        List<String> there = its.fields().stream().map(EntryType.Field::name).toList();
+        List<String> there = candidate.fields().stream().map(EntryType.Field::name).toList();
         return new ClassVersionDiff.Difference(
                 demanded.stream().filter(field -> !there.contains(field)).toList(),
                 there.stream().filter(field -> !demanded.contains(field)).toList(),
@@ -93,13 +93,13 @@ final class EntryClassNamer {
                 + others().stream()
                         .map(each -> type(each.type()))
                         .filter(this::hasAllDemanded)
-                        .map(its -> difference(its).qualifier(demanded()))
+                        .map(candidate -> difference(candidate).qualifier(demanded()))
                         .distinct()
                         .collect(Collectors.joining(" and"));
     }
 
-    private boolean hasAllDemanded(EntryType its) {
-        List<String> there = its.fields().stream().map(EntryType.Field::name).toList();
+    private boolean hasAllDemanded(EntryType candidate) {
+        List<String> there = candidate.fields().stream().map(EntryType.Field::name).toList();
         return there.containsAll(demanded());
     }
 

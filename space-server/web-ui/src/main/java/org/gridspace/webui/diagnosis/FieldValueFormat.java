@@ -51,7 +51,7 @@ public final class FieldValueFormat {
         }
 
         /** Returns the human-readable form. */
-        public String says() {
+        public String readable() {
             return line.isEmpty() ? text : line;
         }
     }
@@ -148,14 +148,14 @@ public final class FieldValueFormat {
     /** Formats a value for use in a sentence. Strings are quoted, and long values are truncated. */
     public static String quoted(Cell cell) {
         DisplayValue shown = of(cell);
-        String text = isTruncated(cell) ? beginning(shown.says()) + "…" : shown.says();
+        String text = isTruncated(cell) ? beginning(shown.readable()) + "…" : shown.readable();
         return isText(shown.kind()) ? "“" + text + "”" : text;
     }
 
     /** Returns whether {@link #quoted} truncates the value. */
     static boolean isTruncated(Cell cell) {
         DisplayValue shown = of(cell);
-        return !shown.whole() || shown.says().length() > MAX_QUOTED_CHARS;
+        return !shown.whole() || shown.readable().length() > MAX_QUOTED_CHARS;
     }
 
     private static String beginning(String text) {

@@ -55,12 +55,12 @@ public record FieldValueTreeNode(String name, String says, List<FieldValueTreeNo
 
     private static FieldValueTreeNode part(String name, ValueDescription value) {
         List<FieldValueTreeNode> parts = of(value);
-        String says = parts.isEmpty()
+        String summary = parts.isEmpty()
                 ? line(value)
                 : value instanceof ValueDescription.Structure structure
                         ? EntryType.simpleName(structure.className())
                         : "";
-        return new FieldValueTreeNode(name, says, parts);
+        return new FieldValueTreeNode(name, summary, parts);
     }
 
     /** Formats a value on one line, such as {@code street = Main St, number = 7}. */

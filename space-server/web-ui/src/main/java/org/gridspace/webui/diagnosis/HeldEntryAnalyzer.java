@@ -42,14 +42,14 @@ final class HeldEntryAnalyzer {
         WaitCause cause = ofPresent(found, present, name, clients, now);
         return new WaitCause(
                 cause.level(),
-                Stream.concat(cause.says().stream(), absent.stream()).toList(),
+                Stream.concat(cause.claims().stream(), absent.stream()).toList(),
                 cause.more());
     }
 
     /** The analysis lists only the entries that hold up their groups. Only a dead one needs a person. */
     private static WaitCause ofGroups(
             SearchFindings found, List<DiagnosisClaim> absent, String name, LongFunction<String> clients) {
-        List<DiagnosisClaim> says = new ArrayList<>(
+        List<DiagnosisClaim> claims = new ArrayList<>(
                 List.of(
                         new DiagnosisClaim.Advice(
                                 "This claim takes one entry at a time per value of a field, and each ready entry waits for an unfinished one of its group.")));
@@ -57,15 +57,15 @@ final class HeldEntryAnalyzer {
                 .filter(row -> row.hold().keeping() != Row.Keeping.DELAYED
                         && row.hold().keeping() != Row.Keeping.DEAD)
                 .findFirst()
-                .ifPresent(row -> says.add(new HeldEntryClaim.Held(
+                .ifPresent(row -> claims.add(new HeldEntryClaim.Held(
                         HeldEntryClaim.Quantifier.ONE,
                         name,
                         row.entry(),
                         row.hold().keeping(),
                         row.hold().client() == 0 ? "" : clients.apply(row.hold().client()),
                         false)));
-        says.addAll(absent);
-        return new WaitCause(found.found().proof().dead() > 0 ? WaitDiagnosis.WARN : WaitDiagnosis.OK, says, List.of());
+        claims.addAll(absent);
+        return new WaitCause(found.found().proof().dead() > 0 ? WaitDiagnosis.WARN : WaitDiagnosis.OK, claims, List.of());
     }
 
     /** Describes the matching entries that are delayed or dead. */

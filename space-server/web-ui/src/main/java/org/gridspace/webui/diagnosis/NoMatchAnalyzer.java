@@ -100,12 +100,12 @@ final class NoMatchAnalyzer {
                 && kinds.stream()
                         .allMatch(kind ->
                                 FieldValueFormat.kind(kind, demand.value()).equals(name));
-        DiagnosisClaim says = isEvery
+        DiagnosisClaim claim = isEvery
                 ? new TemplateMatchClaim.EveryOfOtherKind(naming.name(), demand, example)
                 : new TemplateMatchClaim.NoneOfKind(found.all(), naming.name(), demand, example);
         return Optional.of(new WaitCause(
                 found.all().all() ? WaitDiagnosis.BAD : WaitDiagnosis.OK,
-                says,
+                claim,
                 new DiagnosisClaim.Advice("Values of different types never match.")));
     }
 
@@ -137,18 +137,18 @@ final class NoMatchAnalyzer {
                     List.of(new TemplateMatchClaim.NoneHas(found.having(), naming.name(), demands.get(0))),
                     others(0, false));
         }
-        List<DiagnosisClaim> says = new ArrayList<>();
-        says.add(new TemplateMatchClaim.None(found.matching(), naming.name()));
+        List<DiagnosisClaim> claims = new ArrayList<>();
+        claims.add(new TemplateMatchClaim.None(found.matching(), naming.name()));
         int most = IntStream.range(0, demands.size())
                 .boxed()
                 .max((one, other) -> Long.compare(found.missedAlone(one), found.missedAlone(other)))
                 .orElse(-1);
         if (most >= 0 && found.missedAlone(most) > 1) {
-            says.add(new TemplateMatchClaim.AllBut(found.counted(), demands.get(most), found.missedAlone(most)));
-            return new WaitCause(WaitDiagnosis.OK, says, others(most, true));
+            claims.add(new TemplateMatchClaim.AllBut(found.counted(), demands.get(most), found.missedAlone(most)));
+            return new WaitCause(WaitDiagnosis.OK, claims, others(most, true));
         }
-        closest().ifPresent(says::add);
-        return new WaitCause(WaitDiagnosis.OK, says, List.of());
+        closest().ifPresent(claims::add);
+        return new WaitCause(WaitDiagnosis.OK, claims, List.of());
     }
 
     private List<DiagnosisClaim> others(int i, boolean otherwise) {

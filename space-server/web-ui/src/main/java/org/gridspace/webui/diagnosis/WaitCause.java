@@ -7,16 +7,16 @@ import java.util.List;
  * tests can verify them. Immutable.
  *
  * @param level the severity, as in {@link WaitDiagnosis#level}
- * @param says the claims that state the cause
+ * @param claims the claims that state the cause
  * @param more the claims about consequences and possible remedies
  */
-record WaitCause(String level, List<DiagnosisClaim> says, List<DiagnosisClaim> more) {
+record WaitCause(String level, List<DiagnosisClaim> claims, List<DiagnosisClaim> more) {
     WaitCause {
-        says = List.copyOf(says);
+        claims = List.copyOf(claims);
         more = List.copyOf(more);
     }
 
-    WaitCause(String level, DiagnosisClaim says, DiagnosisClaim... more) {
-        this(level, List.of(says), List.of(more));
+    WaitCause(String level, DiagnosisClaim claim, DiagnosisClaim... more) {
+        this(level, List.of(claim), List.of(more));
     }
 }

@@ -68,10 +68,10 @@ public final class WaitExplainer {
      * Returns a diagnosis with the same evidence, but with a cause that the caller has determined from other
      * information.
      */
-    public WaitDiagnosis because(String level, String says, String more) {
+    public WaitDiagnosis because(String level, String summary, String more) {
         return verdict(new WaitCause(
                 level,
-                List.of(new DiagnosisClaim.Advice(says)),
+                List.of(new DiagnosisClaim.Advice(summary)),
                 more.isEmpty() ? List.of() : List.of(new DiagnosisClaim.Advice(more))));
     }
 
@@ -80,7 +80,7 @@ public final class WaitExplainer {
         List<String> fields = evidence.columns();
         return new WaitDiagnosis(
                 cause.level(),
-                DiagnosisClaim.text(cause.says()),
+                DiagnosisClaim.text(cause.claims()),
                 DiagnosisClaim.text(more(cause)),
                 (found.asked().takes() ? "take " : "read ") + naming.simpleName() + " · "
                         + ConditionFormat.brief(findings.demands()),
@@ -93,15 +93,15 @@ public final class WaitExplainer {
     /** Returns the cause with all of its claims. */
     WaitCause claims() {
         WaitCause cause = cause();
-        return new WaitCause(cause.level(), cause.says(), more(cause));
+        return new WaitCause(cause.level(), cause.claims(), more(cause));
     }
 
     private List<DiagnosisClaim> more(WaitCause cause) {
         List<DiagnosisClaim> more = new ArrayList<>(cause.more());
         if (found.there() > 0) {
             naming.otherVersion()
-                    .map(its -> new EntryClassClaim.AlsoVersion(
-                            naming.simpleName(), its.type(), its.entries(), naming.difference(naming.type(its.type()))))
+                    .map(other -> new EntryClassClaim.AlsoVersion(
+                            naming.simpleName(), other.type(), other.entries(), naming.difference(naming.type(other.type()))))
                     .ifPresent(more::add);
         }
         if (found.asked().wanted().size() > 1) {
@@ -127,7 +127,7 @@ public final class WaitExplainer {
                 : found.there() == 0 ? noEntries() : new NoMatchAnalyzer(findings, naming).cause();
         boolean isOneOfSeveral =
                 found.asked().wanted().size() > 1 && cause.level().equals(WaitDiagnosis.BAD);
-        return isOneOfSeveral ? new WaitCause(WaitDiagnosis.OK, cause.says(), cause.more()) : cause;
+        return isOneOfSeveral ? new WaitCause(WaitDiagnosis.OK, cause.claims(), cause.more()) : cause;
     }
 
     /** Returns the cause for the case that the space has no entry of the requested class version. */
@@ -145,21 +145,21 @@ public final class WaitExplainer {
                         : new WaitCause(WaitDiagnosis.BAD, new EntryClassClaim.UnknownClass(naming.simpleName())));
     }
 
-    private WaitCause otherFields(Answer.TypeFigures its) {
-        ClassVersionDiff.Difference difference = naming.difference(naming.type(its.type()));
+    private WaitCause otherFields(Answer.TypeFigures other) {
+        ClassVersionDiff.Difference difference = naming.difference(naming.type(other.type()));
         return new WaitCause(
                 WaitDiagnosis.BAD,
-                new EntryClassClaim.OtherFields(naming.simpleName(), its.type(), difference),
-                new EntryClassClaim.OfVersion(its.type(), its.entries()),
+                new EntryClassClaim.OtherFields(naming.simpleName(), other.type(), difference),
+                new EntryClassClaim.OfVersion(other.type(), other.entries()),
                 new DiagnosisClaim.Advice(
                         "A template for a different version of the class does not match these entries."));
     }
 
-    private WaitCause otherClass(Answer.TypeFigures its) {
-        String itsName = naming.type(its.type()).className();
+    private WaitCause otherClass(Answer.TypeFigures other) {
+        String otherName = naming.type(other.type()).className();
         return new WaitCause(
                 WaitDiagnosis.BAD,
-                new EntryClassClaim.OtherClass(naming.simpleName(), its.entries(), its.type(), itsName),
+                new EntryClassClaim.OtherClass(naming.simpleName(), other.entries(), other.type(), otherName),
                 new DiagnosisClaim.Advice("The template probably should use that class."));
     }
 }

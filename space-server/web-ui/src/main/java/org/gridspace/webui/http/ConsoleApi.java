@@ -27,7 +27,7 @@ import org.gridspace.webui.model.OwnerUsageSummary;
 import org.gridspace.webui.model.SpaceEditor;
 import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.webui.model.SpacePoller;
-import org.gridspace.webui.model.StoryTeller;
+import org.gridspace.webui.model.StoryFormatter;
 import org.gridspace.webui.timeline.JobTimelines;
 import org.gridspace.wire.ClaimRequest.Throttle;
 import org.jspecify.annotations.Nullable;
@@ -66,35 +66,35 @@ final class ConsoleApi {
             throw notFound();
         }
         requireReadRight(path.get(1), who);
-        SpacePoller sight = publisher.of(path.get(1));
+        SpacePoller poller = publisher.of(path.get(1));
         String what = path.size() == 2 ? "" : path.get(2);
         if (path.size() <= 3) {
             return switch (what) {
-                case "" -> done(overview(sight));
-                case "history" -> done(Map.of("points", sight.history()));
-                case "waits" -> done(Map.of("waits", waits(sight)));
-                case "clients" -> done(Map.of("clients", clients(sight)));
+                case "" -> done(overview(poller));
+                case "history" -> done(Map.of("points", poller.history()));
+                case "waits" -> done(Map.of("waits", waits(poller)));
+                case "clients" -> done(Map.of("clients", clients(poller)));
                 case "transactions" ->
-                    sight.space().onlooker().look(new Question.Transactions(0), Answer.Transactions.class);
-                case "locks" -> sight.space().onlooker().look(new Question.Locks(""), Answer.Locks.class);
+                    poller.space().onlooker().look(new Question.Transactions(0), Answer.Transactions.class);
+                case "locks" -> poller.space().onlooker().look(new Question.Locks(""), Answer.Locks.class);
                 default -> throw notFound();
             };
         }
         reachableView(path.get(1));
         long number = number(path.get(3));
         if (DeadEntryApi.handles(path)) {
-            return DeadEntryApi.list(sight, number, query);
+            return DeadEntryApi.list(poller, number, query);
         } else if (what.equals("waits") && path.size() == 4) {
-            overview(sight);
-            return sight.diagnose(number);
+            overview(poller);
+            return poller.diagnose(number);
         } else if (what.equals("stories") && path.size() == 4) {
-            return new HistoryApi(sight, who).find(Filter.ALL, number, number);
+            return new HistoryApi(poller, who).find(Filter.ALL, number, number);
         } else if (what.equals("entries") && path.size() == 4) {
-            return new EntryBrowser(sight).inspect(number);
+            return new EntryBrowser(poller).inspect(number);
         } else if (what.equals("forms") && path.size() == 4) {
-            return SpaceEditor.call(() -> EntryForm.of(sight.space(), number));
+            return SpaceEditor.call(() -> EntryForm.of(poller.space(), number));
         } else if (what.equals("entries") && path.size() <= 6) {
-            return field(sight, number, path);
+            return field(poller, number, path);
         }
         throw notFound();
     }
@@ -109,8 +109,8 @@ final class ConsoleApi {
             throw notFound();
         }
         requireReadRight(path.get(1), who);
-        SpacePoller sight = reachableView(path.get(1));
-        var entries = new EntryBrowser(sight);
+        SpacePoller poller = reachableView(path.get(1));
+        var entries = new EntryBrowser(poller);
         CompletableFuture<Filter> filter = entries.filter(
                 body.path("class").asText("java.lang.Object"), body.path("type").asInt(0), typed(body));
         return switch (path.get(2)) {
@@ -122,13 +122,13 @@ final class ConsoleApi {
                         body.path("newestFirst").asBoolean(false),
                         Math.max(1, Math.min(MAX_ROWS, body.path("count").asInt(100))))));
             case "stories" -> {
-                var history = new HistoryApi(sight, who);
+                var history = new HistoryApi(poller, who);
                 long before = body.path("before").asLong(Long.MAX_VALUE);
                 yield filter.thenCompose(wanted -> history.find(wanted, 0, before - 1));
             }
             case "why" ->
                 filter.thenCompose(wanted -> SpacePoller.startQuery(
-                        () -> sight.diagnose(wanted, !body.path("read").asBoolean(false))));
+                        () -> poller.diagnose(wanted, !body.path("read").asBoolean(false))));
             default -> throw notFound();
         };
     }
@@ -149,7 +149,7 @@ final class ConsoleApi {
         }
         ConsolePermissions permission = who.in(publisher.rights(path.get(1)));
         permission.require(Right.READ);
-        reachableView(path.get(1)).space().onlooker().introduceAs(StoryTeller.CONSOLE);
+        reachableView(path.get(1)).space().onlooker().introduceAs(StoryFormatter.CONSOLE);
         var anywhere = new SpaceEditor(reachableView(path.get(1)), permission);
         if (DeadEntryApi.handles(path)) {
             return DeadEntryApi.change(anywhere, path.get(3), body);
@@ -209,30 +209,30 @@ final class ConsoleApi {
      * request would only hang.
      */
     private SpacePoller reachableView(String name) {
-        SpacePoller sight = publisher.of(name);
-        SpaceOverview last = sight.overview();
+        SpacePoller poller = publisher.of(name);
+        SpaceOverview last = poller.overview();
         if (last != null && last.awayMillis() > 0) {
             throw HttpStatusException.spaceUnavailable();
         }
-        return sight;
+        return poller;
     }
 
-    private static SpaceOverview overview(SpacePoller sight) {
-        return sight.seen();
+    private static SpaceOverview overview(SpacePoller poller) {
+        return poller.seen();
     }
 
-    private static Object waits(SpacePoller sight) {
-        overview(sight);
-        return sight.waits();
+    private static Object waits(SpacePoller poller) {
+        overview(poller);
+        return poller.waits();
     }
 
-    private static Object clients(SpacePoller sight) {
-        overview(sight);
-        return sight.clients();
+    private static Object clients(SpacePoller poller) {
+        overview(poller);
+        return poller.clients();
     }
 
     /** Returns a field as a file: its encoded form, its content, or the image that it contains. */
-    private static CompletableFuture<?> field(SpacePoller sight, long entry, List<String> path) throws IOException {
+    private static CompletableFuture<?> field(SpacePoller poller, long entry, List<String> path) throws IOException {
         String as = path.size() == 5 ? "" : path.get(5);
         int place = (int) Math.min(Integer.MAX_VALUE, number(path.get(4)));
         Function<FullFieldValue, Object> file = switch (as) {
@@ -241,7 +241,7 @@ final class ConsoleApi {
             case "image" -> field -> FieldImage.in(field.value());
             default -> throw notFound();
         };
-        return FullFieldValue.read(sight.space(), entry, place).thenApply(file);
+        return FullFieldValue.read(poller.space(), entry, place).thenApply(file);
     }
 
     private static List<EntryBrowser.FieldCondition> typed(JsonNode body) {

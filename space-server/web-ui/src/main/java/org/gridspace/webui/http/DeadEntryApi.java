@@ -40,11 +40,11 @@ final class DeadEntryApi {
      */
     record Group(String reason, String cause, List<Long> entries, List<Long> diedMillis) {}
 
-    static CompletableFuture<Page> list(SpacePoller sight, long type, Map<String, List<String>> query)
+    static CompletableFuture<Page> list(SpacePoller poller, long type, Map<String, List<String>> query)
             throws IOException {
         long after = ConsoleApi.number(query.getOrDefault("after", List.of("0")).get(0));
         int typeId = (int) Math.min(Integer.MAX_VALUE, type);
-        SpaceClient space = sight.space();
+        SpaceClient space = poller.space();
         String spaceId = space.address().spaceId().toString();
         if (space.version() < ClaimRequest.SINCE) {
             return CompletableFuture.completedFuture(new Page(spaceId, List.of(), after, true));

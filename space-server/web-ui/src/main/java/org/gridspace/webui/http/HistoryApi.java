@@ -13,12 +13,12 @@ import org.gridspace.server.access.Right;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.gridspace.webui.model.EntryHistory;
 import org.gridspace.webui.model.SpacePoller;
-import org.gridspace.webui.model.StoryTeller;
+import org.gridspace.webui.model.StoryFormatter;
 import org.jspecify.annotations.Nullable;
 
 /** Implements the routes for the histories of entries. Called on threads that may block. */
 final class HistoryApi {
-    private final SpacePoller sight;
+    private final SpacePoller poller;
     private final boolean showsRemoved;
 
     /** The response; {@code openapi.json} describes its components. */
@@ -30,21 +30,21 @@ final class HistoryApi {
             String className,
             boolean gone,
             List<Field> fields,
-            List<StoryTeller.Line> lines) {}
+            List<StoryFormatter.Line> lines) {}
 
     record Field(String name, FieldValueFormat.@Nullable DisplayValue value) {}
 
     /** The space sees only the console's own rights, so the console checks those of a guest. */
-    HistoryApi(SpacePoller sight, @Nullable BrowserLogin who) throws IOException {
-        this.sight = sight;
+    HistoryApi(SpacePoller poller, @Nullable BrowserLogin who) throws IOException {
+        this.poller = poller;
         this.showsRemoved =
-                who == null || !who.isGuest() || who.in(sight.rights()).rights().contains(Right.ADMINISTER);
+                who == null || !who.isGuest() || who.in(poller.rights()).rights().contains(Right.ADMINISTER);
     }
 
     /** Returns the histories of the newest matching entries in a range of IDs. */
     CompletableFuture<Stories> find(Filter filter, long first, long last) {
         var question = new Question.History(filter, first, Math.max(0, last), showsRemoved);
-        return SpacePoller.startQuery(() -> EntryHistory.read(sight.space(), question))
+        return SpacePoller.startQuery(() -> EntryHistory.read(poller.space(), question))
                 .thenApply(HistoryApi::response);
     }
 

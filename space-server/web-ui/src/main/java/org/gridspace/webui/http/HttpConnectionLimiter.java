@@ -79,15 +79,15 @@ final class HttpConnectionLimiter {
     }
 
     private void count(Channel channel, String member, int most) {
-        Set<Channel> its = connections.computeIfAbsent(member, name -> new LinkedHashSet<>());
-        its.add(channel);
-        if (its.size() > most) {
-            its.iterator().next().close();
+        Set<Channel> channels = connections.computeIfAbsent(member, name -> new LinkedHashSet<>());
+        channels.add(channel);
+        if (channels.size() > most) {
+            channels.iterator().next().close();
         }
     }
 
     private void forget(Channel channel) {
-        connections.values().forEach(its -> its.remove(channel));
+        connections.values().forEach(channels -> channels.remove(channel));
     }
 
     private static final class TlsDetector extends ByteToMessageDecoder {

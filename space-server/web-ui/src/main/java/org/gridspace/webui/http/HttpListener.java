@@ -83,9 +83,9 @@ final class HttpListener implements AutoCloseable {
             throw LocalHttp.taken(host, port, bound.cause());
         }
         listening = bound.channel();
-        int its = ((InetSocketAddress) listening.localAddress()).getPort();
+        int boundPort = ((InetSocketAddress) listening.localAddress()).getPort();
         uri = URI.create(
-                (requiresTls ? "https://" : "http://") + new TrackerAddress(GridNetwork.advertised(host), its));
+                (requiresTls ? "https://" : "http://") + new TrackerAddress(GridNetwork.advertised(host), boundPort));
     }
 
     /**

@@ -35,8 +35,8 @@ final class LimitedRequestAggregator extends HttpObjectAggregator {
 
     @Override
     protected boolean isContentLengthInvalid(HttpMessage start, int most) {
-        int its = maxBytes.applyAsInt(start);
-        return its < most && HttpUtil.isTransferEncodingChunked(start) || super.isContentLengthInvalid(start, its);
+        int limit = maxBytes.applyAsInt(start);
+        return limit < most && HttpUtil.isTransferEncodingChunked(start) || super.isContentLengthInvalid(start, limit);
     }
 
     @Override

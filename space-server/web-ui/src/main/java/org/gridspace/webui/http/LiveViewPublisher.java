@@ -44,7 +44,7 @@ final class LiveViewPublisher implements AutoCloseable {
 
     /** A space that is being polled, and its viewers. */
     private final class WatchedSpace implements Runnable {
-        private final SpacePoller sight;
+        private final SpacePoller poller;
         private final SpaceRightsLookup rights;
         private final Map<Channel, Optional<BrowserLogin>> viewers = new ConcurrentHashMap<>();
         private final AtomicBoolean busy = new AtomicBoolean();
@@ -53,8 +53,8 @@ final class LiveViewPublisher implements AutoCloseable {
         private volatile int lastViewed;
 
         WatchedSpace(String name) {
-            sight = grid.poller(name);
-            rights = sight.rights();
+            poller = grid.poller(name);
+            rights = poller.rights();
         }
 
         @Override
@@ -67,14 +67,14 @@ final class LiveViewPublisher implements AutoCloseable {
                 ticks++;
                 if (!viewers.isEmpty()) {
                     lastViewed = ticks;
-                    send(ConsoleApi.JSON.writeValueAsString(sight.refreshIfDue()));
+                    send(ConsoleApi.JSON.writeValueAsString(poller.refreshIfDue()));
                 } else if (ticks - lastViewed > EVICTION_TICKS) {
                     forget(this);
                 } else if (ticks % IDLE_TICKS == 0) {
-                    sight.refreshIfDue();
+                    poller.refreshIfDue();
                 }
             } catch (RuntimeException | JsonProcessingException e) {
-                LOG.log(Level.WARNING, "cannot update the view of the space " + sight.name(), e);
+                LOG.log(Level.WARNING, "cannot update the view of the space " + poller.name(), e);
             } finally {
                 busy.set(false);
             }
@@ -98,9 +98,9 @@ final class LiveViewPublisher implements AutoCloseable {
                 guest.in(rights).require(Right.READ);
                 return frame;
             } catch (PolicyDenied e) {
-                return ConsoleApi.JSON.writeValueAsString(sight.deniedBy(e));
+                return ConsoleApi.JSON.writeValueAsString(poller.deniedBy(e));
             } catch (IOException e) {
-                return ConsoleApi.JSON.writeValueAsString(sight.deniedBy(
+                return ConsoleApi.JSON.writeValueAsString(poller.deniedBy(
                         new PolicyDenied("The space did not respond to the request for its access rules", e)));
             }
         }
@@ -134,7 +134,7 @@ final class LiveViewPublisher implements AutoCloseable {
 
     /** Returns the view of a space, and starts polling the space if necessary. */
     SpacePoller of(String name) {
-        return seen(name).sight;
+        return seen(name).poller;
     }
 
     /** Returns the lookup for access rights in a space. */
@@ -162,7 +162,7 @@ final class LiveViewPublisher implements AutoCloseable {
     }
 
     private void forget(WatchedSpace space) {
-        seen.remove(space.sight.name(), space);
+        seen.remove(space.poller.name(), space);
         ScheduledFuture<?> ticks = space.ticking;
         if (ticks != null) {
             ticks.cancel(false);

@@ -45,11 +45,11 @@ final class LoginTokenStore {
 
     synchronized String issue(Member member) {
         issued.values().removeIf(BrowserLogin::isExpired);
-        List<BrowserLogin> its = issued.values().stream()
+        List<BrowserLogin> logins = issued.values().stream()
                 .filter(login -> member.equals(login.member()))
                 .toList();
-        if (its.size() >= MAX_TOKENS_PER_MEMBER) {
-            issued.values().remove(its.get(0));
+        if (logins.size() >= MAX_TOKENS_PER_MEMBER) {
+            issued.values().remove(logins.get(0));
         }
         Instant end = clock.instant().plus(lifetime);
         String token = newToken();

@@ -29,7 +29,7 @@ final class BlockedRequestMonitor {
     private static final long FRESH_MILLIS = 10_000;
     private static final long RETENTION_MILLIS = 60_000;
 
-    private final SpacePoller sight;
+    private final SpacePoller poller;
     private final ClientNameCache names;
     private final Map<String, CachedDiagnosis> verdicts = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<Void>> pending =
@@ -93,8 +93,8 @@ final class BlockedRequestMonitor {
         }
     }
 
-    BlockedRequestMonitor(SpacePoller sight, ClientNameCache names) {
-        this.sight = sight;
+    BlockedRequestMonitor(SpacePoller poller, ClientNameCache names) {
+        this.poller = poller;
         this.names = names;
     }
 
@@ -174,7 +174,7 @@ final class BlockedRequestMonitor {
         CompletableFuture<Void> explained = space.onlooker()
                 .look(new Question.Explain(group.first.number()), Answer.class)
                 .thenCompose(answer -> answer instanceof Answer.Explanation explanation
-                        ? sight.verdict(space, explanation, "")
+                        ? poller.verdict(space, explanation, "")
                                 .thenAccept(verdict ->
                                         verdicts.put(group.key(), CachedDiagnosis.of(verdict, explanation, now)))
                         : CompletableFuture.completedFuture(null));

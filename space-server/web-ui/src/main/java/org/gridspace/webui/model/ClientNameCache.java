@@ -53,13 +53,13 @@ final class ClientNameCache {
      * or number, and is never empty.
      */
     String of(long client) {
-        Answer.Client its = known.get(client);
-        if (its == null) {
+        Answer.Client details = known.get(client);
+        if (details == null) {
             return "a disconnected client";
-        } else if (its.name().isEmpty()) {
-            return its.address().isEmpty() ? "client " + client : "a client at " + its.address();
+        } else if (details.name().isEmpty()) {
+            return details.address().isEmpty() ? "client " + client : "a client at " + details.address();
         }
-        int blank = its.name().indexOf(' ');
-        return blank < 0 ? its.name() : its.name().substring(0, blank);
+        int blank = details.name().indexOf(' ');
+        return blank < 0 ? details.name() : details.name().substring(0, blank);
     }
 }

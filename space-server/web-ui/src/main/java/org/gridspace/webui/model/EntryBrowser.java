@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 public final class EntryBrowser {
     private static final int MAX_PAGES = 64;
 
-    private final SpacePoller sight;
+    private final SpacePoller poller;
 
     /** Creates a browser for the entries of the given space. */
-    public EntryBrowser(SpacePoller sight) {
-        this.sight = sight;
+    public EntryBrowser(SpacePoller poller) {
+        this.poller = poller;
     }
 
     /**
@@ -105,7 +105,7 @@ public final class EntryBrowser {
      */
     public CompletableFuture<Listing> browse(Filter filter, int version, long beyond, boolean newestFirst, int count)
             throws IOException {
-        SpaceClient space = sight.space();
+        SpaceClient space = poller.space();
         var question = new Question.Browse(filter, beyond, newestFirst, count);
         CompletableFuture<Answer.Page> page = version == 0
                 ? space.onlooker().look(question, Answer.Page.class)
@@ -114,7 +114,7 @@ public final class EntryBrowser {
                         .thenCompose(types ->
                                 ofVersion(space, question, types.getOrDefault(version, EntryType.ANY), MAX_PAGES));
         return page.thenCompose(found -> typesOf(space, found)
-                .thenApply(types -> new EntryListingBuilder(types, FieldValueFormat::of, sight::clientName)
+                .thenApply(types -> new EntryListingBuilder(types, FieldValueFormat::of, poller::clientName)
                         .listing(space, found, null)));
     }
 
@@ -149,14 +149,14 @@ public final class EntryBrowser {
      * exist.
      */
     public CompletableFuture<Listing> inspect(long entry) throws IOException {
-        SpaceClient space = sight.space();
+        SpaceClient space = poller.space();
         return space.onlooker()
                 .look(new Question.Inspect(entry), Answer.Page.class)
                 .thenCompose(page -> typesOf(space, page)
                         .thenCombine(
                                 holder(space, page),
                                 (types, holder) -> new EntryListingBuilder(
-                                                types, FieldValueFormat::withParts, sight::clientName)
+                                                types, FieldValueFormat::withParts, poller::clientName)
                                         .listing(space, page, holder)));
     }
 
@@ -173,7 +173,7 @@ public final class EntryBrowser {
                                 .filter(client -> client.client() == hold.client())
                                 .findFirst()
                                 .orElse(null),
-                        sight.nowMillis()));
+                        poller.nowMillis()));
     }
 
     /**
@@ -189,7 +189,7 @@ public final class EntryBrowser {
     /** Builds a filter for the class version with the given type ID, or for all versions if {@code version} is 0. */
     public CompletableFuture<Filter> filter(String className, int version, List<FieldCondition> typed)
             throws IOException {
-        SpaceClient space = sight.space();
+        SpaceClient space = poller.space();
         CompletableFuture<List<EntryType>> types = version == 0
                 ? space.census()
                         .thenApply(census -> census.stream()

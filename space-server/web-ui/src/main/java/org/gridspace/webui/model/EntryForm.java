@@ -67,7 +67,7 @@ public record EntryForm(List<Input> inputs, boolean job, String spaceId) {
                 field.name(),
                 EntryType.simpleName(EntryType.sourceName(field.typeName())),
                 kind,
-                old == null ? null : shown.says(),
+                old == null ? null : shown.readable(),
                 !FieldEncoder.isPrimitive(field),
                 enumClass.isPresent() ? encoder.constantNames(field.name(), enumClass.get()) : List.of());
     }

@@ -53,7 +53,7 @@ public record EntryHistory(Answer.History answer, Map<Integer, EntryType> types,
     }
 
     /** Tells one of the stories in words. */
-    public List<StoryTeller.Line> lines(Story story) {
-        return new StoryTeller(this, story).lines();
+    public List<StoryFormatter.Line> lines(Story story) {
+        return new StoryFormatter(this, story).lines();
     }
 }

@@ -103,7 +103,7 @@ public final class GridMonitor implements AutoCloseable {
 
     /** Returns the last poll of a space, if there has been one. */
     public Optional<SpaceOverview> overview(String space) {
-        return Optional.ofNullable(spaces.get(space)).map(its -> its.poller().overview());
+        return Optional.ofNullable(spaces.get(space)).map(monitored -> monitored.poller().overview());
     }
 
     /** Returns the poller of a space, which everything that shows the space shares. */
@@ -190,15 +190,15 @@ public final class GridMonitor implements AutoCloseable {
         List<GridOverview.Space> places = new ArrayList<>();
         List<JobSummary> jobs = new ArrayList<>();
         explained.forEach((state, plain) -> {
-            List<JobSummary> its = plain.stream()
+            List<JobSummary> spaceJobs = plain.stream()
                     .map(job -> state.awayMillis() > 0 && !state.isLoading() && job.isOpen()
                             ? job.inUnreachableSpace()
                             : state.space().advised(job))
                     .toList();
             places.add(
-                    state.summary((int) its.stream().filter(JobSummary::isOpen).count()));
-            problems.addAll(MonitoredSpace.problems(state, its));
-            jobs.addAll(its);
+                    state.summary((int) spaceJobs.stream().filter(JobSummary::isOpen).count()));
+            problems.addAll(MonitoredSpace.problems(state, spaceJobs));
+            jobs.addAll(spaceJobs);
         });
         var unpolled = new TreeSet<>(grid.unwatched);
         places.forEach(space -> unpolled.remove(space.name()));

@@ -34,15 +34,15 @@ public final class GridProblems {
                                 "The tracker at " + tracker + " is not responding.",
                                 "Running jobs continue. Run `gridspace doctor`, or restart the console if the tracker has moved."));
         Stream<Problem> certificate = Stream.ofNullable(keys)
-                .flatMap(its -> its.renewal().overdue().stream())
+                .flatMap(credentials -> credentials.renewal().overdue().stream())
                 .map(what -> warning(
                         "On the console's machine, " + what + ".",
                         "Members refuse an expired certificate, so " + CertificateRenewer.REMEDY + "."));
         return Stream.concat(trackers, certificate).toList();
     }
 
-    private static Problem warning(String says, String more) {
-        return new Problem(WaitDiagnosis.WARN, says, more, "", "");
+    private static Problem warning(String summary, String more) {
+        return new Problem(WaitDiagnosis.WARN, summary, more, "", "");
     }
 
     /** @param hasOpenJobs whether any job is open; a grid without jobs and workers has simply been shut down */

@@ -82,8 +82,8 @@ public record GridWorker(
         return java <= QueuedTaskEntry.OLDEST_JAVA
                 ? Optional.of(this)
                 : OfferedJava.forTask(attributes, java)
-                        .map(its -> new GridWorker(
-                                id, address, slots, its.level(), its.isOpen(), owner, missing, javas, attributes));
+                        .map(offer -> new GridWorker(
+                                id, address, slots, offer.level(), offer.isOpen(), owner, missing, javas, attributes));
     }
 
     /** Returns whether the worker runs tasks of the given owner. */
@@ -154,7 +154,7 @@ public record GridWorker(
     }
 
     /** Describes this worker in the given state. */
-    WorkerSummary summary(String state, String cause, String says, int busy, long goneMillis) {
+    WorkerSummary summary(String state, String cause, String explanation, int busy, long goneMillis) {
         List<String> labels = Stream.of(
                         attributes.getOrDefault(JobNeeds.LABELS, "").split(",", MAX_LABELS))
                 .filter(label -> !label.isEmpty())
@@ -168,7 +168,7 @@ public record GridWorker(
                 ownerName(),
                 state,
                 cause,
-                says,
+                explanation,
                 slots,
                 busy,
                 level.toString(),

@@ -40,7 +40,7 @@ public record HoldingClient(String name, String process, String machine, String 
     }
 
     /** Returns a description such as {@code packer, process 4711 on pike}. */
-    public String says() {
+    public String description() {
         return name + (process.isEmpty() ? "" : ", process " + process) + (machine.isEmpty() ? "" : " on " + machine);
     }
 }

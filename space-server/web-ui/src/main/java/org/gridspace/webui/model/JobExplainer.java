@@ -172,14 +172,14 @@ final class JobExplainer {
             return new JobVerdict(
                     JobVerdict.MASTER_GONE,
                     usesWorkers ? WARN : OK,
-                    "The program " + master.says() + ", has gone, and a newer job has replaced this one.",
+                    "The program " + master.description() + ", has gone, and a newer job has replaced this one.",
                     evidence,
                     usesWorkers ? "Cancel this job to free the workers at once." : "");
         }
         return new JobVerdict(
                 JobVerdict.MASTER_GONE,
                 BAD,
-                "The master is gone: the program " + master.says() + ", is no longer connected to the space.",
+                "The master is gone: the program " + master.description() + ", is no longer connected to the space.",
                 evidence + (job.isOpen() ? " Nobody collects the results of the others." : ""),
                 job.isOpen()
                         ? "If the program has died, start it again, and cancel this job to free the workers at once."
@@ -199,12 +199,12 @@ final class JobExplainer {
         } else if (work.cancelled() > 0) {
             return new JobVerdict(JobVerdict.CANCELLED, OK, "The job is over, and " + cancelled(work) + ".", took, "");
         } else if (work.unfinished() > 0) {
-            String says = "The job was ended while " + work.ofAll(work.unfinished())
+            String summary = "The job was ended while " + work.ofAll(work.unfinished())
                     + (work.unfinished() == 1 ? " was" : " were") + " unfinished.";
-            return new JobVerdict(JobVerdict.CANCELLED, OK, says, took, "");
+            return new JobVerdict(JobVerdict.CANCELLED, OK, summary, took, "");
         }
-        String says = "The job has finished " + work.counted(work.total()) + " in " + time(job.forMillis()) + ".";
-        return new JobVerdict(JobVerdict.FINISHED, OK, says, "", "");
+        String summary = "The job has finished " + work.counted(work.total()) + " in " + time(job.forMillis()) + ".";
+        return new JobVerdict(JobVerdict.FINISHED, OK, summary, "", "");
     }
 
     private static String cancelled(WorkCounts work) {

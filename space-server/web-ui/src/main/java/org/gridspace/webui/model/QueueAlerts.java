@@ -88,8 +88,8 @@ final class QueueAlerts {
                     .toList();
             alerts.addAll(all.subList(0, Math.min(all.size(), MAX_OF_A_KIND)));
             if (all.size() > MAX_OF_A_KIND) {
-                String says = count(all.size() - MAX_OF_A_KIND, "more class has ", "more classes have ") + kind.what;
-                alerts.add(new Alert(all.get(0).level(), says + ".", "", kind == Kind.DEAD ? Alert.DEAD_PAGE : ""));
+                String summary = count(all.size() - MAX_OF_A_KIND, "more class has ", "more classes have ") + kind.what;
+                alerts.add(new Alert(all.get(0).level(), summary + ".", "", kind == Kind.DEAD ? Alert.DEAD_PAGE : ""));
             }
         }
         return alerts;
@@ -101,16 +101,16 @@ final class QueueAlerts {
         return paused(state)
                 .or(() -> failing(state))
                 .or(() -> idle.filter(found -> found.kind == Kind.STUCK))
-                .or(() -> growth.flatMap(its -> growing(state, history, its)))
+                .or(() -> growth.flatMap(trend -> growing(state, history, trend)))
                 .or(() -> blocked(state))
                 .or(() -> returning(state))
                 .or(() -> dead(state))
                 .or(() -> idle);
     }
 
-    private static Optional<Finding> found(Kind kind, String says, String more, String to) {
+    private static Optional<Finding> found(Kind kind, String summary, String more, String to) {
         String level = kind == Kind.DOUBT ? "" : kind == Kind.FAILING ? BAD : WARN;
-        return Optional.of(new Finding(kind, new Alert(level, says, more, to)));
+        return Optional.of(new Finding(kind, new Alert(level, summary, more, to)));
     }
 
     private Optional<Finding> paused(ClassState state) {
@@ -257,22 +257,22 @@ final class QueueAlerts {
         if (idle < IDLE_MILLIS + tokenMillis) {
             return Optional.empty();
         }
-        String says = count(ready) + " " + state.name() + (ready == 1 ? " entry is" : " entries are")
+        String summary = count(ready) + " " + state.name() + (ready == 1 ? " entry is" : " entries are")
                 + " ready, but nobody has taken one for " + time(idle) + ".";
         String to = entriesOf(state);
         long reads = state.queues().stream().mapToLong(QueueFigures::reads).sum();
         if (state.held() > 0) {
             String more = "Transactions hold " + count(state.held(), "other", "others")
                     + ", so a consumer may be slow or may hang.";
-            return found(idle < HUNG_MILLIS && !isGrowing ? Kind.DOUBT : Kind.STUCK, says, more, to);
+            return found(idle < HUNG_MILLIS && !isGrowing ? Kind.DOUBT : Kind.STUCK, summary, more, to);
         } else if (!state.consumers().isEmpty()) {
             String more =
                     "Programs ask for this class, but these entries wait for their groups, or match none of the queries.";
-            return found(Kind.DOUBT, says, more, to);
+            return found(Kind.DOUBT, summary, more, to);
         }
         return reads > state.sum(Answer.TypeFigures::taken)
-                ? found(Kind.DOUBT, says, "The class is read more often than taken, so it may be a table.", to)
-                : found(Kind.STUCK, says, "No program is asking for this class. Start its consumer.", to);
+                ? found(Kind.DOUBT, summary, "The class is read more often than taken, so it may be a table.", to)
+                : found(Kind.STUCK, summary, "No program is asking for this class. Start its consumer.", to);
     }
 
     private static String entriesOf(ClassState state) {

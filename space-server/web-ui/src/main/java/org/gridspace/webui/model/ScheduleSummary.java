@@ -69,8 +69,8 @@ public record ScheduleSummary(String name, String times, long dueMillis, String 
                 .toList();
         var alerts = new ArrayList<>(late.subList(0, Math.min(late.size(), MAX_ALERTS)));
         if (late.size() > MAX_ALERTS) {
-            String says = count(late.size() - MAX_ALERTS, "more schedule is", "more schedules are") + " late.";
-            alerts.add(new SpaceOverview.Alert(WaitDiagnosis.WARN, says, "", ""));
+            String summary = count(late.size() - MAX_ALERTS, "more schedule is", "more schedules are") + " late.";
+            alerts.add(new SpaceOverview.Alert(WaitDiagnosis.WARN, summary, "", ""));
         }
         return alerts;
     }

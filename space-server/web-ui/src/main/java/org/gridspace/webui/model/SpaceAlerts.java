@@ -82,8 +82,8 @@ final class SpaceAlerts {
         }
         int more = troubled.size() - MAX_JOB_ALERTS;
         if (more > 0) {
-            String says = QuantityFormat.count(more, "more job needs", "more jobs need") + " attention.";
-            alerts.add(new SpaceOverview.Alert(WaitDiagnosis.WARN, says, "See the list of jobs.", ""));
+            String summary = QuantityFormat.count(more, "more job needs", "more jobs need") + " attention.";
+            alerts.add(new SpaceOverview.Alert(WaitDiagnosis.WARN, summary, "See the list of jobs.", ""));
         }
         alerts.sort(Comparator.comparingInt(alert -> SpaceOverview.Alert.rank(alert.level(), alert.to())));
         return alerts;
@@ -109,9 +109,9 @@ final class SpaceAlerts {
     static List<SpaceOverview.Alert> doubtfulWaits(SpaceOverview.Figures figures) {
         boolean isProven = figures.hopeless() > 0;
         int count = isProven ? figures.hopeless() : figures.doubtful();
-        String says = QuantityFormat.count(count, "waiting request", "waiting requests")
+        String summary = QuantityFormat.count(count, "waiting request", "waiting requests")
                 + (isProven ? " may never be satisfied." : " could not be fully analyzed yet.");
-        return count == 0 ? List.of() : List.of(new SpaceOverview.Alert("", says, "", "waits"));
+        return count == 0 ? List.of() : List.of(new SpaceOverview.Alert("", summary, "", "waits"));
     }
 
     private static void addListeners(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {
@@ -120,7 +120,7 @@ final class SpaceAlerts {
             alerts.add(new SpaceOverview.Alert(
                     WaitDiagnosis.WARN,
                     QuantityFormat.count(failing, "listener", "listeners") + " of "
-                            + HoldingClient.of(client, now).says() + (failing == 1 ? " is failing." : " are failing."),
+                            + HoldingClient.of(client, now).description() + (failing == 1 ? " is failing." : " are failing."),
                     "Events are queued while a listener is unreachable, and are lost if it throws any"
                             + " other exception. See the program's log for the exception.",
                     ""));
@@ -147,7 +147,7 @@ final class SpaceAlerts {
                 .orElse(0);
         return new SpaceOverview.Alert(
                 WaitDiagnosis.WARN,
-                first.holder().says() + " has disconnected, but "
+                first.holder().description() + " has disconnected, but "
                         + (isOne ? "its transaction still holds " : "its claims or transactions still hold ")
                         + first.what() + (isOne || first.entry() == 0 ? "." : " and further entries."),
                 (isOne ? "Unless it is aborted earlier, the transaction ends" : "They end") + " in at most "

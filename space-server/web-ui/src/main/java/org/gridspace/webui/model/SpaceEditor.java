@@ -48,25 +48,25 @@ public final class SpaceEditor {
     /** An entry that returns goes straight to the next blocked take, so it may never be free. */
     private static final String STOP_CONSUMERS = " If the entry keeps being taken, stop its consumers first.";
 
-    private final SpacePoller sight;
+    private final SpacePoller poller;
 
     private final ConsolePermissions permission;
 
     private final String spaceId;
 
     /** Creates an editor with the rights of this process. */
-    public SpaceEditor(SpacePoller sight) {
-        this(sight, ConsolePermissions.AS_THIS_PROCESS);
+    public SpaceEditor(SpacePoller poller) {
+        this(poller, ConsolePermissions.AS_THIS_PROCESS);
     }
 
     /** Creates an editor for a user who may have fewer rights than this process. */
-    public SpaceEditor(SpacePoller sight, ConsolePermissions permission) {
-        this(sight, permission, "");
+    public SpaceEditor(SpacePoller poller, ConsolePermissions permission) {
+        this(poller, permission, "");
     }
 
-    private SpaceEditor(SpacePoller sight, ConsolePermissions permission, String spaceId) {
+    private SpaceEditor(SpacePoller poller, ConsolePermissions permission, String spaceId) {
         this.permission = permission;
-        this.sight = sight;
+        this.poller = poller;
         this.spaceId = spaceId;
     }
 
@@ -77,11 +77,11 @@ public final class SpaceEditor {
      * @param id the ID of the space that the user has seen, or an empty string for any
      */
     public SpaceEditor onlyIn(String id) {
-        return new SpaceEditor(sight, permission, id);
+        return new SpaceEditor(poller, permission, id);
     }
 
     private SpaceClient space() throws IOException {
-        SpaceClient space = sight.space();
+        SpaceClient space = poller.space();
         if (!spaceId.isEmpty() && !spaceId.equals(space.address().spaceId().toString())) {
             throw new IllegalArgumentException("The space has been replaced, so nothing was changed. Reload the page.");
         }
@@ -249,7 +249,7 @@ public final class SpaceEditor {
     public void throttle(String className, ClaimRequest.Throttle.Kind kind, ClaimLimit limit) throws Exception {
         permission.require(Right.TAKE);
         SpaceClient space = space();
-        boolean isKnown = sight.seen().queues().stream()
+        boolean isKnown = poller.seen().queues().stream()
                 .anyMatch(each -> List.of(each.className(), each.pausedClass(), each.limitedClass())
                         .contains(className));
         if (className.isEmpty() || !isKnown) {
@@ -291,7 +291,7 @@ public final class SpaceEditor {
     }
 
     private IllegalArgumentException entryHeld(long entry, Row.Hold hold, String action) {
-        String who = sight.clientName(hold.client());
+        String who = poller.clientName(hold.client());
         String remedy = switch (hold.keeping()) {
             case TOKEN -> "It disappears when the owner releases the lock.";
             case UNCONFIRMED -> "Try again when that client's session has expired.";
@@ -312,7 +312,7 @@ public final class SpaceEditor {
             throw new IllegalArgumentException("The job has already ended, so there is nothing to cancel.");
         }
         try {
-            JobCanceller.cancel(sight.proxy().typed(), job, MASTER_TIMEOUT);
+            JobCanceller.cancel(poller.proxy().typed(), job, MASTER_TIMEOUT);
         } catch (GridUnavailable e) {
             throw new IOException("cannot cancel the job", e);
         }

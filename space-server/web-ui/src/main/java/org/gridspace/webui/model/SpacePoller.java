@@ -291,7 +291,7 @@ public final class SpacePoller implements AutoCloseable {
     }
 
     private SpaceOverview nothing(
-            List<SpaceOverview.Alert> alerts, List<SpaceOverview.Host> itsHosts, long awayMillis, boolean isLoading) {
+            List<SpaceOverview.Alert> alerts, List<SpaceOverview.Host> replicaHosts, long awayMillis, boolean isLoading) {
         var figures = new SpaceOverview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         return new SpaceOverview(
                 name,
@@ -304,7 +304,7 @@ public final class SpacePoller implements AutoCloseable {
                 List.of(),
                 List.of(),
                 List.of(),
-                itsHosts,
+                replicaHosts,
                 List.of(),
                 awayMillis,
                 isLoading);

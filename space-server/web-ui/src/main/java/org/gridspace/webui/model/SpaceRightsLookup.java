@@ -11,23 +11,23 @@ import org.jspecify.annotations.Nullable;
  * Looks up a member's rights in a space, fetching the current access rules for each call. Thread-safe; methods block.
  */
 public final class SpaceRightsLookup {
-    private final SpacePoller sight;
+    private final SpacePoller poller;
     private final boolean fetches;
     private volatile @Nullable AccessRules known;
 
     /** Creates a lookup for the given space. */
-    public SpaceRightsLookup(SpacePoller sight) {
-        this(sight, true);
+    public SpaceRightsLookup(SpacePoller poller) {
+        this(poller, true);
     }
 
-    private SpaceRightsLookup(SpacePoller sight, boolean fetches) {
-        this.sight = sight;
+    private SpaceRightsLookup(SpacePoller poller, boolean fetches) {
+        this.poller = poller;
         this.fetches = fetches;
     }
 
     /** Returns a lookup that never blocks, because it uses the rules that this one has fetched last. */
     public SpaceRightsLookup lastKnown() {
-        var copy = new SpaceRightsLookup(sight, false);
+        var copy = new SpaceRightsLookup(poller, false);
         copy.known = known;
         return copy;
     }
@@ -41,7 +41,7 @@ public final class SpaceRightsLookup {
      * @throws IOException if the space does not return its access rules
      */
     public ConsolePermissions of(Member member, boolean isOwn) throws IOException {
-        SpaceOverview last = sight.overview();
+        SpaceOverview last = poller.overview();
         AccessRules rules = known;
         if (rules == null && !fetches) {
             throw new IOException("the access rules of the space are not known");
@@ -51,12 +51,12 @@ public final class SpaceRightsLookup {
         }
         return isOwn && rules.equals(AccessRules.DEFAULT)
                 ? ConsolePermissions.AS_THIS_PROCESS
-                : new ConsolePermissions(member, rules.of(member, sight.name()), sight.name());
+                : new ConsolePermissions(member, rules.of(member, poller.name()), poller.name());
     }
 
     private AccessRules fetchRules(@Nullable AccessRules before) throws IOException {
         try {
-            String text = SpacePoller.get(sight.space().onlooker().access(""));
+            String text = SpacePoller.get(poller.space().onlooker().access(""));
             return before != null && before.text().equals(text) ? before : AccessRules.parse(text);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -162,12 +162,12 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
         }
         String slots = QuantityFormat.count(slots(available), "slot", "slots");
         // Without a running task, nothing shows that the slots are occupied.
-        String says = wait + (running == 0 ? " to be taken by a worker." : " for a free slot.");
+        String summary = wait + (running == 0 ? " to be taken by a worker." : " for a free slot.");
         String evidence = running == 0
                 ? "The grid has " + slots + " for this job; “gridspace jobs” shows whether other jobs occupy them."
                 : QuantityFormat.count(running, "task is", "tasks are") + " running; the grid has " + slots
                         + " for this job.";
-        return new TaskWaitReason(new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, says, evidence, ""), available);
+        return new TaskWaitReason(new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, summary, evidence, ""), available);
     }
 
     private static Optional<String> unmet(Requirements demand, List<GridWorker> workers) {
@@ -220,8 +220,8 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
         return verdict.level().equals(WaitDiagnosis.BAD);
     }
 
-    private static TaskWaitReason bad(String says, String evidence, String remedy) {
+    private static TaskWaitReason bad(String summary, String evidence, String remedy) {
         return new TaskWaitReason(
-                new JobVerdict(JobVerdict.NO_WORKER_FITS, WaitDiagnosis.BAD, says, evidence, remedy), List.of());
+                new JobVerdict(JobVerdict.NO_WORKER_FITS, WaitDiagnosis.BAD, summary, evidence, remedy), List.of());
     }
 }

@@ -19,7 +19,7 @@ public record TimelineAdvisor(JobTimelines timelines) implements JobAdvisor {
     @Override
     public List<JobVerdict> advise(JobSummary job, RemoteSpace space) {
         Stream<JobVerdict> advice = timelines.advice(space, facts(job)).stream()
-                .map(its -> new JobVerdict(its.kind(), "warn", its.says(), its.evidence(), its.remedy()));
+                .map(each -> new JobVerdict(each.kind(), "warn", each.says(), each.evidence(), each.remedy()));
         boolean isConsuming = job.isOpen() && timelines.isOfConsumer(space, facts(job));
         return Stream.concat(advice, isConsuming ? Stream.of(CONSUMER) : Stream.of())
                 .toList();
@@ -44,7 +44,7 @@ public record TimelineAdvisor(JobTimelines timelines) implements JobAdvisor {
     /** Returns a job's verdict and notes in the form that a report needs. */
     public static List<Advice> statements(JobSummary job) {
         return Stream.concat(Stream.of(job.verdict()), job.notes().stream())
-                .map(its -> new Advice(its.cause(), its.says(), its.evidence(), its.remedy()))
+                .map(verdict -> new Advice(verdict.cause(), verdict.says(), verdict.evidence(), verdict.remedy()))
                 .toList();
     }
 }

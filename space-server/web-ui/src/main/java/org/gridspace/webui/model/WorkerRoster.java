@@ -120,28 +120,28 @@ final class WorkerRoster {
     synchronized void update(List<GridWorker> registered, List<SpaceSessions> sessions, long now) {
         Set<String> keys = new HashSet<>();
         Set<String> earlier =
-                known.values().stream().map(its -> its.worker.address()).collect(Collectors.toSet());
+                known.values().stream().map(tracked -> tracked.worker.address()).collect(Collectors.toSet());
         for (GridWorker worker : registered) {
             String key = worker.id().isEmpty() ? worker.address() : worker.id();
             keys.add(key);
             known.computeIfAbsent(key, fresh -> new Known(worker, earlier.contains(worker.address()), now)).worker =
                     worker;
         }
-        known.forEach((key, its) -> {
-            its.list(keys.contains(key), now);
-            if (its.isRegistered || !its.isSilent && now - its.seenAt <= MAX_GAP_MILLIS * 2) {
-                its.observe(sessions, now);
+        known.forEach((key, tracked) -> {
+            tracked.list(keys.contains(key), now);
+            if (tracked.isRegistered || !tracked.isSilent && now - tracked.seenAt <= MAX_GAP_MILLIS * 2) {
+                tracked.observe(sessions, now);
             }
-            its.seenAt = its.isGone() ? its.seenAt : now;
-            its.isReplaced = false;
+            tracked.seenAt = tracked.isGone() ? tracked.seenAt : now;
+            tracked.isReplaced = false;
         });
-        known.values().removeIf(its -> its.isGone() && now - its.seenAt > GONE_KEPT_MILLIS);
+        known.values().removeIf(tracked -> tracked.isGone() && now - tracked.seenAt > GONE_KEPT_MILLIS);
         known.values().removeAll(Set.copyOf(gone().stream().skip(MAX_GONE).toList()));
         known.values().stream()
-                .collect(Collectors.groupingBy(its -> List.of(its.worker.machine(), its.worker.ownerName())))
+                .collect(Collectors.groupingBy(tracked -> List.of(tracked.worker.machine(), tracked.worker.ownerName())))
                 .values()
                 .forEach(WorkerRoster::findRestarts);
-        known.values().removeIf(its -> its.isReplaced && !its.isRegistered);
+        known.values().removeIf(tracked -> tracked.isReplaced && !tracked.isRegistered);
     }
 
     /** Pairs workers with their successors. A machine may come back with another address, unless others have its name. */
@@ -167,8 +167,8 @@ final class WorkerRoster {
 
     private List<Known> gone() {
         return known.values().stream()
-                .filter(its -> its.isGone() && !its.isReplaced)
-                .sorted(Comparator.comparingLong((Known its) -> its.seenAt).reversed())
+                .filter(tracked -> tracked.isGone() && !tracked.isReplaced)
+                .sorted(Comparator.comparingLong((Known tracked) -> tracked.seenAt).reversed())
                 .toList();
     }
 
@@ -182,11 +182,11 @@ final class WorkerRoster {
         boolean hasAllLeases = isWhole && grid.stream().allMatch(SpaceJobs::hasAllLeases);
         List<WorkerSummary> all = new ArrayList<>();
         known.values().stream()
-                .filter(its -> !its.isGone() && !its.isReplaced)
-                .map(its -> present(its.worker, grid, hasAllLeases))
+                .filter(tracked -> !tracked.isGone() && !tracked.isReplaced)
+                .map(tracked -> present(tracked.worker, grid, hasAllLeases))
                 .sorted(Comparator.comparing(WorkerSummary::machine).thenComparing(WorkerSummary::address))
                 .forEach(all::add);
-        gone().forEach(its -> all.add(gone(its, now)));
+        gone().forEach(tracked -> all.add(gone(tracked, now)));
         return all;
     }
 
@@ -205,9 +205,9 @@ final class WorkerRoster {
             };
         }
         String fault = worker.jobFault("");
-        String says = fault.isEmpty() ? "" : "It has given back the tasks of a job: " + fault + ".";
+        String explanation = fault.isEmpty() ? "" : "It has given back the tasks of a job: " + fault + ".";
         String state = seen > 0 ? WorkerSummary.WORKING : isKnown ? WorkerSummary.IDLE : WorkerSummary.UNKNOWN;
-        return worker.summary(state, "", says, busy, -1);
+        return worker.summary(state, "", explanation, busy, -1);
     }
 
     private static WorkerSummary paused(GridWorker worker, String cause, int busy) {
@@ -215,14 +215,14 @@ final class WorkerRoster {
                 WorkerSummary.PAUSED, cause, "It takes no tasks because " + worker.resting() + ".", busy, -1);
     }
 
-    private WorkerSummary gone(Known its, long now) {
-        boolean hasLeft = !its.isConnected && Math.abs(its.unlistedAt - its.aliveAt) <= cancelledMillis;
-        String cause = its.isSilent ? WorkerSummary.SILENT : hasLeft ? WorkerSummary.LEFT : WorkerSummary.UNKNOWN;
-        String says = switch (cause) {
+    private WorkerSummary gone(Known tracked, long now) {
+        boolean hasLeft = !tracked.isConnected && Math.abs(tracked.unlistedAt - tracked.aliveAt) <= cancelledMillis;
+        String cause = tracked.isSilent ? WorkerSummary.SILENT : hasLeft ? WorkerSummary.LEFT : WorkerSummary.UNKNOWN;
+        String explanation = switch (cause) {
             case WorkerSummary.LEFT -> "It has shut down and left the grid.";
             case WorkerSummary.SILENT -> "It fell silent: it was killed, or its machine or network has failed.";
             default -> "It is no longer registered. The console has not seen whether it stopped or failed.";
         };
-        return its.worker.summary(WorkerSummary.GONE, cause, says, 0, Math.max(0, now - its.seenAt));
+        return tracked.worker.summary(WorkerSummary.GONE, cause, explanation, 0, Math.max(0, now - tracked.seenAt));
     }
 }

@@ -34,7 +34,7 @@ final class FailingMachineRule {
         Map<String, Long> counted = new HashMap<>();
         details.failures()
                 .forEach(
-                        cause -> cause.machines().forEach(its -> counted.merge(its.machine(), its.count(), Long::sum)));
+                        cause -> cause.machines().forEach(tally -> counted.merge(tally.machine(), tally.count(), Long::sum)));
         Set<String> affected = new HashSet<>(counted.keySet());
         failing.forEach(worker -> affected.add(worker.machine()));
         if (isOneTask || affected.size() != 1) { // the retries of one task say nothing about a machine
@@ -48,20 +48,20 @@ final class FailingMachineRule {
                 (timed, master) ->
                         new Machine(name, Math.max(1, timed.attempts()), Math.max(timed.failed(), failed), 0)));
         List<Machine> workers = timeline.workers().stream()
-                .map(its ->
-                        new Machine(its.shortId() + " on " + its.machine(), its.returned + its.failed, its.failed, 0))
+                .map(worker ->
+                        new Machine(worker.shortId() + " on " + worker.machine(), worker.returned + worker.failed, worker.failed, 0))
                 .toList();
         return blame(machines.values(), "machine", details).or(() -> blame(workers, "worker", details));
     }
 
     private static Optional<Advice> blame(Collection<Machine> all, String noun, JobDetails details) {
-        List<Machine> failing = all.stream().filter(its -> its.failed() > 0).toList();
+        List<Machine> failing = all.stream().filter(machine -> machine.failed() > 0).toList();
         if (failing.size() != 1) {
             return Optional.empty();
         }
         Machine culprit = failing.get(0);
         List<Machine> others = all.stream()
-                .filter(its -> its.failed() == 0 && its.attempts() > 0)
+                .filter(machine -> machine.failed() == 0 && machine.attempts() > 0)
                 .toList();
         long elsewhere = others.stream().mapToLong(Machine::attempts).sum();
         if (culprit.failed() < MIN_FAILURES || (others.size() + 1) * chance(culprit, elsewhere) > MAX_CHANCE) {
@@ -69,7 +69,7 @@ final class FailingMachineRule {
         }
         String cause = details.failures().stream()
                 .max(Comparator.comparingLong(JobDetails.FailureCause::count))
-                .map(its -> " The most frequent cause is " + its.className() + ".")
+                .map(failure -> " The most frequent cause is " + failure.className() + ".")
                 .orElse("");
         return Optional.of(new Advice(
                 Advice.FAILING_MACHINE,

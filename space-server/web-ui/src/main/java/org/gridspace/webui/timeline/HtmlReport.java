@@ -145,13 +145,13 @@ final class HtmlReport {
         if (!timings.slowest().isEmpty()) {
             html.add("<h3>Slowest tasks</h3><table><tr><th>Task<th>Machine<th>Run time<th>Processor time<th>Outcome");
             timings.slowest()
-                    .forEach(its -> html.add(
+                    .forEach(task -> html.add(
                             "<tr><td>{}<td>{}<td>{}<td>{}<td>{}",
-                            timings.names().getOrDefault(its.task(), "task " + its.task()),
-                            its.machine(),
-                            time(its.runMillis()),
-                            time(its.cpuMillis()),
-                            its.outcome().label()));
+                            timings.names().getOrDefault(task.task(), "task " + task.task()),
+                            task.machine(),
+                            time(task.runMillis()),
+                            time(task.cpuMillis()),
+                            task.outcome().label()));
             html.add("</table>");
         }
         end(timings.notes());
@@ -187,7 +187,7 @@ final class HtmlReport {
 
     private void figures(List<Map.Entry<String, String>> figures) {
         html.add("<dl>");
-        figures.forEach(its -> html.add("<div><dt>{}</dt><dd>{}</dd></div>", its.getKey(), its.getValue()));
+        figures.forEach(figure -> html.add("<div><dt>{}</dt><dd>{}</dd></div>", figure.getKey(), figure.getValue()));
         html.add("</dl>");
     }
 

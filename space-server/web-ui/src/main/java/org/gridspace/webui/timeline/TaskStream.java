@@ -69,16 +69,16 @@ public record TaskStream(
             boolean isShown = index++ == view.firstWorker + workers.size()
                     && workers.size() < MAX_LANES
                     && lanes.size() + worker.lanes.size() <= MAX_LANES;
-            List<Lane> its = new ArrayList<>();
+            List<Lane> workerLanes = new ArrayList<>();
             for (int slot : worker.lanes.keySet()) {
                 List<Bar> bars = timeline.bars(worker, slot, job.isOpen());
                 end = Math.max(end, bars.stream().mapToDouble(Bar::end).max().orElse(0));
-                its.add(new Lane(slot, bars));
+                workerLanes.add(new Lane(slot, bars));
             }
             if (isShown) {
-                its.forEach(lane -> lanes.add(lane.bars));
+                workerLanes.forEach(lane -> lanes.add(lane.bars));
                 Double lostAt = worker.isLost ? timeline.position(worker.writtenMillis()) : null;
-                workers.add(new Worker(worker.shortId(), worker.machine(), lostAt, its));
+                workers.add(new Worker(worker.shortId(), worker.machine(), lostAt, workerLanes));
             }
         }
         double to = view.to == null ? Math.max(end, view.from + 1) : view.to;

@@ -45,12 +45,12 @@ final class ClaimCheck {
     /** Returns one line for each false claim. */
     List<String> faultsOf(WaitCause cause, WaitDiagnosis verdict) {
         for (DiagnosisClaim claim :
-                Stream.concat(cause.says().stream(), cause.more().stream()).toList()) {
+                Stream.concat(cause.claims().stream(), cause.more().stream()).toList()) {
             if (!isSo(claim)) {
                 faults.add(claim.text() + " " + claim);
             }
         }
-        String words = DiagnosisClaim.text(cause.says());
+        String words = DiagnosisClaim.text(cause.claims());
         require(verdict.says().equals(words), "other words than claims: " + verdict.says());
         if (cause.level().equals(WaitDiagnosis.BAD)) {
             require(matches(all()).noneMatch(this::mayHave), "it could be served");

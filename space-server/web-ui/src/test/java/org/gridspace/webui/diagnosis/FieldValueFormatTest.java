@@ -70,7 +70,7 @@ class FieldValueFormatTest {
         byte[] value =
                 PackedFields.unpack(new EntryCodec().pack(new Parcel(address)).fields(), 1)[0];
         FieldValueFormat.DisplayValue shown = FieldValueFormat.withParts(new Cell(value.length, value));
-        assertThat(shown.says()).isEqualTo("levels = [GROUND], number = 7, street = Main St");
+        assertThat(shown.readable()).isEqualTo("levels = [GROUND], number = 7, street = Main St");
         assertThat(shown.parts())
                 .contains(
                         new FieldValueTreeNode("number", "7", List.of()),

@@ -100,7 +100,7 @@ public sealed interface TwoPhaseCommitCommand extends ServiceCommand {
     }
 
     /** Reports the result of polling an external transaction's manager. The outcome is {@link Outcome.Done}. */
-    record Answered(long transaction, ManagerReply says) implements TwoPhaseCommitCommand {
+    record Answered(long transaction, ManagerReply reply) implements TwoPhaseCommitCommand {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.answered(this);

@@ -116,8 +116,8 @@ public record CompiledTemplate(
             }
             demanded.add(new Condition(field, condition.comparison(), condition.value()));
         }
-        byte[] its = version.to().translate(fields);
-        return of(version.type(), new Template(idOf(version.type()), its, demanded), keyed);
+        byte[] translated = version.to().translate(fields);
+        return of(version.type(), new Template(idOf(version.type()), translated, demanded), keyed);
     }
 
     /** Returns the original template. */
@@ -131,8 +131,8 @@ public record CompiledTemplate(
     }
 
     /** Returns whether entries of the given type never match, even if the type is a subtype of this template's. */
-    boolean skips(TypeNode its) {
-        return skipsJobEntries && its.isJobEntry() || its.isBookkeeping() && type.parent() == null;
+    boolean skips(TypeNode entryType) {
+        return skipsJobEntries && entryType.isJobEntry() || entryType.isBookkeeping() && type.parent() == null;
     }
 
     /**
@@ -165,10 +165,10 @@ public record CompiledTemplate(
     }
 
     /** Returns the fields of a matching entry, as they would be in this template's version of the class. */
-    byte[] inOwnVersion(TypeNode its, byte[] entry) {
-        return its.isWithin(type)
+    byte[] inOwnVersion(TypeNode entryType, byte[] entry) {
+        return entryType.isWithin(type)
                 ? entry
-                : Objects.requireNonNull(its.asVersionOf(type)).to().translate(entry);
+                : Objects.requireNonNull(entryType.asVersionOf(type)).to().translate(entry);
     }
 
     /** Returns the accounted size of this template while it is stored, in bytes. */
@@ -180,59 +180,59 @@ public record CompiledTemplate(
      * Returns whether entries of the given type can match, which requires the same type, a subtype, or another version
      * of the class.
      */
-    public boolean isFor(TypeNode its) {
-        return !skips(its) && (its.isWithin(type) || hasVersions() && its.asVersionOf(type) != null);
+    public boolean isFor(TypeNode entryType) {
+        return !skips(entryType) && (entryType.isWithin(type) || hasVersions() && entryType.asVersionOf(type) != null);
     }
 
     /**
      * Returns the index that a field of the template's type has in another type, or -1 if that type lacks the field or
      * can never match.
      */
-    public int fieldIndexIn(int field, TypeNode its) {
-        if (its.isWithin(type)) {
+    public int fieldIndexIn(int field, TypeNode entryType) {
+        if (entryType.isWithin(type)) {
             return field;
         }
-        ClassVersions.OtherVersion version = hasVersions() ? its.asVersionOf(type) : null;
+        ClassVersions.OtherVersion version = hasVersions() ? entryType.asVersionOf(type) : null;
         return version == null ? -1 : version.to().sourceIndex(field);
     }
 
     /** Returns whether an entry of the given type matches. */
-    public boolean matches(TypeNode its, byte[] entry) {
-        if (skips(its)) {
+    public boolean matches(TypeNode entryType, byte[] entry) {
+        if (skips(entryType)) {
             return false;
-        } else if (its.isWithin(type)) {
+        } else if (entryType.isWithin(type)) {
             return matches(entry);
         }
-        ClassVersions.OtherVersion version = hasVersions() ? its.asVersionOf(type) : null;
+        ClassVersions.OtherVersion version = hasVersions() ? entryType.asVersionOf(type) : null;
         return version != null && matches(version.to().translate(entry));
     }
 
     /** Returns whether an entry's fields match. The entry must be of the template's type or a subtype. */
     public boolean matches(byte[] entry) {
         int mine = 0;
-        int its = 0;
+        int entryAt = 0;
         int end = mask == 0 && fields.length <= MASKED_FIELDS ? 0 : fields.length; // 0 if no field is set
         while (mine < end) {
             int myNext = PackedFields.next(fields, mine);
-            int itsNext = PackedFields.next(entry, its);
+            int entryNext = PackedFields.next(entry, entryAt);
             if (fields[mine] != 0
-                    && !Arrays.equals(fields, mine, myNext, entry, its, itsNext)
-                    && !matchesByName(mine, myNext, entry, its, itsNext)) {
+                    && !Arrays.equals(fields, mine, myNext, entry, entryAt, entryNext)
+                    && !matchesByName(mine, myNext, entry, entryAt, entryNext)) {
                 return false;
             }
             mine = myNext;
-            its = itsNext;
+            entryAt = entryNext;
         }
         return conditions == FieldConditions.NONE || conditions.areMetBy(type, entry);
     }
 
-    private boolean matchesByName(int mine, int myNext, byte[] entry, int its, int itsNext) {
+    private boolean matchesByName(int mine, int myNext, byte[] entry, int entryAt, int entryNext) {
         return hasConstants
-                && entry[its] != 0
+                && entry[entryAt] != 0
                 && type.matchesByName(
                         entry,
-                        PackedFields.valueStart(entry, its),
-                        itsNext,
+                        PackedFields.valueStart(entry, entryAt),
+                        entryNext,
                         fields,
                         PackedFields.valueStart(fields, mine),
                         myNext);

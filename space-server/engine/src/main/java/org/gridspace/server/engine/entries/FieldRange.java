@@ -102,10 +102,10 @@ record FieldRange(
     /** Compares two entries whose types have the range's field at different indexes. */
     int compare(byte[] one, long oneId, FieldRange otherRange, byte[] other, long otherId) {
         int mine = valueStart(one);
-        int its = otherRange.valueStart(other);
-        int order = mine < 0 || its < 0
-                ? Boolean.compare(mine < 0, its < 0)
-                : Arrays.compareUnsigned(one, mine, valueEnd(one), other, its, otherRange.valueEnd(other));
+        int otherStart = otherRange.valueStart(other);
+        int order = mine < 0 || otherStart < 0
+                ? Boolean.compare(mine < 0, otherStart < 0)
+                : Arrays.compareUnsigned(one, mine, valueEnd(one), other, otherStart, otherRange.valueEnd(other));
         return order != 0 ? order : Long.compare(oneId, otherId);
     }
 

@@ -75,16 +75,16 @@ final class GroupIndex {
 
     boolean isFor(CompiledTemplate other, int otherField) {
         List<Condition> mine = pattern.conditions().inTemplateOrder();
-        List<Condition> its = other.conditions().inTemplateOrder();
+        List<Condition> theirs = other.conditions().inTemplateOrder();
         boolean isSame = other.type().id() == pattern.type().id()
                 && otherField == field
                 && other.anyVersion() == pattern.anyVersion()
-                && mine.size() == its.size()
+                && mine.size() == theirs.size()
                 && Arrays.equals(other.fields(), pattern.fields());
         for (int i = 0; isSame && i < mine.size(); i++) {
-            isSame = mine.get(i).field() == its.get(i).field()
-                    && mine.get(i).comparison() == its.get(i).comparison()
-                    && Arrays.equals(mine.get(i).value(), its.get(i).value());
+            isSame = mine.get(i).field() == theirs.get(i).field()
+                    && mine.get(i).comparison() == theirs.get(i).comparison()
+                    && Arrays.equals(mine.get(i).value(), theirs.get(i).value());
         }
         return isSame;
     }

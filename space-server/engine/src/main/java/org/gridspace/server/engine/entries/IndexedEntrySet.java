@@ -322,11 +322,11 @@ public final class IndexedEntrySet {
         if (skipping != null && skipping.skips(node)) {
             return;
         }
-        TypePartition its = node.partition(part);
-        if (!its.queue().isEmpty()) {
-            queues.add(its.queue());
+        TypePartition partition = node.partition(part);
+        if (!partition.queue().isEmpty()) {
+            queues.add(partition.queue());
         }
-        if (its.subtreeSize() > its.queue().size()) {
+        if (partition.subtreeSize() > partition.queue().size()) {
             for (TypeNode child : node.children()) {
                 collect(child, skipping, queues);
             }

@@ -236,20 +236,20 @@ public final class OrderedIndex {
 
     private int compareRows(long[] rows, int one, int other) {
         int mine = one * WIDTH;
-        int its = other * WIDTH;
-        if (rows[mine] != rows[its]) {
-            return Long.compare(rows[mine], rows[its]);
+        int otherRow = other * WIDTH;
+        if (rows[mine] != rows[otherRow]) {
+            return Long.compare(rows[mine], rows[otherRow]);
         }
-        if (rows[mine + 1] != rows[its + 1]) {
-            return Long.compareUnsigned(rows[mine + 1], rows[its + 1]);
+        if (rows[mine + 1] != rows[otherRow + 1]) {
+            return Long.compareUnsigned(rows[mine + 1], rows[otherRow + 1]);
         }
-        if (rows[mine + 2] >>> LENGTH_SHIFT == LONG_VALUE && rows[its + 2] >>> LENGTH_SHIFT == LONG_VALUE) {
+        if (rows[mine + 2] >>> LENGTH_SHIFT == LONG_VALUE && rows[otherRow + 2] >>> LENGTH_SHIFT == LONG_VALUE) {
             long id = rows[mine + 2] & ID_MASK;
             byte[] fields = entries.fields(id);
             set(rows[mine], fields, indexed.valueStart(fields) + tagBytes, indexed.valueEnd(fields), id);
-            return -compare(rows, its, probe);
+            return -compare(rows, otherRow, probe);
         }
-        return Long.compareUnsigned(rows[mine + 2], rows[its + 2]);
+        return Long.compareUnsigned(rows[mine + 2], rows[otherRow + 2]);
     }
 
     /** Visits the entries in order. */

@@ -32,9 +32,9 @@ final class PrefetchBatch {
         return count == ids.length;
     }
 
-    void add(long id, byte[] itsFields) {
+    void add(long id, byte[] entryFields) {
         ids[count] = id;
-        fields[count++] = itsFields;
+        fields[count++] = entryFields;
     }
 
     int count() {

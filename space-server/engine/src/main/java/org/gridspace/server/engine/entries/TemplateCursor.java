@@ -80,15 +80,15 @@ final class TemplateCursor implements MatchCursor {
      */
     boolean isBefore(TemplateCursor other) {
         long mine = current();
-        long its = other.current();
-        if (mine < 0 || its < 0) {
+        long otherId = other.current();
+        if (mine < 0 || otherId < 0) {
             return mine >= 0;
         }
         byte[] fields = isAtOwn() ? ownFields : visibleFields;
-        byte[] itsFields = other.isAtOwn() ? other.ownFields : other.visibleFields;
-        return order == null || other.order == null || fields == null || itsFields == null
-                ? mine < its
-                : order.compare(fields, mine, other.order, itsFields, its) < 0;
+        byte[] otherFields = other.isAtOwn() ? other.ownFields : other.visibleFields;
+        return order == null || other.order == null || fields == null || otherFields == null
+                ? mine < otherId
+                : order.compare(fields, mine, other.order, otherFields, otherId) < 0;
     }
 
     private boolean isAtOwn() {

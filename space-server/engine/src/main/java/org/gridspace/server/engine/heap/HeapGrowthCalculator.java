@@ -45,8 +45,8 @@ final class HeapGrowthCalculator {
                     start < end;
                     start = (start / HeapNodeByteChunk.BYTES + 1) * HeapNodeByteChunk.BYTES) {
                 int chunk = (int) (start / HeapNodeByteChunk.BYTES);
-                long its = Math.min(end - (long) chunk * HeapNodeByteChunk.BYTES, HeapNodeByteChunk.BYTES);
-                ends.mergeInt(chunk, (int) its, Math::max);
+                long endInChunk = Math.min(end - (long) chunk * HeapNodeByteChunk.BYTES, HeapNodeByteChunk.BYTES);
+                ends.mergeInt(chunk, (int) endInChunk, Math::max);
             }
         }
         ends.int2IntEntrySet()

@@ -158,8 +158,8 @@ public final class HeapNode {
         return changeOrder;
     }
 
-    void changeOrder(long its) {
-        changeOrder = its;
+    void changeOrder(long order) {
+        changeOrder = order;
     }
 
     void changed(long by, long session) {

@@ -68,8 +68,8 @@ public final class HeapNodeTable {
         return trace;
     }
 
-    void trace(@Nullable MarkSweepCycle its) {
-        trace = its;
+    void trace(@Nullable MarkSweepCycle cycle) {
+        trace = cycle;
     }
 
     /** Returns the last heap version that created an object. */
@@ -133,7 +133,7 @@ public final class HeapNodeTable {
         long more = 0;
         for (HeapChange change : changes) {
             HeapNode node = change instanceof HeapChange.Made ? any(change.node()) : get(change.node());
-            Problem problem = change instanceof HeapChange.Made its ? problemOf(its, node) : problemOf(node);
+            Problem problem = change instanceof HeapChange.Made creation ? problemOf(creation, node) : problemOf(node);
             if (problem == null) {
                 problem = problemOf(change, node, made);
             }
@@ -180,7 +180,7 @@ public final class HeapNodeTable {
 
     private @Nullable Problem problemOf(HeapChange change, @Nullable HeapNode node, LongOpenHashSet made) {
         HeapKind kind = kind(change, node);
-        int length = change instanceof HeapChange.Made its ? its.length() : node == null ? 0 : node.length();
+        int length = change instanceof HeapChange.Made creation ? creation.length() : node == null ? 0 : node.length();
         boolean grows = change instanceof HeapChange.Written && length < HeapLimits.SLOTS;
         for (HeapPart part : change.parts()) {
             if (kind == HeapKind.BLOCK) {
@@ -229,7 +229,7 @@ public final class HeapNodeTable {
 
     private static long growth(HeapChange change, @Nullable HeapNode node) {
         HeapKind kind = kind(change, node);
-        int length = change instanceof HeapChange.Made its ? its.length() : node == null ? 0 : node.length();
+        int length = change instanceof HeapChange.Made creation ? creation.length() : node == null ? 0 : node.length();
         long sum = change instanceof HeapChange.Made made
                 ? HeapLimits.NODE_BYTES + made.type().length()
                 : 0;

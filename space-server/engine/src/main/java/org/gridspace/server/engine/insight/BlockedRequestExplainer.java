@@ -148,13 +148,13 @@ final class BlockedRequestExplainer {
 
     private static boolean isSame(CompiledTemplate one, CompiledTemplate other) {
         List<Condition> mine = one.template().conditions();
-        List<Condition> its = other.template().conditions();
+        List<Condition> theirs = other.template().conditions();
         boolean same =
-                one.type() == other.type() && Arrays.equals(one.fields(), other.fields()) && mine.size() == its.size();
+                one.type() == other.type() && Arrays.equals(one.fields(), other.fields()) && mine.size() == theirs.size();
         for (int i = 0; same && i < mine.size(); i++) {
-            same = mine.get(i).field() == its.get(i).field()
-                    && mine.get(i).comparison() == its.get(i).comparison()
-                    && Arrays.equals(mine.get(i).value(), its.get(i).value());
+            same = mine.get(i).field() == theirs.get(i).field()
+                    && mine.get(i).comparison() == theirs.get(i).comparison()
+                    && Arrays.equals(mine.get(i).value(), theirs.get(i).value());
         }
         return same;
     }

@@ -8,8 +8,8 @@ final class ClassNameMatcher {
     private ClassNameMatcher() {}
 
     /** Returns whether the type or one of its supertypes has the given class name, in any version. */
-    static boolean isWithin(TypeNode its, String className) {
-        for (TypeNode node = its; node != null; node = node.parent()) {
+    static boolean isWithin(TypeNode entryType, String className) {
+        for (TypeNode node = entryType; node != null; node = node.parent()) {
             if (node.type().className().equals(className)) {
                 return true;
             }
@@ -23,8 +23,8 @@ final class ClassNameMatcher {
      */
     static boolean areAlike(String one, String other) {
         String mine = EntryType.simpleName(one);
-        String its = EntryType.simpleName(other);
-        return mine.equalsIgnoreCase(its) || TextSimilarity.areSimilar(text(mine), text(its));
+        String otherName = EntryType.simpleName(other);
+        return mine.equalsIgnoreCase(otherName) || TextSimilarity.areSimilar(text(mine), text(otherName));
     }
 
     /**

@@ -45,8 +45,8 @@ final class FieldValueStatistics {
         Answer.ValueCount shown(LongFunction<@Nullable Cell> valueOf) {
             Cell example = Cell.NULL;
             for (int i = 0; i < examples.size() && example.shown() == null; i++) {
-                Cell its = valueOf.apply(examples.getLong(i));
-                example = its == null ? example : its;
+                Cell candidate = valueOf.apply(examples.getLong(i));
+                example = candidate == null ? example : candidate;
             }
             return new Answer.ValueCount(example, count, false);
         }

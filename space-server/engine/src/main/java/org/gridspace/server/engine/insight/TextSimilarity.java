@@ -16,12 +16,12 @@ final class TextSimilarity {
             return false;
         }
         byte[] mine = normalize(one);
-        byte[] its = normalize(other);
+        byte[] theirs = normalize(other);
         int maxEdits =
-                Math.min(mine.length, its.length) > 4 ? MAX_EDITS : 1; // two edits make a short word a different one
-        return haveSameDigits(mine, its)
-                && Math.abs(mine.length - its.length) <= maxEdits
-                && distance(mine, its, maxEdits) <= maxEdits;
+                Math.min(mine.length, theirs.length) > 4 ? MAX_EDITS : 1; // two edits make a short word a different one
+        return haveSameDigits(mine, theirs)
+                && Math.abs(mine.length - theirs.length) <= maxEdits
+                && distance(mine, theirs, maxEdits) <= maxEdits;
     }
 
     private static boolean isText(byte[] value) {

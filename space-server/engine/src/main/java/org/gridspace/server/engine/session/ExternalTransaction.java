@@ -82,8 +82,8 @@ public final class ExternalTransaction {
         return name;
     }
 
-    public void identify(CanonicalName its, long count) {
-        name = its;
+    public void identify(CanonicalName canonicalName, long count) {
+        name = canonicalName;
         crashCount = count;
     }
 

@@ -97,9 +97,9 @@ public final class NamedLock {
 
     /** Removes a request from its queue. */
     public void dequeue(BlockedLockRequest wait) {
-        LockWaitQueue its = queueOf(wait);
-        its.remove(wait);
-        if (its != waitQueue && its.isEmpty() && wait.condition() != null) {
+        LockWaitQueue queue = queueOf(wait);
+        queue.remove(wait);
+        if (queue != waitQueue && queue.isEmpty() && wait.condition() != null) {
             conditions.remove(wait.condition());
         }
     }
@@ -107,7 +107,7 @@ public final class NamedLock {
     /** Returns the queue that contains the request. */
     public LockWaitQueue queueOf(BlockedLockRequest wait) {
         String condition = wait.condition();
-        LockWaitQueue its = wait.isAwaitingSignal() && condition != null ? conditions.get(condition) : null;
-        return its == null ? waitQueue : its;
+        LockWaitQueue queue = wait.isAwaitingSignal() && condition != null ? conditions.get(condition) : null;
+        return queue == null ? waitQueue : queue;
     }
 }

@@ -50,10 +50,10 @@ public final class ScopeQuota {
     }
 
     /** Charges a newly written entry to the quota. */
-    public void written(long id, int itsBytes) {
+    public void written(long id, int entryBytes) {
         copyIfShared();
-        written.put(id, itsBytes);
-        bytes += itsBytes;
+        written.put(id, entryBytes);
+        bytes += entryBytes;
     }
 
     int entries() {

@@ -218,8 +218,8 @@ public final class SharedHeap implements HeapNodeTable.BoundSlotListener {
 
     @Override
     public void freed(long session, long node, int slot) {
-        TreeSet<SlotAddress> its = bound.get(session);
-        if (its != null && its.remove(new SlotAddress(node, slot)) && its.isEmpty()) {
+        TreeSet<SlotAddress> boundSlots = bound.get(session);
+        if (boundSlots != null && boundSlots.remove(new SlotAddress(node, slot)) && boundSlots.isEmpty()) {
             bound.remove(session);
         }
     }

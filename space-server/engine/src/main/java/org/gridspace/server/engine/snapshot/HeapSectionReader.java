@@ -58,26 +58,26 @@ final class HeapSectionReader {
             readHeap(source, to);
             return;
         }
-        SharedHeap its = RestoreContext.requirePresent(heap, "a referenced heap", source);
+        SharedHeap target = RestoreContext.requirePresent(heap, "a referenced heap", source);
         switch (sort) {
-            case NODE -> readNode(its, source, to);
+            case NODE -> readNode(target, source, to);
             case HOLDER -> {
                 RestoreContext.require(
-                        its.collector().isOn(),
+                        target.collector().isOn(),
                         "a heap without garbage collection lists a process that holds references",
                         source);
-                its.collector().holders().put(GarbageCollectorCodec.holder(source));
+                target.collector().holders().put(GarbageCollectorCodec.holder(source));
             }
-            case SLOT -> readSlot(its, source, to);
+            case SLOT -> readSlot(target, source, to);
             case BYTES -> {
                 HeapNode block = RestoreContext.requirePresent(node, "a referenced heap node", source);
-                boolean restored = its.nodes()
+                boolean restored = target.nodes()
                         .restoreBytes(
                                 block, source.int32("chunk"), source.number(), source.bytes(HeapLimits.SLOT, "bytes"));
                 RestoreContext.require(restored, "invalid byte chunk in a heap node", source);
             }
-            case HOLD -> readHold(its, source, to);
-            case WAIT -> readWait(its, source, to);
+            case HOLD -> readHold(target, source, to);
+            case WAIT -> readWait(target, source, to);
             default -> throw source.malformed("unknown heap item type " + sort);
         }
     }
@@ -105,8 +105,8 @@ final class HeapSectionReader {
         return to.state().context().level() >= GarbageCollectorCodec.SINCE_VERSION;
     }
 
-    private void readNode(SharedHeap its, ByteSource source, RestoreContext to) throws MalformedBytesException {
-        HeapNode read = its.nodes()
+    private void readNode(SharedHeap target, ByteSource source, RestoreContext to) throws MalformedBytesException {
+        HeapNode read = target.nodes()
                 .restore(
                         source.u64(),
                         source.constant(HeapKind.values()),
@@ -121,27 +121,27 @@ final class HeapSectionReader {
         }
     }
 
-    private void readSlot(SharedHeap its, ByteSource source, RestoreContext to) throws MalformedBytesException {
+    private void readSlot(SharedHeap target, ByteSource source, RestoreContext to) throws MalformedBytesException {
         HeapNode of = RestoreContext.requirePresent(node, "a referenced heap node", source);
         int at = source.int32("slot");
         long version = source.number();
         long session = source.number();
-        boolean restored = its.nodes().restoreSlot(of, at, version, source.bytes(HeapLimits.SLOT, "slot"));
+        boolean restored = target.nodes().restoreSlot(of, at, version, source.bytes(HeapLimits.SLOT, "slot"));
         RestoreContext.require(restored, "invalid slot in a heap node", source);
         if (session != 0) {
             RestoreContext.requirePresent(to.state().sessions().get(session), "a referenced session", source);
-            its.nodes().restoreBound(of, at, session);
+            target.nodes().restoreBound(of, at, session);
         }
     }
 
-    private static void readHold(SharedHeap its, ByteSource source, RestoreContext to) throws MalformedBytesException {
-        NamedLock monitor = its.monitors().getOrCreate(SharedHeap.nameOf(source.u64()));
-        long token = to.requireIssued(source.number(), its.monitors().lastToken(), source);
+    private static void readHold(SharedHeap target, ByteSource source, RestoreContext to) throws MalformedBytesException {
+        NamedLock monitor = target.monitors().getOrCreate(SharedHeap.nameOf(source.u64()));
+        long token = to.requireIssued(source.number(), target.monitors().lastToken(), source);
         RestoreContext.require(monitor.holder() == null, "a monitor has two owners", source);
         to.state().locks().begin(new LockOwnership(monitor, token, to.session(source), 0));
     }
 
-    private static void readWait(SharedHeap its, ByteSource source, RestoreContext to) throws MalformedBytesException {
+    private static void readWait(SharedHeap target, ByteSource source, RestoreContext to) throws MalformedBytesException {
         LockTable locks = to.state().locks();
         int sort = source.u8();
         RestoreContext.require(sort <= WATCHES, "unknown type of blocked heap request", source);
@@ -158,9 +158,9 @@ final class HeapSectionReader {
         if (sort == WATCHES) {
             var watch = new HeapWaitParameters.Watch(source.flag(), new LongOpenHashSet(source.numbers("tokens")));
             demand = new HeapWaitParameters(holder, epoch, List.of(), wanted, watch);
-            lock = its.getOrCreateWatchers(session.number());
+            lock = target.getOrCreateWatchers(session.number());
         } else {
-            lock = its.monitors().getOrCreate(SharedHeap.nameOf(source.u64()));
+            lock = target.monitors().getOrCreate(SharedHeap.nameOf(source.u64()));
             demand = new HeapWaitParameters(holder, epoch, List.copyOf(StoredHeapCodec.tokens(source)), wanted, null);
         }
         RestoreContext.require(locks.waitOf(order) == null, "duplicate blocked heap request", source);

@@ -276,8 +276,8 @@ public final class EventRegistrationManager {
         }
         long reader = lock == null || readers == 0 ? 0 : lock.readers().getLong(0);
         for (Registration registration : interestedIn(id, cause)) {
-            Transaction its = registration.transaction();
-            if (reader == 0 || its != null && its.id() == reader) {
+            Transaction registeredUnder = registration.transaction();
+            if (reader == 0 || registeredUnder != null && registeredUnder.id() == reader) {
                 sendEvent(registration, id, cause);
             }
         }

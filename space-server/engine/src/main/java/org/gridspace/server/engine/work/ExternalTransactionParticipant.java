@@ -180,7 +180,7 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
                 || !part(transaction).isPolling()) {
             return;
         }
-        switch (answer.says()) {
+        switch (answer.reply()) {
             case OPEN -> {
                 part(transaction).pollAnswered();
                 scheduleNextPoll(transaction);

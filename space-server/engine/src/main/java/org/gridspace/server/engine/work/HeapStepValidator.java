@@ -171,10 +171,10 @@ final class HeapStepValidator {
     private static String names(Set<NamedLock> monitors) {
         var names = new LinkedHashSet<String>();
         for (NamedLock monitor : monitors) {
-            SharedHeap its = monitor.names().heap();
-            if (its != null && names.size() < MAX_NAMES_IN_MESSAGE) {
-                HeapNode node = its.nodes().get(SharedHeap.nodeOf(monitor));
-                names.add(node == null ? "the new " + its.name() : SharedClassDescriptor.className(node.type()));
+            SharedHeap monitorHeap = monitor.names().heap();
+            if (monitorHeap != null && names.size() < MAX_NAMES_IN_MESSAGE) {
+                HeapNode node = monitorHeap.nodes().get(SharedHeap.nodeOf(monitor));
+                names.add(node == null ? "the new " + monitorHeap.name() : SharedClassDescriptor.className(node.type()));
             }
         }
         return String.join(", ", names);

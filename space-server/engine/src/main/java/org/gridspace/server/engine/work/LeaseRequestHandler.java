@@ -62,11 +62,11 @@ final class LeaseRequestHandler implements OperationHandlers.Leases<Session, Out
     public Outcome renewTransactions(RenewTransactions request, Session session) {
         Outcome outcome = new Outcome.Done();
         for (RenewTransactions.Renewal renewal : request.renewals()) {
-            Outcome its = renewal.leaseMillis() <= 0
+            Outcome renewed = renewal.leaseMillis() <= 0
                     ? badLease()
                     : renewTransaction(renewal.transaction(), renewal.leaseMillis(), session);
-            if (its instanceof Outcome.Refused && outcome instanceof Outcome.Done) {
-                outcome = its;
+            if (renewed instanceof Outcome.Refused && outcome instanceof Outcome.Done) {
+                outcome = renewed;
             }
         }
         return outcome;

@@ -95,15 +95,15 @@ public final class ScopeAccessChecker {
         long bytes = 0;
         for (NewEntry entry : entries) {
             TypeNode type = type(entry.typeId());
-            var its = new NewEntry(type.id(), entry.fields(), scope.capLease(entry.leaseMillis()));
-            requireNone(validator.refusalOf(its));
-            requireCovered(type, its.fields());
+            var scoped = new NewEntry(type.id(), entry.fields(), scope.capLease(entry.leaseMillis()));
+            requireNone(validator.refusalOf(scoped));
+            requireCovered(type, scoped.fields());
             if (!scope.types().isOwn(type)) {
                 throw new OutOfScopeException(
                         Refusal.OUT_OF_SCOPE, "a superclass of it has fields, and not that of the scope");
             }
-            bytes += its.fields().length;
-            own.add(its);
+            bytes += scoped.fields().length;
+            own.add(scoped);
         }
         scope.quota().require(own.size(), bytes, context.nowMillis(), store.table());
         toWrite = own;

@@ -233,11 +233,11 @@ public final class ScopeManager {
                 if (start < 0 || next - start > SharedScopeState.MAX_VALUE_BYTES) {
                     throw new OutOfScopeException(Refusal.BAD_REQUEST, "the entry's field is null or too large");
                 }
-                byte[] its = Arrays.copyOfRange(fields, start, next);
-                if (value != null && !Arrays.equals(value, its)) {
+                byte[] candidate = Arrays.copyOfRange(fields, start, next);
+                if (value != null && !Arrays.equals(value, candidate)) {
                     throw new OutOfScopeException(Refusal.BAD_REQUEST, "the entry has two such fields that differ");
                 }
-                value = its;
+                value = candidate;
             }
             at = next;
         }

@@ -120,8 +120,8 @@ public record ReplicaSet(HostPeer leader, List<FollowerStatus> followers, int le
         ExtensionFields facts = ExtensionFields.read(in);
         List<FollowerStatus> known = new ArrayList<>();
         for (FollowerStatus follower : followers) {
-            ExtensionFields its = ExtensionFields.read(in);
-            int level = its.equals(ExtensionFields.NONE) ? 0 : its.level();
+            ExtensionFields extension = ExtensionFields.read(in);
+            int level = extension.equals(ExtensionFields.NONE) ? 0 : extension.level();
             known.add(new FollowerStatus(follower.peer(), follower.votes(), follower.silentMillis(), level));
         }
         return new ReplicaSet(leader, known, facts.spaceLevel(), facts.level());

@@ -11,7 +11,7 @@ import org.gridspace.insight.Story.Kind;
 import org.gridspace.webui.diagnosis.QuantityFormat;
 
 /** Puts the events of one entry into words, for the console and the command line. The words are not sanitized. */
-public final class StoryTeller {
+public final class StoryFormatter {
     /** The program name under which a console changes a space. */
     public static final String CONSOLE = "gridspace-console";
 
@@ -36,7 +36,7 @@ public final class StoryTeller {
     /** Another entry, with its name in the text. */
     public record Link(long entry, String label) {}
 
-    StoryTeller(EntryHistory history, Story story) {
+    StoryFormatter(EntryHistory history, Story story) {
         this.history = history;
         this.story = story;
     }
@@ -50,8 +50,8 @@ public final class StoryTeller {
         int gap = story.omitted() == 0 ? events.size() : Math.min(events.size(), Story.FIRST_EVENTS);
         tell(events.subList(0, gap), lines);
         if (story.omitted() > 0) {
-            String says = QuantityFormat.count(story.omitted(), "event is", "events are") + " left out here";
-            lines.add(new Line(0, 0, "omitted", story.omitted(), says, "", "", List.of()));
+            String text = QuantityFormat.count(story.omitted(), "event is", "events are") + " left out here";
+            lines.add(new Line(0, 0, "omitted", story.omitted(), text, "", "", List.of()));
         }
         tell(events.subList(gap, events.size()), lines);
         return lines;
@@ -78,13 +78,13 @@ public final class StoryTeller {
         }
     }
 
-    private Line line(Event first, Event last, String says) {
+    private Line line(Event first, Event last, String text) {
         List<Link> links = last.links().stream()
                 .map(link -> new Link(link.entry(), history.label(link.entry(), link.type())))
                 .toList();
         String kind = last.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return new Line(
-                first.firstMillis(), last.lastMillis(), kind, last.times(), says, first.name(), last.reason(), links);
+                first.firstMillis(), last.lastMillis(), kind, last.times(), text, first.name(), last.reason(), links);
     }
 
     private String words(Event event) {
