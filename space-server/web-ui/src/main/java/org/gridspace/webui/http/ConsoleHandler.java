@@ -1,6 +1,7 @@
 package org.gridspace.webui.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -22,7 +23,9 @@ import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,7 +103,6 @@ final class ConsoleHandler extends HttpRequestHandler {
     }
 
     private void handleApi(ConsoleExchange exchange, FullHttpRequest request, String path) {
-        List<String> parts = parts(request.uri());
         if (path.equals("/api/me")) {
             exchange.respond(Map.of("unlocked", authenticator.login(request) != null));
         } else if (path.equals("/api/openapi.json")) {
@@ -111,20 +113,27 @@ final class ConsoleHandler extends HttpRequestHandler {
                 exchange.unlock(authenticator.unlock(body.path("key").asText()));
             } else if (path.equals(ConsoleLoginLink.ROUTE)) {
                 exchange.respond(Map.of("link", authenticator.link(exchange.tls())));
-            } else if (ConsoleApi.changes(parts)) {
-                BrowserLogin who = authenticator.requireLogin(request);
-                runAsync(exchange, () -> api.change(parts, body, who));
             } else {
-                BrowserLogin who = authenticator.authorizeRead(request);
-                runAsync(exchange, () -> api.query(parts, body, who));
+                dispatch(exchange, Map::of, body);
             }
         } else if (request.method().equals(HttpMethod.GET)) {
-            BrowserLogin who = authenticator.authorizeRead(request);
-            String uri = request.uri();
-            runAsync(exchange, () -> api.get(parts, new QueryStringDecoder(uri).parameters(), who));
+            dispatch(exchange, new QueryStringDecoder(request.uri())::parameters, MissingNode.getInstance());
         } else {
             throw new HttpStatusException(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and POST are allowed.");
         }
+    }
+
+    /** @param query called on a worker thread, where a malformed query becomes an error response */
+    private void dispatch(ConsoleExchange exchange, Supplier<Map<String, List<String>>> query, JsonNode body) {
+        FullHttpRequest request = exchange.request();
+        List<String> path = parts(request.uri());
+        Optional<ApiRoute> found = api.find(request.method(), path);
+        BrowserLogin who = found.filter(ApiRoute::changes).isPresent()
+                ? authenticator.requireLogin(request)
+                : authenticator.authorizeRead(request);
+        ApiRoute route = found.orElseThrow(ConsoleApi::notFound);
+        Map<String, String> segments = route.match(path).orElseThrow();
+        runAsync(exchange, () -> api.answer(route, new ApiRequest(segments, query.get(), body, who)));
     }
 
     /**

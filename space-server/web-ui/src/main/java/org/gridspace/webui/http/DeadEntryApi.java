@@ -26,10 +26,6 @@ final class DeadEntryApi {
 
     private DeadEntryApi() {}
 
-    static boolean handles(List<String> path) {
-        return path.size() == 4 && path.get(0).equals("spaces") && path.get(2).equals("dead");
-    }
-
     /** One page of dead entries, with the ID of the space in which their numbers are valid. */
     record Page(String spaceId, List<Group> groups, long reached, boolean end) {}
 
@@ -70,10 +66,7 @@ final class DeadEntryApi {
         return new Page(spaceId, groups, dead.reached(), dead.end());
     }
 
-    static CompletableFuture<?> change(SpaceEditor editor, String action, JsonNode body) {
-        if (!action.equals("retry") && !action.equals("remove")) {
-            throw ConsoleApi.notFound();
-        }
+    static CompletableFuture<?> change(SpaceEditor editor, boolean removes, JsonNode body) {
         JsonNode listed = body.path("entries");
         var entries = new ArrayList<Long>();
         listed.forEach(each -> entries.add(each.isIntegralNumber() && each.canConvertToLong() ? each.asLong() : 0));
@@ -85,7 +78,7 @@ final class DeadEntryApi {
         }
         var seen = new SpaceEditor.Seen(text(body, "class"), text(body, "reason"), text(body, "cause"));
         SpaceEditor inSeenSpace = editor.onlyIn(text(body, "spaceId"));
-        return SpaceEditor.call(() -> Map.of("changed", inSeenSpace.revive(entries, seen, action.equals("remove"))));
+        return SpaceEditor.call(() -> Map.of("changed", inSeenSpace.revive(entries, seen, removes)));
     }
 
     static String text(JsonNode body, String name) {

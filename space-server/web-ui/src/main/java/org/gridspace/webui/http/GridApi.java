@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements the routes for the whole grid, its jobs and its workers. Called on threads that may block. */
 final class GridApi {
-    private static final Set<String> ROUTES = Set.of("grid", "jobs", "workers");
     private static final int MAX_OPEN_JOBS = 200;
     private static final int MAX_ENDED_JOBS = 10;
     private static final int MAX_LISTED_JOBS = 500;
@@ -41,48 +40,26 @@ final class GridApi {
         this.timelines = timelines;
     }
 
-    static boolean handles(List<String> path) {
-        return !path.isEmpty() && ROUTES.contains(path.get(0));
+    Object workers(ApiRequest request) {
+        GridOverview view = visibleTo(request.who());
+        return Map.of("now", view.now(), "workers", view.workers(), "goneKeptMillis", GridMonitor.GONE_KEPT_MILLIS);
     }
 
-    static boolean isCancellation(List<String> path) {
-        return path.size() == 3 && path.get(0).equals("jobs") && path.get(2).equals("cancel");
+    JobSummary job(ApiRequest request) {
+        return monitor.withAdvice(jobIn(withJobs(request), request));
     }
 
-    /** Handles a GET request. The result may be a future. */
-    Object get(List<String> path, Map<String, List<String>> query, @Nullable BrowserLogin who) throws IOException {
-        if (path.size() > 1 && !path.get(0).equals("jobs")) {
-            throw ConsoleApi.notFound();
-        }
-        GridOverview view =
-                path.get(0).equals("jobs") ? withJobs(path.size() == 1 ? null : path.get(1), who) : visibleTo(who);
-        if (path.size() == 1) {
-            return switch (path.get(0)) {
-                case "grid" -> grid(view);
-                case "jobs" -> jobs(view);
-                default ->
-                    Map.of(
-                            "now",
-                            view.now(),
-                            "workers",
-                            view.workers(),
-                            "goneKeptMillis",
-                            GridMonitor.GONE_KEPT_MILLIS);
-            };
-        }
-        if (path.size() == 3 && path.get(2).equals("stacks")) {
-            return stacks(view, job(view, path.get(1)), query, who);
-        }
-        JobSummary job = monitor.withAdvice(job(view, path.get(1)));
-        return path.size() == 2
-                ? job
-                : timelines.get(job, reachable(view, job).proxy(), path.subList(2, path.size()), query);
+    Object timeline(ApiRequest request, JobTimelineApi.Part part) throws IOException {
+        GridOverview view = withJobs(request);
+        JobSummary job = monitor.withAdvice(jobIn(view, request));
+        return timelines.get(job, reachable(view, job).proxy(), part, request.query());
     }
 
     /** A request for stacks is an entry, so it needs a login and the rights of {@code gridspace stack}. */
-    private StackSampler.Stacks stacks(
-            GridOverview view, JobSummary job, Map<String, List<String>> query, @Nullable BrowserLogin who)
-            throws IOException {
+    StackSampler.Stacks stacks(ApiRequest request) throws IOException {
+        GridOverview view = withJobs(request);
+        JobSummary job = jobIn(view, request);
+        BrowserLogin who = request.who();
         if (who == null) {
             throw new HttpStatusException(
                     HttpResponseStatus.FORBIDDEN,
@@ -92,13 +69,14 @@ final class GridApi {
         ConsolePermissions permissions = who.in(space.rights());
         permissions.require(Right.READ);
         permissions.require(Right.WRITE);
-        int seconds = JobTimelineApi.number(query, "seconds", Integer::valueOf).orElse(1);
+        int seconds = JobTimelineApi.number(request.query(), "seconds", Integer::valueOf).orElse(1);
         return job.isOpen()
                 ? stacks.get(space.proxy().typed(), job.job(), seconds)
                 : new StackSampler.Stacks(List.of(), 0, "The job has ended.");
     }
 
-    private static Object grid(GridOverview view) {
+    Object overview(ApiRequest request) {
+        GridOverview view = visibleTo(request.who());
         List<JobSummary> jobs = Stream.concat(
                         view.jobs().stream().filter(JobSummary::isOpen).limit(MAX_OPEN_JOBS),
                         view.jobs().stream().filter(job -> !job.isOpen()).limit(MAX_ENDED_JOBS))
@@ -113,7 +91,8 @@ final class GridApi {
                 "goneKeptMillis", GridMonitor.GONE_KEPT_MILLIS);
     }
 
-    private static Object jobs(GridOverview view) {
+    Object jobs(ApiRequest request) {
+        GridOverview view = withJobs(request);
         List<JobSummary> jobs = view.jobs().stream().limit(MAX_LISTED_JOBS).toList();
         return Map.of(
                 "now",
@@ -127,11 +106,11 @@ final class GridApi {
     }
 
     /** Cancels a job on a thread of its own, because that takes seconds if the job's master does not react. */
-    CompletableFuture<?> cancel(String id, BrowserLogin who) throws IOException {
-        GridOverview view = withJobs(id, who);
-        JobSummary job = job(view, id);
+    CompletableFuture<?> cancel(ApiRequest request) throws IOException {
+        GridOverview view = withJobs(request);
+        JobSummary job = jobIn(view, request);
         SpacePoller space = reachable(view, job);
-        ConsolePermissions permissions = who.in(space.rights());
+        ConsolePermissions permissions = request.login().in(space.rights());
         permissions.require(Right.READ);
         var editor = new SpaceEditor(space, permissions);
         return CompletableFuture.supplyAsync(
@@ -140,11 +119,11 @@ final class GridApi {
                 .thenCompose(done -> done);
     }
 
-    /** Returns the visible view, unless it may still lack the job with the given ID, or any job if the ID is null. */
-    private GridOverview withJobs(@Nullable String id, @Nullable BrowserLogin who) {
+    /** Returns the visible view, unless it may still lack the requested job, or any job if the request names none. */
+    private GridOverview withJobs(ApiRequest request) {
         GridOverview whole = monitor.view();
-        GridOverview view = visibleTo(who, whole);
-        if (find(view, id).isPresent()) {
+        GridOverview view = visibleTo(request.who(), whole);
+        if (find(view, request).isPresent()) {
             return view;
         } else if (whole.spaces().stream().anyMatch(GridOverview.Space::loading)) {
             throw new HttpStatusException(
@@ -157,14 +136,15 @@ final class GridApi {
         return view;
     }
 
-    private static Optional<JobSummary> find(GridOverview view, @Nullable String id) {
+    private static Optional<JobSummary> find(GridOverview view, ApiRequest request) {
+        String id = request.segments().get("job");
         return view.jobs().stream()
                 .filter(job -> job.job().toString().equalsIgnoreCase(id))
                 .findFirst();
     }
 
-    private static JobSummary job(GridOverview view, String id) {
-        return find(view, id)
+    private static JobSummary jobIn(GridOverview view, ApiRequest request) {
+        return find(view, request)
                 .orElseThrow(() -> new HttpStatusException(
                         HttpResponseStatus.NOT_FOUND,
                         "There is no job with that ID. /api/jobs lists the jobs of the last hour."));

@@ -40,6 +40,15 @@ final class JobTimelineApi {
                 throw HttpStatusException.spaceUnavailable();
             });
 
+    enum Part {
+        STREAM,
+        TIMINGS,
+        FAILURES,
+        OUTPUT,
+        REPORT,
+        TRACE
+    }
+
     JobTimelineApi(JobTimelines timelines) {
         this.timelines = timelines;
         threads.allowCoreThreadTimeOut(true);
@@ -47,11 +56,11 @@ final class JobTimelineApi {
 
     /** Handles a GET request of a user who may read the job's space. */
     CompletableFuture<Object> get(
-            JobSummary summary, RemoteSpace space, List<String> rest, Map<String, List<String>> query) {
+            JobSummary summary, RemoteSpace space, Part part, Map<String, List<String>> query) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return route(summary, space, rest, query);
+                        return read(summary, space, part, query);
                     } catch (GridUnavailable | SessionLost e) {
                         throw HttpStatusException.spaceUnavailable();
                     }
@@ -59,10 +68,10 @@ final class JobTimelineApi {
                 threads);
     }
 
-    private Object route(JobSummary summary, RemoteSpace space, List<String> rest, Map<String, List<String>> query) {
+    private Object read(JobSummary summary, RemoteSpace space, Part part, Map<String, List<String>> query) {
         JobFacts job = TimelineAdvisor.facts(summary);
-        return switch (String.join("/", rest)) {
-            case "stream" ->
+        return switch (part) {
+            case STREAM ->
                 timelines.stream(
                         space,
                         job,
@@ -71,19 +80,18 @@ final class JobTimelineApi {
                                 number(query, "to", Double::valueOf).orElse(null),
                                 number(query, "pixels", Integer::valueOf).orElse(DEFAULT_PIXELS),
                                 number(query, "firstWorker", Integer::valueOf).orElse(0)));
-            case "timings" -> timelines.timings(space, job);
-            case "failures" -> timelines.failures(space, job);
-            case "output" ->
+            case TIMINGS -> timelines.timings(space, job);
+            case FAILURES -> timelines.failures(space, job);
+            case OUTPUT ->
                 timelines.output(
                         space,
                         job,
                         number(query, "task", Integer::valueOf).orElse(null),
                         number(query, "limit", Integer::valueOf).orElse(DEFAULT_LINES));
-            case "report" ->
+            case REPORT ->
                 new FileDownload(
                         job.fileName() + ".html", timelines.report(space, job, TimelineAdvisor.statements(summary)));
-            case "trace" -> new FileDownload(job.fileName() + ".trace.json", timelines.trace(space, job));
-            default -> throw ConsoleApi.notFound();
+            case TRACE -> new FileDownload(job.fileName() + ".trace.json", timelines.trace(space, job));
         };
     }
 

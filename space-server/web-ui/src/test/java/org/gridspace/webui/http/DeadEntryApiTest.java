@@ -78,7 +78,7 @@ class DeadEntryApiTest {
     private Object change(String action, String entries, Right... rights) throws Exception {
         var member = new Member("lab", "ken", Set.of(Role.USER), "ken");
         var editor = new SpaceEditor(sight, new ConsolePermissions(member, Set.of(rights), "shop"));
-        return DeadEntryApi.change(editor, action, ConsoleApi.JSON.readTree("{\"entries\":" + entries + "}"))
+        return DeadEntryApi.change(editor, action.equals("remove"), ConsoleApi.JSON.readTree("{\"entries\":" + entries + "}"))
                 .get();
     }
 
@@ -165,11 +165,6 @@ class DeadEntryApiTest {
                 "1", "null", "[1,0]", "[1.5]", "[1],\"reason\":[]", "[\"1\"]", "[" + "1,".repeat(4096) + "1]")) {
             assertThatThrownBy(() -> change("remove", bad, Right.TAKE)).isInstanceOf(HttpStatusException.class);
         }
-        assertThat(ConsoleApi.changes(List.of("spaces", "shop", "dead", "remove")))
-                .as("needs a login")
-                .isTrue();
-        assertThat(List.of("pause", "resume", "limit"))
-                .allMatch(verb -> ConsoleApi.changes(List.of("spaces", "shop", verb)));
         assertThat(space.dead(ORDERS)).hasSize(1);
     }
 }

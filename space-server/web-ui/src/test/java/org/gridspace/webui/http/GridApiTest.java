@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.http.HttpClient;
@@ -18,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Onlooker;
 import org.gridspace.client.RemoteSpace;
@@ -44,6 +46,7 @@ import org.gridspace.webui.model.JobVerdict;
 import org.gridspace.webui.model.SpaceDirectory;
 import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.webui.timeline.JobTimelines;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,7 @@ import org.junit.jupiter.api.Test;
 class GridApiTest {
     private static final long HOUR = 3_600_000;
     private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final ApiRequest ALL_JOBS = new ApiRequest(Map.of(), Map.of(), MissingNode.getInstance(), null);
 
     private final UUID job = UUID.randomUUID();
     private final HttpClient browser =
@@ -146,6 +150,10 @@ class GridApiTest {
         }
     }
 
+    private static ApiRequest request(UUID job, @Nullable BrowserLogin who) {
+        return new ApiRequest(Map.of("job", job.toString()), Map.of(), MissingNode.getInstance(), who);
+    }
+
     private static BrowserLogin guest(Role role) {
         return new BrowserLogin(new Member("lab", "ken", Set.of(role), "ken"), true, () -> false);
     }
@@ -155,16 +163,16 @@ class GridApiTest {
         try (var monitor = new GridMonitor(new ServedSpace(space), JobAdvisor.NONE, PATIENCE)) {
             var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
             assertThat(api.visibleTo(guest(Role.USER)).jobs()).hasSize(1);
-            assertThat(api.cancel(job.toString(), guest(Role.USER)))
+            assertThat(api.cancel(request(job, guest(Role.USER))))
                     .failsWithin(PATIENCE)
                     .withThrowableThat()
                     .withCauseInstanceOf(PolicyDenied.class);
 
             BrowserLogin lender = guest(Role.LENDER);
             assertThat(api.visibleTo(lender).toString()).doesNotContain("farm", "render");
-            assertThatThrownBy(() -> api.get(List.of("jobs", job.toString()), Map.of(), lender))
+            assertThatThrownBy(() -> api.job(request(job, lender)))
                     .isInstanceOf(HttpStatusException.class);
-            assertThatThrownBy(() -> api.cancel(job.toString(), lender)).isInstanceOf(HttpStatusException.class);
+            assertThatThrownBy(() -> api.cancel(request(job, lender))).isInstanceOf(HttpStatusException.class);
         }
     }
 
@@ -188,12 +196,11 @@ class GridApiTest {
     void stacks_withoutALoginOrTheRights_areRefused() throws Exception {
         try (var monitor = new GridMonitor(new ServedSpace(space), JobAdvisor.NONE, PATIENCE)) {
             var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
-            List<String> path = List.of("jobs", job.toString(), "stacks");
 
-            assertThatThrownBy(() -> api.get(path, Map.of(), null)).hasMessageContaining("gridspace stack");
-            assertThatThrownBy(() -> api.get(path, Map.of(), guest(Role.LENDER)))
+            assertThatThrownBy(() -> api.stacks(request(job, null))).hasMessageContaining("gridspace stack");
+            assertThatThrownBy(() -> api.stacks(request(job, guest(Role.LENDER))))
                     .isInstanceOf(HttpStatusException.class);
-            assertThat(api.get(path, Map.of(), guest(Role.USER))).isInstanceOf(StackSampler.Stacks.class);
+            assertThat(api.stacks(request(job, guest(Role.USER)))).isInstanceOf(StackSampler.Stacks.class);
         }
     }
 
@@ -301,13 +308,15 @@ class GridApiTest {
 
     @Test
     void jobs_whileASpaceIsLoading_areUnavailableInsteadOfMissing() {
-        for (List<String> path : List.of(List.of("jobs"), List.of("jobs", "unknown"))) {
+        List<Function<GridApi, Object>> routes =
+                List.of(api -> api.jobs(ALL_JOBS), api -> api.job(request(UUID.randomUUID(), null)));
+        for (Function<GridApi, Object> route : routes) {
             try (var directory = new WithHangingSpace();
                     var monitor = new GridMonitor(directory, JobAdvisor.NONE, PATIENCE)) {
                 directory.released.complete(null);
                 var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
 
-                assertThatThrownBy(() -> api.get(path, Map.of(), null))
+                assertThatThrownBy(() -> route.apply(api))
                         .isInstanceOfSatisfying(
                                 HttpStatusException.class,
                                 e -> assertThat(e.status().code()).isEqualTo(503));
@@ -322,7 +331,7 @@ class GridApiTest {
             directory.hasTracker = false;
             var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
 
-            assertThatThrownBy(() -> api.get(List.of("jobs"), Map.of(), null))
+            assertThatThrownBy(() -> api.jobs(ALL_JOBS))
                     .hasMessageContaining("No tracker is responding")
                     .isInstanceOfSatisfying(
                             HttpStatusException.class,

@@ -1,0 +1,237 @@
+package org.gridspace.webui.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
+import org.gridspace.insight.Question;
+import org.gridspace.server.access.Right;
+import org.gridspace.webui.model.ClaimLimit;
+import org.gridspace.webui.model.ConsolePermissions;
+import org.gridspace.webui.model.EntryBrowser;
+import org.gridspace.webui.model.EntryForm;
+import org.gridspace.webui.model.FullFieldValue;
+import org.gridspace.webui.model.SpaceEditor;
+import org.gridspace.webui.model.SpaceOverview;
+import org.gridspace.webui.model.SpacePoller;
+import org.gridspace.webui.model.StoryFormatter;
+import org.gridspace.wire.ClaimRequest.Throttle;
+import org.jspecify.annotations.Nullable;
+
+/** Implements the routes below {@code /api/spaces/NAME}. Called on threads that may block. */
+final class SpaceApi {
+    private final LiveViewPublisher publisher;
+
+    SpaceApi(LiveViewPublisher publisher) {
+        this.publisher = publisher;
+    }
+
+    SpacePoller poller(ApiRequest request) {
+        return publisher.of(request.segment("space"));
+    }
+
+    /** Returns the poller, or fails at once if the space did not answer the last poll, because a request would hang. */
+    private SpacePoller reachable(ApiRequest request) {
+        SpacePoller poller = poller(request);
+        SpaceOverview last = poller.overview();
+        if (last != null && last.awayMillis() > 0) {
+            throw HttpStatusException.spaceUnavailable();
+        }
+        return poller;
+    }
+
+    private static SpacePoller polled(SpacePoller poller) {
+        poller.seen();
+        return poller;
+    }
+
+    Object waits(ApiRequest request) {
+        return Map.of("waits", polled(poller(request)).waits());
+    }
+
+    Object clients(ApiRequest request) {
+        return Map.of("clients", polled(poller(request)).clients());
+    }
+
+    Object transactions(ApiRequest request) throws IOException {
+        return poller(request).space().onlooker().look(new Question.Transactions(0), Answer.Transactions.class);
+    }
+
+    Object locks(ApiRequest request) throws IOException {
+        return poller(request).space().onlooker().look(new Question.Locks(""), Answer.Locks.class);
+    }
+
+    Object dead(ApiRequest request) throws IOException {
+        return DeadEntryApi.list(reachable(request), request.number("type"), request.query());
+    }
+
+    Object diagnoseWait(ApiRequest request) throws IOException {
+        SpacePoller poller = reachable(request);
+        long wait = request.number("number");
+        return polled(poller).diagnose(wait);
+    }
+
+    Object story(ApiRequest request) throws IOException {
+        SpacePoller poller = reachable(request);
+        long entry = request.number("number");
+        return new HistoryApi(poller, request.who()).find(Filter.ALL, entry, entry);
+    }
+
+    Object entry(ApiRequest request) throws IOException {
+        return new EntryBrowser(reachable(request)).inspect(request.number("number"));
+    }
+
+    Object form(ApiRequest request) {
+        SpacePoller poller = reachable(request);
+        return SpaceEditor.call(() -> EntryForm.of(poller.space(), request.number("number")));
+    }
+
+    Object encodedField(ApiRequest request) throws IOException {
+        return field(request).thenApply(FileDownload::encoded);
+    }
+
+    Object fieldContent(ApiRequest request) throws IOException {
+        return field(request).thenApply(field -> FileDownload.of(request.number("number"), field));
+    }
+
+    Object fieldImage(ApiRequest request) throws IOException {
+        return field(request).thenApply(field -> FieldImage.in(field.value()));
+    }
+
+    private CompletableFuture<FullFieldValue> field(ApiRequest request) throws IOException {
+        SpacePoller poller = reachable(request);
+        long entry = request.number("number");
+        int index = (int) Math.min(Integer.MAX_VALUE, request.number("field"));
+        return FullFieldValue.read(poller.space(), entry, index);
+    }
+
+    Object findEntries(ApiRequest request) throws IOException {
+        SpacePoller poller = reachable(request);
+        JsonNode body = request.body();
+        return filter(poller, body)
+                .thenCompose(wanted -> SpacePoller.startQuery(() -> new EntryBrowser(poller).browse(
+                        wanted,
+                        body.path("type").asInt(0),
+                        body.path("beyond").asLong(0),
+                        body.path("newestFirst").asBoolean(false),
+                        Math.max(1, Math.min(Question.MOST_LINES, body.path("count").asInt(100))))));
+    }
+
+    Object findStories(ApiRequest request) throws IOException {
+        SpacePoller poller = reachable(request);
+        CompletableFuture<Filter> filter = filter(poller, request.body());
+        var history = new HistoryApi(poller, request.who());
+        long before = request.body().path("before").asLong(Long.MAX_VALUE);
+        return filter.thenCompose(wanted -> history.find(wanted, 0, before - 1));
+    }
+
+    Object diagnoseQuery(ApiRequest request) throws IOException {
+        SpacePoller poller = reachable(request);
+        boolean takes = !request.body().path("read").asBoolean(false);
+        return filter(poller, request.body())
+                .thenCompose(wanted -> SpacePoller.startQuery(() -> poller.diagnose(wanted, takes)));
+    }
+
+    private static CompletableFuture<Filter> filter(SpacePoller poller, JsonNode body) throws IOException {
+        var conditions = new ArrayList<EntryBrowser.FieldCondition>();
+        for (JsonNode each : body.path("where")) {
+            conditions.add(new EntryBrowser.FieldCondition(
+                    each.path("field").asText(),
+                    each.path("comparison").asText("is"),
+                    each.path("type").asText(""),
+                    each.path("value").asText()));
+        }
+        String className = body.path("class").asText("java.lang.Object");
+        return new EntryBrowser(poller).filter(className, body.path("type").asInt(0), conditions);
+    }
+
+    Object write(ApiRequest request) throws IOException {
+        SpaceEditor editor = editor(request);
+        JsonNode body = request.body();
+        String className = body.path("class").asText();
+        return written(() -> editor.write(className, body.path("type").asInt(0), values(body), leaseMillis(body)));
+    }
+
+    Object replace(ApiRequest request) throws IOException {
+        SpaceEditor editor = editor(request);
+        return written(() -> editor.replace(request.number("number"), values(request.body())));
+    }
+
+    Object copy(ApiRequest request) throws IOException {
+        SpaceEditor editor = editor(request);
+        JsonNode body = request.body();
+        Long leaseMillis = body.hasNonNull("leaseMillis") ? leaseMillis(body) : null;
+        return written(() -> editor.copy(request.number("number"), values(body), leaseMillis));
+    }
+
+    Object renew(ApiRequest request) throws IOException {
+        return edit(request, (editor, entry) -> editor.renew(entry, leaseMillis(request.body())));
+    }
+
+    Object throttle(ApiRequest request, Throttle.Kind kind) throws IOException {
+        SpaceEditor editor = editor(request);
+        JsonNode body = request.body();
+        ClaimLimit limit =
+                kind == Throttle.Kind.LIMIT ? ClaimLimit.parse(DeadEntryApi.text(body, "rate")) : ClaimLimit.NONE;
+        return SpaceEditor.execute(() -> editor.throttle(body.path("class").asText(), kind, limit));
+    }
+
+    Object retryDead(ApiRequest request) throws IOException {
+        return DeadEntryApi.change(editorOfAnySpace(request), false, request.body());
+    }
+
+    Object removeDead(ApiRequest request) throws IOException {
+        return DeadEntryApi.change(editorOfAnySpace(request), true, request.body());
+    }
+
+    /** Changes the entry, blocked request or transaction whose number is in the path. */
+    @FunctionalInterface
+    interface Edit {
+        void apply(SpaceEditor editor, long number) throws Exception;
+    }
+
+    Object edit(ApiRequest request, Edit edit) throws IOException {
+        SpaceEditor editor = editor(request);
+        return SpaceEditor.execute(() -> edit.apply(editor, request.number("number")));
+    }
+
+    /** Returns an editor with the user's rights, for the space that the user has seen. */
+    private SpaceEditor editor(ApiRequest request) throws IOException {
+        return editorOfAnySpace(request).onlyIn(DeadEntryApi.text(request.body(), "spaceId"));
+    }
+
+    private SpaceEditor editorOfAnySpace(ApiRequest request) throws IOException {
+        ConsolePermissions permissions = request.login().in(publisher.rights(request.segment("space")));
+        permissions.require(Right.READ);
+        reachable(request).space().onlooker().introduceAs(StoryFormatter.CONSOLE);
+        return new SpaceEditor(reachable(request), permissions);
+    }
+
+    private static long leaseMillis(JsonNode body) {
+        long lease = body.path("leaseMillis").asLong(-1);
+        return lease < 0 ? Long.MAX_VALUE : lease;
+    }
+
+    private static CompletableFuture<?> written(Callable<SpaceEditor.Written> write) {
+        return SpaceEditor.call(write)
+                .thenApply(done -> Map.of("done", true, "entry", done.entry(), "warnings", done.warnings()));
+    }
+
+    private static Map<String, @Nullable String> values(JsonNode body) {
+        var values = new LinkedHashMap<String, @Nullable String>();
+        for (Map.Entry<String, JsonNode> each : body.path("values").properties()) {
+            if (each.getValue().isContainerNode()) {
+                throw new IllegalArgumentException("field '" + each.getKey() + "': the value must be a string or null");
+            }
+            values.put(
+                    each.getKey(),
+                    each.getValue().isNull() ? null : each.getValue().asText());
+        }
+        return values;
+    }
+}
