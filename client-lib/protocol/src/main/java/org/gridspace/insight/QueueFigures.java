@@ -38,9 +38,6 @@ public record QueueFigures(
      * @param client the name of the client that returned it last; empty for a claim, or if unknown
      */
     public record Failure(long entry, int count, String reason, String client) {
-        /** Separates the reason for an entry's last failure from the reason for a later postponement. */
-        public static final String THEN_POSTPONED = "; then postponed: ";
-
         /** The value for no entry. */
         public static final Failure NONE = new Failure(0, 0, "", "");
     }

@@ -18,6 +18,7 @@ import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
+import org.gridspace.insight.ReleaseReason;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.gridspace.webui.model.SpaceOverview.Alert;
 
@@ -207,14 +208,15 @@ final class QueueAlerts {
             return Optional.empty();
         }
         String program = ClientName.Parsed.parse(worst.client()).program();
-        String[] reasons = worst.reason().split(QueueFigures.Failure.THEN_POSTPONED, 2);
-        String postponed = reasons.length == 1 ? "" : " It was then postponed: " + quoted(reasons[1]) + ".";
+        ReleaseReason reason = ReleaseReason.parse(worst.reason());
+        String later = reason.postponement();
+        String postponed = later == null ? "" : " It was then postponed: " + quoted(later) + ".";
         return found(
                 Kind.RETURNING,
                 state.name() + " #" + worst.entry() + " keeps returning: it was taken " + count(worst.count())
                         + " times, and never finished.",
                 "The last attempt" + (program.isEmpty() ? "" : ", by " + shown(program) + ",") + " ended with: "
-                        + quoted(reasons[0]) + ". Correct the entry or the program that takes it." + postponed,
+                        + quoted(reason.failure()) + ". Correct the entry or the program that takes it." + postponed,
                 "entries/#" + worst.entry());
     }
 

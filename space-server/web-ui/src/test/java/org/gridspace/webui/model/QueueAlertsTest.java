@@ -20,7 +20,6 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
-import org.gridspace.insight.QueueFigures;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -120,7 +119,7 @@ class QueueAlertsTest {
     void reason_ofALongFailureAndAPostponement_isShownInTwoParts() throws Exception {
         Retry retry = Retry.attempts(4).backoff(Duration.ofMillis(1), Duration.ofMillis(1));
         Query<Order> first = ORDERS.where("id").is(1);
-        String stored = "no tax office" + ".".repeat(300) + QueueFigures.Failure.THEN_POSTPONED + "no worker";
+        String stored = "no tax office" + ".".repeat(300) + "; then postponed: no worker";
         for (int i = 0; i < 3; i++) {
             space.claim(first, retry, LONG).orElseThrow().retryIn(Duration.ZERO, stored);
         }

@@ -5,7 +5,7 @@ import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongSet;
 import it.unimi.dsi.fastutil.longs.LongSets;
-import org.gridspace.insight.QueueFigures;
+import org.gridspace.insight.ReleaseReason;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.vocabulary.RequestLimits;
 
@@ -50,20 +50,12 @@ public final class AttemptTable implements DeadlineQueue.DeadlineSource {
 
         /** Returns the reason for the last failed attempt, without that for a later postponement. */
         public String failure() {
-            int end = reason.indexOf(QueueFigures.Failure.THEN_POSTPONED, 1);
-            return end < 0 ? reason : reason.substring(0, end);
+            return ReleaseReason.parse(reason).failure();
         }
 
         /** Returns the reason after a postponement. It keeps the last failure, and shortens both parts to fit. */
         public String postponedFor(String cause) {
-            if (failedAttempts == 0) {
-                return cause;
-            }
-            String failure = failure();
-            String later = QueueFigures.Failure.THEN_POSTPONED + cause;
-            later = later.substring(0, Math.min(later.length(), RequestLimits.REASON_CHARS / 2));
-            return failure.substring(0, Math.min(failure.length(), RequestLimits.REASON_CHARS - later.length()))
-                    + later;
+            return failedAttempts == 0 ? cause : new ReleaseReason(failure(), cause).text(RequestLimits.REASON_CHARS);
         }
 
         public boolean isReady() {
