@@ -56,7 +56,7 @@ final class QueuePrinter {
                 "STATE");
         var schedules = new Table("SPACE", "SCHEDULE", "TIMES", "NEXT");
         for (SpaceOverview space : spaces) {
-            List<SpaceOverview.Alert> findings = SpaceSample.findingsOf(space)
+            List<SpaceOverview.Notice> findings = SpaceSample.findingsOf(space)
                     .filter(each -> !each.to().equals("waits")) // the doubt about requests that are not analyzed yet
                     .toList();
             if (spaces.size() > 1 && !findings.isEmpty()) {

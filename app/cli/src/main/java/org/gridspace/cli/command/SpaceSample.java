@@ -57,11 +57,11 @@ final class SpaceSample {
     }
 
     /** Returns the alerts, and then the doubts. */
-    static Stream<SpaceOverview.Alert> findingsOf(SpaceOverview overview) {
+    static Stream<SpaceOverview.Notice> findingsOf(SpaceOverview overview) {
         return Stream.concat(overview.alerts().stream(), overview.doubts().stream());
     }
 
-    static void printFindings(List<SpaceOverview.Alert> findings, PrintWriter out) {
+    static void printFindings(List<SpaceOverview.Notice> findings, PrintWriter out) {
         findings.forEach(alert -> {
             String line = (alert.says() + " " + alert.more()).strip();
             out.println(DeathCertificate.cleaned(line, line.length()));

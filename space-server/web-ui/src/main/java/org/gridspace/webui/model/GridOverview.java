@@ -55,7 +55,7 @@ public record GridOverview(
             long entries,
             int openJobs,
             boolean loading,
-            List<SpaceOverview.Alert> doubts,
+            List<SpaceOverview.Doubt> doubts,
             List<QueueSummary> queues,
             List<ScheduleSummary> schedules) {
         static final int MAX_QUEUES = 100;

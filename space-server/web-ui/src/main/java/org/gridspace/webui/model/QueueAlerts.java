@@ -21,10 +21,12 @@ import org.gridspace.insight.QueueFigures;
 import org.gridspace.insight.ReleaseReason;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.gridspace.webui.model.SpaceOverview.Alert;
+import org.gridspace.webui.model.SpaceOverview.Doubt;
+import org.gridspace.webui.model.SpaceOverview.Notice;
 
 /**
  * Finds the most important reason why the entries of a class are not being processed. A finding that may be harmless is a doubt,
- * which has no level and raises no alert. Immutable.
+ * which raises no alert. Immutable.
  */
 final class QueueAlerts {
     private static final int MIN_RETURNS = 3;
@@ -64,7 +66,7 @@ final class QueueAlerts {
     }
 
     /** The alert or doubt of one class. */
-    record Finding(Kind kind, Alert alert) {
+    record Finding(Kind kind, Notice notice) {
         /** Returns the value of {@link QueueSummary#finding}. */
         String word() {
             return kind == Kind.DOUBT ? "" : kind.name().toLowerCase(Locale.ROOT);
@@ -79,21 +81,21 @@ final class QueueAlerts {
         this.types = types;
     }
 
-    /** Returns the alerts of some findings, most important first. Many of one kind are summed up. */
-    static List<Alert> ranked(List<Finding> findings) {
-        var alerts = new ArrayList<Alert>();
+    /** Returns the alerts and doubts of some findings, most important first. Many of one kind are summed up. */
+    static List<Notice> ranked(List<Finding> findings) {
+        var notices = new ArrayList<Notice>();
         for (Kind kind : Kind.values()) {
-            List<Alert> all = findings.stream()
+            List<Notice> all = findings.stream()
                     .filter(each -> each.kind == kind)
-                    .map(Finding::alert)
+                    .map(Finding::notice)
                     .toList();
-            alerts.addAll(all.subList(0, Math.min(all.size(), MAX_OF_A_KIND)));
+            notices.addAll(all.subList(0, Math.min(all.size(), MAX_OF_A_KIND)));
             if (all.size() > MAX_OF_A_KIND) {
                 String summary = count(all.size() - MAX_OF_A_KIND, "more class has ", "more classes have ") + kind.what;
-                alerts.add(new Alert(all.get(0).level(), summary + ".", "", kind == Kind.DEAD ? Alert.DEAD_PAGE : ""));
+                notices.add(notice(kind, summary + ".", "", kind == Kind.DEAD ? Alert.DEAD_PAGE : ""));
             }
         }
-        return alerts;
+        return notices;
     }
 
     Optional<Finding> of(ClassState state, QueueHistory history) {
@@ -110,8 +112,13 @@ final class QueueAlerts {
     }
 
     private static Optional<Finding> found(Kind kind, String summary, String more, String to) {
-        String level = kind == Kind.DOUBT ? "" : kind == Kind.FAILING ? BAD : WARN;
-        return Optional.of(new Finding(kind, new Alert(level, summary, more, to)));
+        return Optional.of(new Finding(kind, notice(kind, summary, more, to)));
+    }
+
+    private static Notice notice(Kind kind, String summary, String more, String to) {
+        return kind == Kind.DOUBT
+                ? new Doubt(summary, more, to)
+                : new Alert(kind == Kind.FAILING ? BAD : WARN, summary, more, to);
     }
 
     private Optional<Finding> paused(ClassState state) {

@@ -16,8 +16,7 @@ import org.gridspace.wire.ClaimRequest;
 
 /** Follows the user's entry classes from poll to poll. Confined to one thread at a time. */
 final class QueueMonitor {
-    private static final SpaceOverview.Alert EARLIER_RELEASE = new SpaceOverview.Alert(
-            "",
+    private static final SpaceOverview.Doubt EARLIER_RELEASE = new SpaceOverview.Doubt(
             "The console cannot tell whether entries are being processed.",
             "A host of this space runs an earlier release.",
             "");
@@ -34,7 +33,11 @@ final class QueueMonitor {
     private long hostMillis;
 
     /** The queues, and their alerts and doubts. */
-    record Result(List<QueueSummary> queues, List<SpaceOverview.Alert> findings) {}
+    record Result(List<QueueSummary> queues, List<SpaceOverview.Notice> findings) {
+        <T extends SpaceOverview.Notice> List<T> only(Class<T> type) {
+            return findings.stream().filter(type::isInstance).map(type::cast).toList();
+        }
+    }
 
     /** The answers of one poll. Those that the space's release lacks are empty. */
     record Poll(Answer.Figures figures, Answer.Queues queues, Answer.Flows flows, Map<Integer, EntryType> types) {

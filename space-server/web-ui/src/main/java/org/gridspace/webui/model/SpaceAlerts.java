@@ -106,12 +106,12 @@ final class SpaceAlerts {
     }
 
     /** Returns a doubt if waiting requests have not been proven to be normal. */
-    static List<SpaceOverview.Alert> doubtfulWaits(SpaceOverview.Figures figures) {
+    static List<SpaceOverview.Doubt> doubtfulWaits(SpaceOverview.Figures figures) {
         boolean isProven = figures.hopeless() > 0;
         int count = isProven ? figures.hopeless() : figures.doubtful();
         String summary = QuantityFormat.count(count, "waiting request", "waiting requests")
                 + (isProven ? " may never be satisfied." : " could not be fully analyzed yet.");
-        return count == 0 ? List.of() : List.of(new SpaceOverview.Alert("", summary, "", "waits"));
+        return count == 0 ? List.of() : List.of(new SpaceOverview.Doubt(summary, "", "waits"));
     }
 
     private static void addListeners(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {

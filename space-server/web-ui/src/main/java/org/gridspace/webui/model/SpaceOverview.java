@@ -1,5 +1,7 @@
 package org.gridspace.webui.model;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
 import org.gridspace.insight.Answer;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
@@ -28,7 +30,7 @@ public record SpaceOverview(
         long now,
         long last,
         List<Alert> alerts,
-        List<Alert> doubts,
+        List<Doubt> doubts,
         Figures figures,
         List<ClassFigures> classes,
         List<QueueSummary> queues,
@@ -50,15 +52,34 @@ public record SpaceOverview(
         hosts = List.copyOf(hosts);
     }
 
+    /** An alert or a doubt. {@link Alert} describes the components. */
+    public sealed interface Notice {
+        String says();
+
+        String more();
+
+        String to();
+    }
+
+    /** A finding that may be harmless. */
+    @JsonPropertyOrder({"level", "says", "more", "to"})
+    public record Doubt(String says, String more, String to) implements Notice {
+        /** Gives a doubt the same JSON members as an alert. */
+        @JsonProperty
+        String level() {
+            return "";
+        }
+    }
+
     /**
      * A problem that needs attention.
      *
-     * @param level {@code bad} or {@code warn}; empty for a doubt
+     * @param level {@code bad} or {@code warn}
      * @param says a description of the problem
      * @param more its consequences
      * @param to the page with details, such as {@code waits/17} or {@code jobs/ID}; may be empty
      */
-    public record Alert(String level, String says, String more, String to) {
+    public record Alert(String level, String says, String more, String to) implements Notice {
         /** The start of {@link #to} for dead entries. Their warnings are routine, so they come last. */
         static final String DEAD_PAGE = "dead/";
 

@@ -340,7 +340,8 @@ public final class SpacePoller implements AutoCloseable {
         var problems = new ArrayList<>(SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all()));
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
         QueueMonitor.Result queued = queues.update(space, figures, types);
-        queued.findings().forEach(alert -> (alert.level().isEmpty() ? doubts : problems).add(alert));
+        problems.addAll(queued.only(SpaceOverview.Alert.class));
+        doubts.addAll(queued.only(SpaceOverview.Doubt.class));
         List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values());
         problems.addAll(ScheduleSummary.alerts(schedules, figures.nowMillis()));
         otherAlerts = List.copyOf(problems);

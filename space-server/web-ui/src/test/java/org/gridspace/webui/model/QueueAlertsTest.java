@@ -3,6 +3,8 @@ package org.gridspace.webui.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -25,6 +27,7 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.webui.ServedSpace;
 import org.gridspace.webui.model.SpaceOverview.Alert;
+import org.gridspace.webui.model.SpaceOverview.Notice;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,7 +97,7 @@ class QueueAlertsTest {
     }
 
     /** Returns the findings as they will be if nothing happens for some time, or if a new leader has started now. */
-    private List<Alert> after(Duration time, boolean hasNewLeader) throws Exception {
+    private List<Notice> after(Duration time, boolean hasNewLeader) throws Exception {
         Onlooker onlooker = sight.space().onlooker();
         Answer.Figures figures =
                 onlooker.look(new Question.Figures(), Answer.Figures.class).get();
@@ -110,8 +113,11 @@ class QueueAlertsTest {
     }
 
     private void assertFinding(Duration time, String level, String... facts) throws Exception {
-        List<Alert> found = after(time, false);
-        assertThat(found).extracting(Alert::level).containsExactly(level);
+        List<Notice> found = after(time, false);
+        assertThat(found).hasSize(1);
+        JsonNode json = new ObjectMapper().valueToTree(found.get(0));
+        assertThat(json.fieldNames()).toIterable().containsExactly("level", "says", "more", "to");
+        assertThat(json.get("level").asText()).isEqualTo(level);
         assertThat(found.get(0).toString()).contains(facts);
     }
 

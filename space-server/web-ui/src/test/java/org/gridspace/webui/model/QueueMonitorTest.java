@@ -14,7 +14,7 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
-import org.gridspace.webui.model.SpaceOverview.Alert;
+import org.gridspace.webui.model.SpaceOverview.Notice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +29,7 @@ class QueueMonitorTest {
     private final QueueMonitor monitor = new QueueMonitor(new ClientNameCache(), counter);
     private List<Answer.Throttle> throttles = List.of();
     private final List<FlowFigures.Sample> samples = new ArrayList<>();
-    private List<Alert> findings = List.of();
+    private List<Notice> findings = List.of();
     private final List<Boolean> alerted = new ArrayList<>();
     private FlowFigures.BlockedGroups blocked = FlowFigures.BlockedGroups.NONE;
     private long term = 900_000;
@@ -72,13 +72,13 @@ class QueueMonitorTest {
     }
 
     /** Runs a queue with the given arrivals in each second, and returns the findings of the seconds that are watched. */
-    private List<Alert> run(int seconds, int watchedFrom, int capacity, IntUnaryOperator arrivals) {
+    private List<Notice> run(int seconds, int watchedFrom, int capacity, IntUnaryOperator arrivals) {
         return run(seconds, watchedFrom, second -> capacity, arrivals);
     }
 
-    private List<Alert> run(int seconds, int watchedFrom, IntUnaryOperator capacity, IntUnaryOperator arrivals) {
+    private List<Notice> run(int seconds, int watchedFrom, IntUnaryOperator capacity, IntUnaryOperator arrivals) {
         Queue<Long> ready = new ArrayDeque<>();
-        List<Alert> all = new ArrayList<>();
+        List<Notice> all = new ArrayList<>();
         long written = 0;
         for (int second = 0; second < seconds; second++) {
             for (int i = arrivals.applyAsInt(second); i > 0; i--, written++) {
@@ -116,7 +116,7 @@ class QueueMonitorTest {
     @Test
     void backlog_thatGrowsSlowlyInBursts_staysAnAlertOnceItIsOne() {
         IntUnaryOperator bursts = second -> second % 10 == 0 ? 10 : 0;
-        List<Alert> all = run(300, 0, second -> second % 3 == 0 ? 1 : 0, bursts);
+        List<Notice> all = run(300, 0, second -> second % 3 == 0 ? 1 : 0, bursts);
 
         assertThat(all).hasSizeGreaterThan(200);
         assertThat(alerted).isSorted();
