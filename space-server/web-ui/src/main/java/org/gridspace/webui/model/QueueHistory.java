@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.QueueFigures;
@@ -99,32 +101,38 @@ final class QueueHistory {
         return Math.max(0, now.totals.written() - then.totals.written() + then.entries - now.entries);
     }
 
-    private double rateOf(long count) {
+    /** Returns a rate per second, or an empty result if the polls are too close together. */
+    private OptionalDouble rateOf(long count) {
         long millis = now.atMillis - recent.get(0).atMillis;
-        return millis < MIN_INTERVAL_MILLIS ? -1 : count * 1e3 / millis;
+        return millis < MIN_INTERVAL_MILLIS ? OptionalDouble.empty() : OptionalDouble.of(count * 1e3 / millis);
     }
 
-    double in() {
+    OptionalDouble in() {
         return rateOf(now.totals.written() - recent.get(0).totals.written());
     }
 
-    double out() {
+    OptionalDouble out() {
         return rateOf(goneSince(recent.get(0)));
     }
 
-    double failures() {
+    OptionalDouble failures() {
         return rateOf(now.totals.failed() - recent.get(0).totals.failed());
     }
 
-    /** Returns the time until no entry is ready or held, or -1. Neither deaths nor removals of dead entries count as progress. */
-    long leftMillis(ClassState state) {
+    /** Returns the time until no entry is ready or held, if known. Neither deaths nor removals of dead entries count as progress. */
+    OptionalLong leftMillis(ClassState state) {
         if (state.isHeldUp()) {
-            return -1;
+            return OptionalLong.empty();
         }
         Sample then = recent.get(0);
-        double shrinking = rateOf(Math.min(then.alive - now.alive, then.entries - now.entries));
+        double shrinking = rateOf(Math.min(then.alive - now.alive, then.entries - now.entries)).orElse(0);
         long left = state.ready() + state.held();
-        return left == 0 ? 0 : shrinking > 0 && !isGrowing ? Math.max(1, Math.round(left * 1e3 / shrinking)) : -1;
+        if (left == 0) {
+            return OptionalLong.of(0);
+        }
+        return shrinking > 0 && !isGrowing
+                ? OptionalLong.of(Math.max(1, Math.round(left * 1e3 / shrinking)))
+                : OptionalLong.empty();
     }
 
     List<QueueSummary.Source> sources() {
@@ -133,7 +141,7 @@ final class QueueHistory {
                 .map(each -> new QueueSummary.Source(
                         each.getKey().name(),
                         each.getKey().isProgram(),
-                        rateOf(Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L)))))
+                        rateOf(Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L))).orElse(QueueSummary.UNKNOWN)))
                 .sorted(Comparator.comparing(QueueSummary.Source::name))
                 .toList();
     }

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.Question;
 import org.gridspace.wire.ClaimRequest;
 
@@ -20,9 +19,6 @@ final class QueueMonitor {
             "The console cannot tell whether entries are being processed.",
             "A host of this space runs an earlier release.",
             "");
-
-    /** A chart has equal steps, so it leaves out a sample that is too close to the present. */
-    private static final long CHART_GAP_MILLIS = 5_000;
 
     private final ClientNameCache names;
     private final OperationCounter counter;
@@ -94,8 +90,8 @@ final class QueueMonitor {
             history.dateOldest(state, poll.flows.sinceMillis());
             Optional<QueueAlerts.Finding> finding = alerts.of(state, history);
             finding.ifPresent(findings::add);
-            summaries.add(summary(
-                    state, history, finding.map(QueueAlerts.Finding::word).orElse(""), nowMillis));
+            String word = finding.map(QueueAlerts.Finding::word).orElse("");
+            summaries.add(QueueSummary.of(state, history, consumers(state, nowMillis), word, nowMillis));
         }
         histories = current;
         polledMillis = nowMillis;
@@ -103,42 +99,6 @@ final class QueueMonitor {
         termMillis = poll.queues.sinceMillis();
         hostMillis = poll.flows.sinceMillis();
         return new Result(summaries, QueueAlerts.ranked(findings));
-    }
-
-    private QueueSummary summary(ClassState state, QueueHistory history, String finding, long nowMillis) {
-        boolean isKnown = !state.queues().isEmpty();
-        boolean hasFlows = !state.flows().isEmpty();
-        return new QueueSummary(
-                state.name(),
-                state.className(),
-                state.ready(),
-                state.held(),
-                state.sum(Answer.TypeFigures::delayed),
-                state.sum(Answer.TypeFigures::dead),
-                isKnown ? history.oldestMillis() : -1,
-                !history.isOldestExact(),
-                history.in(),
-                history.out(),
-                hasFlows ? history.failures() : -1,
-                history.leftMillis(state),
-                isKnown ? state.returning().count() : -1,
-                isKnown ? consumers(state, nowMillis) : null,
-                finding,
-                state.isData(),
-                state.pausedClass(),
-                state.limit().claims() == 0 ? "" : state.limit().toString(),
-                state.limitedClass(),
-                state.blockedGroups(),
-                chartOf(state, nowMillis),
-                history.sources(),
-                hasFlows ? history.totals() : null);
-    }
-
-    private static List<Long> chartOf(ClassState state, long nowMillis) {
-        return state.samples(nowMillis, state.ready()).stream()
-                .filter(sample -> sample.atMillis() == nowMillis || nowMillis - sample.atMillis() >= CHART_GAP_MILLIS)
-                .map(FlowFigures.Sample::ready)
-                .toList();
     }
 
     private List<HoldingClient> consumers(ClassState state, long nowMillis) {

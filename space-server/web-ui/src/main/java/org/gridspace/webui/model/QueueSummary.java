@@ -1,10 +1,13 @@
 package org.gridspace.webui.model;
 
 import java.util.List;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.FlowFigures;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the user's entry classes as a queue, with all its versions. Unknown values are -1. Immutable.
+ * One of the user's entry classes as a queue, with all its versions. This is the JSON form, in which an unknown number
+ * is {@value #UNKNOWN}. Immutable.
  *
  * @param name the simple class name, or the binary one if another class has the same simple name
  * @param className the binary class name
@@ -53,6 +56,49 @@ public record QueueSummary(
         List<Long> chart,
         List<Source> sources,
         @Nullable Totals totals) {
+    static final int UNKNOWN = -1;
+
+    /** A chart has equal steps, so it leaves out a sample that is too close to the present. */
+    private static final long CHART_GAP_MILLIS = 5_000;
+
+    /** Describes a class at one poll. */
+    static QueueSummary of(
+            ClassState state, QueueHistory history, List<HoldingClient> consumers, String finding, long nowMillis) {
+        boolean hasQueues = !state.queues().isEmpty();
+        boolean hasFlows = !state.flows().isEmpty();
+        return new QueueSummary(
+                state.name(),
+                state.className(),
+                state.ready(),
+                state.held(),
+                state.sum(Answer.TypeFigures::delayed),
+                state.sum(Answer.TypeFigures::dead),
+                hasQueues ? history.oldestMillis() : UNKNOWN,
+                !history.isOldestExact(),
+                history.in().orElse(UNKNOWN),
+                history.out().orElse(UNKNOWN),
+                hasFlows ? history.failures().orElse(UNKNOWN) : UNKNOWN,
+                history.leftMillis(state).orElse(UNKNOWN),
+                hasQueues ? state.returning().count() : UNKNOWN,
+                hasQueues ? consumers : null,
+                finding,
+                state.isData(),
+                state.pausedClass(),
+                state.limit().claims() == 0 ? "" : state.limit().toString(),
+                state.limitedClass(),
+                state.blockedGroups(),
+                chartOf(state, nowMillis),
+                history.sources(),
+                hasFlows ? history.totals() : null);
+    }
+
+    private static List<Long> chartOf(ClassState state, long nowMillis) {
+        return state.samples(nowMillis, state.ready()).stream()
+                .filter(sample -> sample.atMillis() == nowMillis || nowMillis - sample.atMillis() >= CHART_GAP_MILLIS)
+                .map(FlowFigures.Sample::ready)
+                .toList();
+    }
+
     /**
      * An arrow of the pipeline.
      *
