@@ -27,7 +27,6 @@ import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
-import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.command.TransactionCallHandler;
 import org.gridspace.server.engine.command.TransactionEffect;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
@@ -45,11 +44,6 @@ public final class SpaceService {
     /** The lease duration used when the client leaves the choice to the server: 24 hours, in milliseconds. */
     public static final long DEFAULT_LEASE_MILLIS = 24 * 60 * 60 * 1000L;
 
-    /** Maximum interval between timer runs while the engine has a deadline. */
-    private static final long MAX_TIMER_INTERVAL_MILLIS = 1_000;
-    /** Maximum timer delay on a healthy host. A longer delay means that the process was paused. */
-    private static final long MAX_TIMER_LAG_MILLIS = 500;
-
     private final EngineFactory engineFactory;
     private final CommandLog log;
     private final LongFunction<SpaceClock> clocks;
@@ -57,9 +51,9 @@ public final class SpaceService {
     private final LeadershipListener leadershipListener;
     private final MemoryAdmissionControl admission;
     private final InspectionScheduler inspections;
+    private final DeadlineTimer deadlines;
     private SpaceEngine engine;
     private SpaceUsage usage;
-    private SpaceClock clock;
     /** Incremented whenever this replica gains or loses leadership, so that earlier callbacks can be ignored. */
     private long leadershipEpoch;
 
@@ -67,12 +61,6 @@ public final class SpaceService {
     private boolean open;
     private final Long2ObjectOpenHashMap<SessionConnection> attached = new Long2ObjectOpenHashMap<>();
     private final Completions completions = new CompletionDispatcher();
-    private long alarmAtMillis = Long.MAX_VALUE;
-    /** The time of the next timer run, which is {@link #alarmAtMillis} or earlier. */
-    private long pulseAtMillis = Long.MAX_VALUE;
-
-    private @Nullable Runnable cancelAlarm;
-    private boolean isTickInFlight;
     private long applyingAtMillis;
     private TransactionCallHandler effectHandler = TransactionCallHandler.none();
     private @Nullable Consumer<Completions.Adoption> adopter;
@@ -131,7 +119,11 @@ public final class SpaceService {
         this.engine = engineFactory.empty();
         this.usage = new SpaceUsage(engine);
         this.clocks = clocks;
-        this.clock = clocks.apply(engine.nowMillis());
+        this.deadlines = new DeadlineTimer(
+                clocks.apply(engine.nowMillis()),
+                timer,
+                () -> engine.nextDeadlineMillis(),
+                applied -> submit(new ServiceCommand.Tick(), (outcome, now) -> applied.run()));
         this.timer = timer;
         this.leadershipListener = leadershipListener;
         this.quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);
@@ -266,7 +258,7 @@ public final class SpaceService {
 
     /** Stops the timer and closes the log. */
     public void close() {
-        disarm();
+        deadlines.disarm();
         restartDemandMonitor(false);
         log.close();
         inspections.close();
@@ -333,18 +325,9 @@ public final class SpaceService {
         inspections.clients().introduced(session, name);
     }
 
-    /**
-     * Returns space time, which does not advance while the host is paused. Otherwise a process that was suspended or
-     * starved of CPU time would, on resuming, expire the sessions of clients that are still alive.
-     */
+    /** Returns space time. */
     long nowMillis() {
-        long now = clock.nowMillis();
-        long latest = SpaceTime.after(pulseAtMillis, MAX_TIMER_LAG_MILLIS);
-        if (now <= latest) {
-            return now;
-        }
-        clock = clock.setBack(now - latest);
-        return latest;
+        return deadlines.nowMillis();
     }
 
     /** Routes the outcomes of a session to the given connection and closes the session's previous connection. */
@@ -397,7 +380,7 @@ public final class SpaceService {
         inspections.clients().beginTerm();
         authorizers = null;
         quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);
-        clock = clocks.apply(engine.nowMillis());
+        deadlines.beginTerm(clocks.apply(engine.nowMillis()));
         long mine = ++leadershipEpoch;
         submit(new ServiceCommand.BeginTerm(engine.secret()), (outcome, now) -> {
             if (mine == leadershipEpoch) {
@@ -411,15 +394,14 @@ public final class SpaceService {
         leadershipListener.opened();
         restartDemandMonitor(true);
         redeliver();
-        arm();
+        deadlines.arm();
     }
 
     private void end() {
         leads = false;
         leadershipEpoch++;
         inspections.clear();
-        isTickInFlight = false;
-        disarm();
+        deadlines.endTerm();
         attached.clear();
         quotas.end();
         restartDemandMonitor(false);
@@ -448,7 +430,7 @@ public final class SpaceService {
             admission.warnIfFollowerIsFull(usage);
         }
         if (open) {
-            arm();
+            deadlines.arm();
         }
         for (DemandMonitor each : demand) {
             each.onApplied();
@@ -541,51 +523,5 @@ public final class SpaceService {
                 attachment.sendEvent(event);
             }
         }
-    }
-
-    /** Sets the timer for the engine's next deadline. A timer that fires too early sets itself again. */
-    private void arm() {
-        long next = engine.nextDeadlineMillis();
-        if (next >= alarmAtMillis || isTickInFlight) {
-            return;
-        }
-        disarm();
-        alarmAtMillis = next;
-        long now = nowMillis();
-        long delay = Math.min(MAX_TIMER_INTERVAL_MILLIS, Math.max(0, next - now));
-        pulseAtMillis = now + delay;
-        cancelAlarm = timer.schedule(delay, this::due);
-    }
-
-    private void disarm() {
-        alarmAtMillis = Long.MAX_VALUE;
-        pulseAtMillis = Long.MAX_VALUE;
-        if (cancelAlarm != null) {
-            cancelAlarm.run();
-            cancelAlarm = null;
-        }
-    }
-
-    private void due() {
-        boolean isDue = engine.nextDeadlineMillis() <= nowMillis();
-        alarmAtMillis = Long.MAX_VALUE;
-        pulseAtMillis = Long.MAX_VALUE;
-        cancelAlarm = null;
-        if (isDue) {
-            tick();
-        } else {
-            arm();
-        }
-    }
-
-    private void tick() {
-        isTickInFlight = true;
-        long mine = leadershipEpoch;
-        submit(new ServiceCommand.Tick(), (outcome, now) -> {
-            if (mine == leadershipEpoch) {
-                isTickInFlight = false;
-                arm();
-            }
-        });
     }
 }
