@@ -27,7 +27,7 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.gridspace.server.replication.log.RatisLog;
+import org.gridspace.server.replication.log.SpaceThread;
 import org.gridspace.server.replication.peers.ExtensionFields;
 import org.gridspace.server.replication.peers.FollowerStatus;
 import org.gridspace.server.replication.peers.HostPeer;
@@ -165,7 +165,7 @@ public final class ReplicaSetManager {
     /**
      * Runs a membership change while holding the space at its current feature level, which all new hosts must support.
      */
-    private void atThisLevel(HostedRaftGroup group, Collection<HostPeer> newcomers, RatisLog.Task change)
+    private void atThisLevel(HostedRaftGroup group, Collection<HostPeer> newcomers, SpaceThread.Task change)
             throws IOException {
         int admitted = 0;
         try {
