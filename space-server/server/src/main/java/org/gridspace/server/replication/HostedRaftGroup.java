@@ -112,7 +112,7 @@ final class HostedRaftGroup implements RatisLog.Group {
     RaftServer.Division division() throws IOException {
         RaftServer.Division known = division;
         if (known == null) {
-            known = host.server().getDivision(id);
+            known = host.ratis().server().getDivision(id);
             division = known;
         }
         return known;
@@ -220,7 +220,7 @@ final class HostedRaftGroup implements RatisLog.Group {
 
     /** Sends a message to a member now if this replica is the leader, even if recent messages have failed. */
     void contact(RaftPeerId member) {
-        host.proof(id).contact(member);
+        host.ratis().proof(id).contact(member);
     }
 
     /** Returns the status of this replica, as reported to other hosts. */
@@ -329,7 +329,7 @@ final class HostedRaftGroup implements RatisLog.Group {
     @Override
     public void prove(Runnable proven) {
         try {
-            host.proof(id).verify(host.peerId(), division().getRaftConf(), proven);
+            host.ratis().proof(id).verify(host.peerId(), division().getRaftConf(), proven);
         } catch (IOException e) {
             // the group is closed, so there is no leadership to confirm
         }
@@ -337,7 +337,7 @@ final class HostedRaftGroup implements RatisLog.Group {
 
     @Override
     public void forget() {
-        host.proof(id).forget();
+        host.ratis().proof(id).forget();
     }
 
     @Override
@@ -390,7 +390,7 @@ final class HostedRaftGroup implements RatisLog.Group {
 
     @Override
     public void snapshotWritten() {
-        host.server()
+        host.ratis().server()
                 .snapshotManagementAsync(SnapshotManagementRequest.newCreate(
                         client, host.peerId(), id, nextCall(), SNAPSHOT_TIMEOUT_MILLIS, 1));
     }

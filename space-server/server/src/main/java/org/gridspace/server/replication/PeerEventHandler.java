@@ -192,7 +192,7 @@ final class PeerEventHandler implements PeerHostCoordinator.LocalHost {
             LOG.log(Level.INFO, "host " + now.id() + " is now at " + now.address());
         }
         if (moved || restarted) {
-            host.proxies().replace(now.toRaft(0, RaftPeerRole.FOLLOWER));
+            host.ratis().proxies().replace(now.toRaft(0, RaftPeerRole.FOLLOWER));
         }
         groups().forEach(group -> group.log().membersChanged());
     }
@@ -200,7 +200,7 @@ final class PeerEventHandler implements PeerHostCoordinator.LocalHost {
     @Override
     public void heardFrom(HostPeer other) {
         RaftPeer peer = other.toRaft(0, RaftPeerRole.FOLLOWER);
-        host.proxies().reconnectNow(peer);
+        host.ratis().proxies().reconnectNow(peer);
         groups().forEach(group -> group.contact(peer.getId()));
     }
 

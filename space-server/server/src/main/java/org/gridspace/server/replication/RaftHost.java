@@ -3,7 +3,6 @@ package org.gridspace.server.replication;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -12,20 +11,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.StateMachine;
 import org.gridspace.keys.Member;
 import org.gridspace.server.log.CommandLog;
@@ -46,10 +37,6 @@ import org.gridspace.server.replication.peers.HostTls;
 import org.gridspace.server.replication.peers.PossiblyStaleReplica;
 import org.gridspace.server.replication.peers.ReplicaSet;
 import org.gridspace.server.replication.ratis.HostEventLoops;
-import org.gridspace.server.replication.ratis.LeadershipVerifier;
-import org.gridspace.server.replication.ratis.LeadershipVerifyingRpc;
-import org.gridspace.server.replication.ratis.PeerAddressUpdater;
-import org.gridspace.server.replication.ratis.RatisSideEffectDisabler;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
 
@@ -59,20 +46,14 @@ import org.jspecify.annotations.Nullable;
 public final class RaftHost implements AutoCloseable, HostServices {
     private static final Logger LOG = System.getLogger(RaftHost.class.getName());
 
-    /** Ratis waits without a limit for its gRPC server, which in rare cases never terminates. */
-    private static final long CLOSE_TIMEOUT_MILLIS = 30_000;
-
     private static final long POLL_MILLIS = 1_000;
     private static final long IDLE_POLL_MILLIS = 5_000;
 
     private final RaftHostConfig config;
     private final HostDirectory directory;
-    private final RaftServer server;
-    private final RaftProperties properties;
-    private final Parameters parameters;
+    private final RatisServer ratis;
     private final int port;
     private final @Nullable HostTls tls;
-    private final LeadershipVerifyingRpc.VerifierRegistry proofs = new LeadershipVerifyingRpc.VerifierRegistry();
     private final Map<UUID, HostedRaftGroup> groups = new ConcurrentHashMap<>();
     private final StoragePreloader preloader;
     private final ReplicaDiscarder discarder;
@@ -94,25 +75,19 @@ public final class RaftHost implements AutoCloseable, HostServices {
         this.discarder = new ReplicaDiscarder(directory);
         this.preloader = new StoragePreloader(directory, reader, threads);
         this.port = config.port() != 0 ? config.port() : ports.port(config.address(), directory.port());
-        this.properties = RaftSettings.of(config, directory.groups(), port);
-        this.parameters = new Parameters();
-        LeadershipVerifyingRpc.listen(parameters, proofs);
         this.tls = config.keys() == null ? null : new HostTls(config.keys());
-        if (tls != null) {
-            GrpcConfigKeys.TLS.setConf(parameters, tls.config());
-        }
         this.peerEvents = new PeerEventHandler(this, directory);
         var hosts = new HostRpc(tls);
         this.identityCheck = new HostIdentityCheck(directory, hosts);
         this.peerHosts = new PeerHostCoordinator(peerEvents, hosts, identityCheck);
         GrpcServices.Customizer line = HostRpc.service(peerHosts::answer, this::replicaSet);
         var succession = new FastFailover(this);
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> {
+        GrpcServices.Customizer services = (server, types) -> {
             var checked = server.intercept(new RecipientCheck(id()));
             var guarded = tls == null ? checked : checked.intercept(tls);
             return succession.customize(line.customize(loops.customize(guarded, types), types), types);
-        });
-        this.server = build();
+        };
+        this.ratis = new RatisServer(config, directory, port, tls, services, this::machine);
         this.members = new ReplicaSetManager(this);
         this.levels = new FeatureLevelNegotiator(this);
     }
@@ -160,30 +135,12 @@ public final class RaftHost implements AutoCloseable, HostServices {
 
     private void start() throws IOException {
         try {
-            server.start();
-            RatisSideEffectDisabler.stopPauseMonitor(server);
+            ratis.start();
         } catch (IOException | RuntimeException e) {
             threads.shutdownNow();
             loops.close();
             throw e;
         }
-    }
-
-    /** Builds the server on an empty directory; otherwise Ratis would open every group before it has been checked. */
-    private RaftServer build() throws IOException {
-        RatisSideEffectDisabler.disableSystemExit();
-        Path none = config.directory().resolve("none");
-        Files.createDirectories(none);
-        RaftServerConfigKeys.setStorageDir(properties, List.of(none.toFile()));
-        RaftServer built = RaftServer.newBuilder()
-                .setServerId(RaftPeerId.valueOf(directory.id()))
-                .setStateMachineRegistry(this::machine)
-                .setProperties(properties)
-                .setParameters(parameters)
-                .build();
-        RaftServerConfigKeys.setStorageDir(
-                properties, List.of(directory.groups().toFile()));
-        return built;
     }
 
     /** Returns this host's permanent ID. */
@@ -423,13 +380,11 @@ public final class RaftHost implements AutoCloseable, HostServices {
         group.log().machine().snapshotStore().checked(found.snapshot());
         boolean founding = found.isEmpty();
         List<HostPeer> named = found.voters();
-        RaftGroupId id = RaftGroupId.valueOf(group.space());
         RaftPeer[] peers =
                 founding ? new RaftPeer[] {group.self().toRaft(0, RaftPeerRole.FOLLOWER)} : RaftPeer.emptyArray();
         RaftClientReply reply;
         try {
-            reply = server.groupManagement(GroupManagementRequest.newAdd(
-                    ClientId.randomId(), peerId(), group.nextCall(), RaftGroup.valueOf(id, peers), false));
+            reply = ratis.addGroup(group.space(), peers, group.nextCall());
         } catch (IOException | RuntimeException e) {
             boolean isNamed = named.stream().anyMatch(member -> member.id().equals(id()));
             throw new IOException(
@@ -450,14 +405,13 @@ public final class RaftHost implements AutoCloseable, HostServices {
 
     void closeGroup(HostedRaftGroup group) {
         try {
-            server.groupManagement(GroupManagementRequest.newRemove(
-                    ClientId.randomId(), peerId(), group.nextCall(), RaftGroupId.valueOf(group.space()), false, false));
+            ratis.removeGroup(group.space(), group.nextCall());
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "space " + group.space() + " was not open", e);
         } finally {
             synchronized (discarder) {
                 groups.remove(group.space(), group);
-                proofs.remove(RaftGroupId.valueOf(group.space()));
+                ratis.removeVerifier(group.space());
                 discarder.discardIfGone(group.space());
             }
         }
@@ -474,16 +428,12 @@ public final class RaftHost implements AutoCloseable, HostServices {
 
     // ----- package-private
 
-    RaftServer server() {
-        return server;
+    RatisServer ratis() {
+        return ratis;
     }
 
     ReplicaInvitationHandler guests() {
         return invitations;
-    }
-
-    PeerAddressUpdater proxies() {
-        return new PeerAddressUpdater(server);
     }
 
     PeerHostCoordinator peerHosts() {
@@ -501,20 +451,8 @@ public final class RaftHost implements AutoCloseable, HostServices {
         return groups.values();
     }
 
-    RaftProperties properties() {
-        return properties;
-    }
-
-    Parameters parameters() {
-        return parameters;
-    }
-
     RaftPeerId peerId() {
-        return server.getId();
-    }
-
-    LeadershipVerifier proof(RaftGroupId group) {
-        return proofs.of(group);
+        return ratis.server().getId();
     }
 
     HostedRaftGroup group(UUID space) throws IOException {
@@ -574,16 +512,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
     @Override
     public void close() {
         closing = true;
-        boolean clean = true;
-        try {
-            TimedCloser.close(server, CLOSE_TIMEOUT_MILLIS);
-        } catch (IOException e) {
-            clean = false;
-            LOG.log(
-                    Level.WARNING,
-                    "the Raft server did not shut down cleanly; its logs are checked at the next start",
-                    e);
-        }
+        boolean clean = ratis.shutDown();
         loops.close();
         clean &= threads.shutdownAndWait();
         destroyedSpaces().forEach(discarder::discardIfGone);

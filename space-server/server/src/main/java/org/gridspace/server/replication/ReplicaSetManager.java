@@ -291,7 +291,7 @@ public final class ReplicaSetManager {
     /** Waits until a new member can vote, which is only after the first message that finds it caught up. */
     private void awaitVoting(HostedRaftGroup group, RaftPeerId id) throws IOException {
         var reached = new CompletableFuture<Void>();
-        host.proof(RaftGroupId.valueOf(group.space()))
+        host.ratis().proof(RaftGroupId.valueOf(group.space()))
                 .onResponse(id, group.division().getRaftConf(), () -> reached.complete(null));
         try {
             reached.get(VOTING_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -317,8 +317,8 @@ public final class ReplicaSetManager {
         RaftPeer peer = newcomer.toRaft(0, RaftPeerRole.FOLLOWER);
         RaftGroupId id = RaftGroupId.valueOf(group.space());
         try (RaftClient client = RaftClient.newBuilder()
-                .setProperties(host.properties())
-                .setParameters(host.parameters())
+                .setProperties(host.ratis().properties())
+                .setParameters(host.ratis().parameters())
                 .setRaftGroup(RaftGroup.valueOf(id, peer))
                 .setRetryPolicy(RetryPolicies.noRetry())
                 .build()) {
@@ -348,7 +348,7 @@ public final class ReplicaSetManager {
     }
 
     private void set(HostedRaftGroup group, List<RaftPeer> voters, List<RaftPeer> listeners) throws IOException {
-        RaftClientReply reply = host.server()
+        RaftClientReply reply = host.ratis().server()
                 .setConfiguration(new SetConfigurationRequest(
                         group.client(),
                         host.peerId(),

@@ -50,7 +50,7 @@ class KeptSignalTest {
     void host_thatKeepsASpace_hasNoThreadThatPolls(@TempDir Path directory) throws Exception {
         UUID space = UUID.randomUUID();
         try (Place place = Place.founded(directory, space, config -> config)) {
-            Object replica = place.host().server().getDivision(RaftGroupId.valueOf(space));
+            Object replica = place.host().ratis().server().getDivision(RaftGroupId.valueOf(space));
             Object updater = ((Supplier<?>)
                             PrivateFieldAccessor.of(PrivateFieldAccessor.of(replica, "state"), "stateMachineUpdater"))
                     .get();
