@@ -10,21 +10,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
-import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
-import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.EntryTable;
 import org.gridspace.server.engine.entries.GroupTable;
-import org.gridspace.server.engine.entries.MultiTemplateCursor;
-import org.gridspace.server.engine.entries.ThrottleTable;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.WatcherBucket;
 import org.gridspace.server.engine.session.ApplyContext;
@@ -36,11 +31,8 @@ import org.gridspace.server.engine.session.MatchParameters;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
-import org.gridspace.vocabulary.AttemptedEntry;
-import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -56,16 +48,13 @@ public final class EntryMatcher {
     private static final List<MatchKind> READS = List.of(MatchKind.READ, MatchKind.READ_IF_EXISTS);
     private static final List<MatchKind> IF_EXISTS = List.of(MatchKind.READ_IF_EXISTS, MatchKind.TAKE_IF_EXISTS);
 
-    /** The size up to which entries that are claimed ahead fill a reply. It is part of feature level 7. */
-    private static final long AHEAD_BYTES = 4L << 20;
-
     private final EntryStore store;
     private final BlockedRequestTable waits;
     private final TransactionTable transactions;
     private final ApplyContext context;
-    private final HistoryRecorder history;
     private final EngineLimits limits;
     private final BlockedRequestFinder finder;
+    private final EntryDelivery delivery;
     private final List<RemovedEntry> gone = new ArrayList<>();
     private final List<BlockedRequest> gatherers = new ArrayList<>();
 
@@ -85,9 +74,9 @@ public final class EntryMatcher {
         this.waits = waits;
         this.transactions = transactions;
         this.context = context;
-        this.history = history;
         this.limits = limits;
         this.finder = new BlockedRequestFinder(store, transactions);
+        this.delivery = new EntryDelivery(store, transactions, context, limits, history, this::beforeRemoval);
     }
 
     /** Answers a read or take immediately, or blocks it. */
@@ -102,7 +91,7 @@ public final class EntryMatcher {
         }
         long id = store.find(pattern, parameters.takes(), transaction);
         if (id >= 0) {
-            return deliver(parameters, session, transaction, id);
+            return delivery.deliver(parameters, session, transaction, id);
         }
         if (request.timeoutMillis() == 0
                 || request.kind().ifExists() && !store.isBlocked(pattern, parameters.takes(), transaction)) {
@@ -119,9 +108,9 @@ public final class EntryMatcher {
             Session session,
             @Nullable Transaction transaction) {
         patterns.forEach(each -> each.type().statistics().askedBy(session.number(), context.nowMillis()));
-        EntryBatch batch = take(parameters, patterns, session, transaction);
+        EntryBatch batch = delivery.take(parameters, patterns, session, transaction);
         if (!batch.isEmpty()) {
-            return deliver(parameters, session, transaction, batch);
+            return delivery.deliver(parameters, session, transaction, batch);
         }
         return request.timeoutMillis() == 0
                 ? new Outcome.NothingFound()
@@ -153,11 +142,11 @@ public final class EntryMatcher {
     public void retry(BlockedRequest wait) {
         MatchParameters parameters = wait.parameters();
         if (parameters.isBatch()) {
-            EntryBatch batch = take(parameters, wait.patterns(), wait.session(), wait.transaction());
+            EntryBatch batch = delivery.take(parameters, wait.patterns(), wait.session(), wait.transaction());
             if (batch.isEmpty()) {
                 waits.list(wait);
             } else {
-                end(wait, deliver(parameters, wait.session(), wait.transaction(), batch));
+                end(wait, delivery.deliver(parameters, wait.session(), wait.transaction(), batch));
             }
             return;
         }
@@ -301,7 +290,7 @@ public final class EntryMatcher {
         }
         boolean fits = batch.hasRoomFor(fields);
         if (fits) {
-            take(batch, wait.session(), wait.transaction(), id);
+            delivery.take(batch, wait.session(), wait.transaction(), id);
         }
         if (!fits || batch.isFull()) {
             waits.unlist(wait);
@@ -316,7 +305,7 @@ public final class EntryMatcher {
         for (BlockedRequest wait : gatherers) {
             EntryBatch batch = wait.gathered();
             if (batch != null) {
-                end(wait, deliver(wait.parameters(), wait.session(), wait.transaction(), batch));
+                end(wait, delivery.deliver(wait.parameters(), wait.session(), wait.transaction(), batch));
             }
         }
         gatherers.clear();
@@ -412,7 +401,7 @@ public final class EntryMatcher {
         List<LockOwnership> guards = wait.guards();
         waits.remove(wait);
         noteTaker(wait);
-        Outcome.Found found = deliver(wait.parameters(), wait.session(), wait.transaction(), id);
+        Outcome.Found found = delivery.deliver(wait.parameters(), wait.session(), wait.transaction(), id);
         Transaction held = guards.isEmpty() ? null : transactions.get(found.transaction());
         if (held != null) {
             guards.forEach(held::guardBy);
@@ -420,160 +409,8 @@ public final class EntryMatcher {
         context.complete(wait, found);
     }
 
-    private Outcome.Found deliver(
-            MatchParameters parameters, Session session, @Nullable Transaction transaction, long id) {
-        EntryTable table = store.table();
-        Transaction holder = parameters.holdMillis() > 0
-                ? transactions.begin(session, parameters.holdMillis(), context.nowMillis())
-                : transaction;
-        long held = parameters.holdMillis() > 0 && holder != null ? holder.id() : 0;
-        var found = new Outcome.Found(id, table.typeId(id), table.fields(id), held);
-        long sequence = parameters.origin().sequence();
-        if (!parameters.takes()) {
-            store.typeOf(id).statistics().read();
-            readUnder(session, holder, id);
-            if (holder != null) {
-                session.storeReceipt(sequence, found); // a retry must not lock a second entry
-            }
-            return found;
-        }
-        if (holder == null) {
-            session.storeTakeReceipt(sequence, found, table.expiresAtMillis(id));
-        } else {
-            session.storeReceipt(sequence, found);
-        }
-        takeOut(session, holder, id);
-        return found;
-    }
-
-    private Outcome deliver(
-            MatchParameters parameters, Session session, @Nullable Transaction transaction, EntryBatch batch) {
-        if (parameters.claims() != null) {
-            var claimed = new Outcome.Attempted(
-                    batch.entries().stream().map(this::claimed).toList());
-            session.storeReceipt(parameters.origin().sequence(), claimed);
-            return claimed;
-        }
-        var found = new Outcome.FoundBatch(batch.entries());
-        if (transaction == null) {
-            session.storeTakeReceipt(parameters.origin().sequence(), found, batch.expiries());
-        } else {
-            session.storeReceipt(parameters.origin().sequence(), found);
-        }
-        return found;
-    }
-
-    private AttemptedEntry claimed(FoundEntry entry) {
-        AttemptTable.Row row = store.attempts().get(entry.entryId());
-        return new AttemptedEntry(
-                entry,
-                Objects.requireNonNull(store.lock(entry.entryId()).taker()).id(),
-                row.failedAttempts(),
-                context.level() < FeatureLevel.REASONS_IN_CLAIMS ? "" : AttemptedEntry.startOf(row.reason()));
-    }
-
-    private EntryBatch take(
-            MatchParameters parameters,
-            List<CompiledTemplate> patterns,
-            Session session,
-            @Nullable Transaction transaction) {
-        MatchParameters.Claims claims = parameters.claims();
-        var batch = new EntryBatch(parameters.maxEntries(), limits);
-        LongSupplier available = claims != null && parameters.isGrouped()
-                ? store.groups().offers(patterns.get(0), claims.groupField())
-                : new MultiTemplateCursor(store, patterns, false, 0, true, transaction)::next;
-        long id;
-        ThrottleTable throttles = store.throttles();
-        boolean mayBeClosed = claims != null && !throttles.isEmpty();
-        while (!batch.isFull()
-                && !(mayBeClosed && throttles.isClosed(patterns.get(0).type()))
-                && (id = available.getAsLong()) >= 0) {
-            if (mayBeClosed && throttles.isClosed(store.typeOf(id))) {
-                continue; // only a subclass is closed
-            }
-            if (!batch.hasRoomFor(store.table().fields(id)) || claims != null && !mayClaim(claims, batch, id)) {
-                break;
-            }
-            take(batch, session, claims == null ? transaction : beginClaim(claims, batch, session, id), id);
-        }
-        return batch;
-    }
-
-    private boolean mayClaim(MatchParameters.Claims claims, EntryBatch batch, long id) {
-        return (batch.isEmpty() || !transactions.isFull())
-                && (batch.size() < claims.count() || mayClaimAhead(batch, id));
-    }
-
-    /**
-     * An entry that has failed or is barred may crash its program, so it is not claimed ahead. The batch ends at such an
-     * entry, because skipping them would be a scan. Nothing is claimed ahead under a limit either, or the handlers would
-     * start in bursts.
-     */
-    private boolean mayClaimAhead(EntryBatch batch, long id) {
-        boolean hasRoom = context.level() < ClaimRequest.FREE_AHEAD_SINCE
-                || !transactions.isHalfFull() && batch.bytesWith(store.table().fields(id)) <= AHEAD_BYTES;
-        return hasRoom
-                && store.attempts().mayBeClaimedAhead(id)
-                && !store.throttles().isLimited(store.typeOf(id));
-    }
-
-    private Transaction beginClaim(MatchParameters.Claims claims, EntryBatch batch, Session session, long id) {
-        boolean isAhead = batch.size() >= claims.count() && context.level() >= ClaimRequest.FREE_AHEAD_SINCE;
-        Transaction transaction = transactions.begin(session, Long.MAX_VALUE, context.nowMillis());
-        transaction.claim(
-                new Transaction.Claim(id, claims.retry(), isAhead ? context.nowMillis() : Transaction.Claim.NOT_AHEAD));
-        store.throttles().spend(store.typeOf(id), context.nowMillis());
-        return transaction;
-    }
-
-    private void take(EntryBatch batch, Session session, @Nullable Transaction transaction, long id) {
-        batch.add(store.found(id), store.table().expiresAtMillis(id));
-        takeOut(session, transaction, id);
-    }
-
-    /**
-     * Read-locks an entry so that other transactions cannot take it. Does nothing if {@code transaction} is null or
-     * wrote the entry itself.
-     */
+    /** See {@link EntryDelivery#readUnder}. */
     void readUnder(Session session, @Nullable Transaction transaction, long id) {
-        if (transaction != null && !transaction.written().contains(id)) {
-            if (transaction.addRead(id)) {
-                store.lock(id).readBy(transaction);
-                history.record(Story.Kind.READ, id, transaction, session);
-            }
-        }
-    }
-
-    private void takeOut(Session session, @Nullable Transaction transaction, long id) {
-        if (transaction == null || !transaction.hasClaimedAhead(id)) { // see TerminationHandler.countAsStarted
-            history.record(kindOfTake(transaction, id), id, transaction, session);
-            store.typeOf(id).statistics().take(context.nowMillis());
-        }
-        if (transaction == null) {
-            beforeRemoval(id);
-            store.remove(id);
-        } else {
-            takeUnder(transaction, id);
-        }
-    }
-
-    private static Story.Kind kindOfTake(@Nullable Transaction transaction, long id) {
-        if (transaction == null || transaction.written().contains(id)) {
-            return Story.Kind.TAKEN;
-        }
-        Transaction.Claim claim = transaction.claim();
-        return claim != null && claim.entryId() == id ? Story.Kind.CLAIMED : Story.Kind.HELD;
-    }
-
-    private void takeUnder(Transaction transaction, long id) {
-        beforeRemoval(id);
-        if (transaction.removeWritten(id)) {
-            store.remove(id); // the entry was never visible outside this transaction
-            return;
-        }
-        store.removeFromSet(id);
-        store.lock(id).takenBy(transaction);
-        store.held().add(id);
-        transaction.addTaken(id);
+        delivery.readUnder(session, transaction, id);
     }
 }
