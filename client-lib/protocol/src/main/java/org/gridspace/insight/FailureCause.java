@@ -7,8 +7,8 @@ import org.gridspace.common.StackTraces;
 /** Reduces the reason for a failure to the part that failures of different entries have in common. Stateless. */
 public final class FailureCause {
     /** The start of each text that a consumer or the space appends to a reason. */
-    private static final Pattern SUFFIX = Pattern.compile(
-            " \\(on machine | \\(earlier lines: |; before that: |" + ReleaseReason.SEPARATOR);
+    private static final Pattern SUFFIX =
+            Pattern.compile(" \\(on machine | \\(earlier lines: |; before that: |" + ReleaseReason.SEPARATOR);
 
     /** A class name at the start of a summary or of its cause. A wrapper without a message of its own has it after a colon. */
     private static final Pattern EXCEPTION = Pattern.compile(

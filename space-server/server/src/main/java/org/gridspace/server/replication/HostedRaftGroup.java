@@ -390,7 +390,8 @@ final class HostedRaftGroup implements RatisLog.Group {
 
     @Override
     public void snapshotWritten() {
-        host.ratis().server()
+        host.ratis()
+                .server()
                 .snapshotManagementAsync(SnapshotManagementRequest.newCreate(
                         client, host.peerId(), id, nextCall(), SNAPSHOT_TIMEOUT_MILLIS, 1));
     }

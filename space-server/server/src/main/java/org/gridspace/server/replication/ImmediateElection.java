@@ -89,7 +89,8 @@ final class ImmediateElection {
     private boolean isAheadOf(RaftPeerId voter) throws IOException {
         RaftServer.Division division = group.division();
         TermIndex own = division.getRaftLog().getLastEntryTermIndex();
-        RequestVoteReplyProto answer = host.ratis().server()
+        RequestVoteReplyProto answer = host.ratis()
+                .server()
                 .getServerRpc()
                 .requestVote(RequestVoteRequestProto.newBuilder()
                         .setServerRequest(request(host.peerId(), voter))
@@ -130,7 +131,8 @@ final class ImmediateElection {
 
     private boolean startElection() throws IOException {
         TermIndex own = group.division().getRaftLog().getLastEntryTermIndex();
-        return host.ratis().server()
+        return host.ratis()
+                .server()
                 .startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                         .setServerRequest(request(leader.getId(), host.peerId()))
                         .setLeaderLastEntry(own == null ? TermIndexProto.getDefaultInstance() : own.toProto())

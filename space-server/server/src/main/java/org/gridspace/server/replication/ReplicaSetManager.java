@@ -291,7 +291,8 @@ public final class ReplicaSetManager {
     /** Waits until a new member can vote, which is only after the first message that finds it caught up. */
     private void awaitVoting(HostedRaftGroup group, RaftPeerId id) throws IOException {
         var reached = new CompletableFuture<Void>();
-        host.ratis().proof(RaftGroupId.valueOf(group.space()))
+        host.ratis()
+                .proof(RaftGroupId.valueOf(group.space()))
                 .onResponse(id, group.division().getRaftConf(), () -> reached.complete(null));
         try {
             reached.get(VOTING_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -348,7 +349,8 @@ public final class ReplicaSetManager {
     }
 
     private void set(HostedRaftGroup group, List<RaftPeer> voters, List<RaftPeer> listeners) throws IOException {
-        RaftClientReply reply = host.ratis().server()
+        RaftClientReply reply = host.ratis()
+                .server()
                 .setConfiguration(new SetConfigurationRequest(
                         group.client(),
                         host.peerId(),

@@ -71,7 +71,8 @@ final class ClassVersionDiff {
                 .map(each ->
                         new Changed(each.getKey(), mine.getOrDefault(each.getKey(), each.getValue()), each.getValue()))
                 .toList();
-        return new Difference(without(mine.keySet(), theirs.keySet()), without(theirs.keySet(), mine.keySet()), changed);
+        return new Difference(
+                without(mine.keySet(), theirs.keySet()), without(theirs.keySet(), mine.keySet()), changed);
     }
 
     private static Map<String, String> fields(EntryType type) {

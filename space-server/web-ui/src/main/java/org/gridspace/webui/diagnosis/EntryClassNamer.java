@@ -77,7 +77,8 @@ final class EntryClassNamer {
             return ClassVersionDiff.between(type, candidate);
         }
         List<String> demanded = demanded();
-        List<String> there = candidate.fields().stream().map(EntryType.Field::name).toList();
+        List<String> there =
+                candidate.fields().stream().map(EntryType.Field::name).toList();
         return new ClassVersionDiff.Difference(
                 demanded.stream().filter(field -> !there.contains(field)).toList(),
                 there.stream().filter(field -> !demanded.contains(field)).toList(),
@@ -99,7 +100,8 @@ final class EntryClassNamer {
     }
 
     private boolean hasAllDemanded(EntryType candidate) {
-        List<String> there = candidate.fields().stream().map(EntryType.Field::name).toList();
+        List<String> there =
+                candidate.fields().stream().map(EntryType.Field::name).toList();
         return there.containsAll(demanded());
     }
 

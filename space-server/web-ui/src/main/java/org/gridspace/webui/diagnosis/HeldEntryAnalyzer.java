@@ -65,7 +65,8 @@ final class HeldEntryAnalyzer {
                         row.hold().client() == 0 ? "" : clients.apply(row.hold().client()),
                         false)));
         claims.addAll(absent);
-        return new WaitCause(found.found().proof().dead() > 0 ? WaitDiagnosis.WARN : WaitDiagnosis.OK, claims, List.of());
+        return new WaitCause(
+                found.found().proof().dead() > 0 ? WaitDiagnosis.WARN : WaitDiagnosis.OK, claims, List.of());
     }
 
     /** Describes the matching entries that are delayed or dead. */

@@ -101,7 +101,10 @@ public final class WaitExplainer {
         if (found.there() > 0) {
             naming.otherVersion()
                     .map(other -> new EntryClassClaim.AlsoVersion(
-                            naming.simpleName(), other.type(), other.entries(), naming.difference(naming.type(other.type()))))
+                            naming.simpleName(),
+                            other.type(),
+                            other.entries(),
+                            naming.difference(naming.type(other.type()))))
                     .ifPresent(more::add);
         }
         if (found.asked().wanted().size() > 1) {

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param who null if the browser has not logged in
  */
 record ApiRequest(
-        Map<String, String> segments, Map<String, List<String>> query, JsonNode body, @Nullable BrowserLogin who) {
+        Map<String, String> segments,
+        Map<String, List<String>> query,
+        JsonNode body,
+        @Nullable BrowserLogin who) {
     String segment(String name) {
         return Objects.requireNonNull(segments.get(name), name);
     }

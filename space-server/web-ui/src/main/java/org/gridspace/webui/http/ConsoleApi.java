@@ -65,9 +65,17 @@ final class ConsoleApi {
         add(POST, "jobs/{job}/cancel", ADMINISTER, grid::cancel);
         add(POST, "filters", NONE, r -> Map.of("filter", filters.save(r.body())));
         add(GET, "filters/{name}", NONE, r -> filters.named(r.segment("name")));
-        add(GET, "spaces", NONE, r -> Map.of("spaces", publisher.names(), "commandOptions", publisher.commandOptions()));
+        add(
+                GET,
+                "spaces",
+                NONE,
+                r -> Map.of("spaces", publisher.names(), "commandOptions", publisher.commandOptions()));
         add(GET, "spaces/{space}", READ, r -> spaces.poller(r).seen());
-        add(GET, "spaces/{space}/history", READ, r -> Map.of("points", spaces.poller(r).history()));
+        add(
+                GET,
+                "spaces/{space}/history",
+                READ,
+                r -> Map.of("points", spaces.poller(r).history()));
         add(GET, "spaces/{space}/clients", READ, spaces::clients);
         add(GET, "spaces/{space}/locks", READ, spaces::locks);
         add(GET, "spaces/{space}/transactions", READ, spaces::transactions);
@@ -112,7 +120,8 @@ final class ConsoleApi {
     /** Returns the route for the decoded segments of a path below {@code /api/}. */
     Optional<ApiRoute> find(HttpMethod method, List<String> path) {
         return routes.stream()
-                .filter(route -> route.method().equals(method) && route.match(path).isPresent())
+                .filter(route ->
+                        route.method().equals(method) && route.match(path).isPresent())
                 .findFirst();
     }
 

@@ -69,7 +69,8 @@ final class GridApi {
         ConsolePermissions permissions = who.in(space.rights());
         permissions.require(Right.READ);
         permissions.require(Right.WRITE);
-        int seconds = JobTimelineApi.number(request.query(), "seconds", Integer::valueOf).orElse(1);
+        int seconds = JobTimelineApi.number(request.query(), "seconds", Integer::valueOf)
+                .orElse(1);
         return job.isOpen()
                 ? stacks.get(space.proxy().typed(), job.job(), seconds)
                 : new StackSampler.Stacks(List.of(), 0, "The job has ended.");

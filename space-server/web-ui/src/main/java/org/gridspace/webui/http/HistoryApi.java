@@ -37,8 +37,9 @@ final class HistoryApi {
     /** The space sees only the console's own rights, so the console checks those of a guest. */
     HistoryApi(SpacePoller poller, @Nullable BrowserLogin who) throws IOException {
         this.poller = poller;
-        this.showsRemoved =
-                who == null || !who.isGuest() || who.in(poller.rights()).rights().contains(Right.ADMINISTER);
+        this.showsRemoved = who == null
+                || !who.isGuest()
+                || who.in(poller.rights()).rights().contains(Right.ADMINISTER);
     }
 
     /** Returns the histories of the newest matching entries in a range of IDs. */

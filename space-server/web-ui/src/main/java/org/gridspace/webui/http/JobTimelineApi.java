@@ -55,8 +55,7 @@ final class JobTimelineApi {
     }
 
     /** Handles a GET request of a user who may read the job's space. */
-    CompletableFuture<Object> get(
-            JobSummary summary, RemoteSpace space, Part part, Map<String, List<String>> query) {
+    CompletableFuture<Object> get(JobSummary summary, RemoteSpace space, Part part, Map<String, List<String>> query) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {

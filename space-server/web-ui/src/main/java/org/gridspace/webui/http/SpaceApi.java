@@ -114,12 +114,17 @@ final class SpaceApi {
         SpacePoller poller = reachable(request);
         JsonNode body = request.body();
         return filter(poller, body)
-                .thenCompose(wanted -> SpacePoller.startQuery(() -> new EntryBrowser(poller).browse(
-                        wanted,
-                        body.path("type").asInt(0),
-                        body.path("beyond").asLong(0),
-                        body.path("newestFirst").asBoolean(false),
-                        Math.max(1, Math.min(Question.MOST_LINES, body.path("count").asInt(100))))));
+                .thenCompose(wanted -> SpacePoller.startQuery(() -> new EntryBrowser(poller)
+                        .browse(
+                                wanted,
+                                body.path("type").asInt(0),
+                                body.path("beyond").asLong(0),
+                                body.path("newestFirst").asBoolean(false),
+                                Math.max(
+                                        1,
+                                        Math.min(
+                                                Question.MOST_LINES,
+                                                body.path("count").asInt(100))))));
     }
 
     Object findStories(ApiRequest request) throws IOException {

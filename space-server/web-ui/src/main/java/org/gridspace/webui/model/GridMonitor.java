@@ -103,7 +103,8 @@ public final class GridMonitor implements AutoCloseable {
 
     /** Returns the last poll of a space, if there has been one. */
     public Optional<SpaceOverview> overview(String space) {
-        return Optional.ofNullable(spaces.get(space)).map(monitored -> monitored.poller().overview());
+        return Optional.ofNullable(spaces.get(space))
+                .map(monitored -> monitored.poller().overview());
     }
 
     /** Returns the poller of a space, which everything that shows the space shares. */
@@ -195,8 +196,8 @@ public final class GridMonitor implements AutoCloseable {
                             ? job.inUnreachableSpace()
                             : state.space().advised(job))
                     .toList();
-            places.add(
-                    state.summary((int) spaceJobs.stream().filter(JobSummary::isOpen).count()));
+            places.add(state.summary(
+                    (int) spaceJobs.stream().filter(JobSummary::isOpen).count()));
             problems.addAll(MonitoredSpace.problems(state, spaceJobs));
             jobs.addAll(spaceJobs);
         });

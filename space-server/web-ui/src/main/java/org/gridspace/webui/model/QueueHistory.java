@@ -125,7 +125,8 @@ final class QueueHistory {
             return OptionalLong.empty();
         }
         Sample then = recent.get(0);
-        double shrinking = rateOf(Math.min(then.alive - now.alive, then.entries - now.entries)).orElse(0);
+        double shrinking = rateOf(Math.min(then.alive - now.alive, then.entries - now.entries))
+                .orElse(0);
         long left = state.ready() + state.held();
         if (left == 0) {
             return OptionalLong.of(0);
@@ -141,7 +142,8 @@ final class QueueHistory {
                 .map(each -> new QueueSummary.Source(
                         each.getKey().name(),
                         each.getKey().isProgram(),
-                        rateOf(Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L))).orElse(QueueSummary.UNKNOWN)))
+                        rateOf(Math.max(0, each.getValue() - before.getOrDefault(each.getKey(), 0L)))
+                                .orElse(QueueSummary.UNKNOWN)))
                 .sorted(Comparator.comparing(QueueSummary.Source::name))
                 .toList();
     }

@@ -120,7 +120,8 @@ final class SpaceAlerts {
             alerts.add(new SpaceOverview.Alert(
                     WaitDiagnosis.WARN,
                     QuantityFormat.count(failing, "listener", "listeners") + " of "
-                            + HoldingClient.of(client, now).description() + (failing == 1 ? " is failing." : " are failing."),
+                            + HoldingClient.of(client, now).description()
+                            + (failing == 1 ? " is failing." : " are failing."),
                     "Events are queued while a listener is unreachable, and are lost if it throws any"
                             + " other exception. See the program's log for the exception.",
                     ""));

@@ -291,7 +291,10 @@ public final class SpacePoller implements AutoCloseable {
     }
 
     private SpaceOverview nothing(
-            List<SpaceOverview.Alert> alerts, List<SpaceOverview.Host> replicaHosts, long awayMillis, boolean isLoading) {
+            List<SpaceOverview.Alert> alerts,
+            List<SpaceOverview.Host> replicaHosts,
+            long awayMillis,
+            boolean isLoading) {
         var figures = new SpaceOverview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         return new SpaceOverview(
                 name,

@@ -167,7 +167,8 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
                 ? "The grid has " + slots + " for this job; “gridspace jobs” shows whether other jobs occupy them."
                 : QuantityFormat.count(running, "task is", "tasks are") + " running; the grid has " + slots
                         + " for this job.";
-        return new TaskWaitReason(new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, summary, evidence, ""), available);
+        return new TaskWaitReason(
+                new JobVerdict(JobVerdict.WAITING, WaitDiagnosis.OK, summary, evidence, ""), available);
     }
 
     private static Optional<String> unmet(Requirements demand, List<GridWorker> workers) {

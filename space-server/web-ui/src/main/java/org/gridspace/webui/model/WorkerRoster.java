@@ -138,7 +138,8 @@ final class WorkerRoster {
         known.values().removeIf(tracked -> tracked.isGone() && now - tracked.seenAt > GONE_KEPT_MILLIS);
         known.values().removeAll(Set.copyOf(gone().stream().skip(MAX_GONE).toList()));
         known.values().stream()
-                .collect(Collectors.groupingBy(tracked -> List.of(tracked.worker.machine(), tracked.worker.ownerName())))
+                .collect(
+                        Collectors.groupingBy(tracked -> List.of(tracked.worker.machine(), tracked.worker.ownerName())))
                 .values()
                 .forEach(WorkerRoster::findRestarts);
         known.values().removeIf(tracked -> tracked.isReplaced && !tracked.isRegistered);
@@ -168,7 +169,8 @@ final class WorkerRoster {
     private List<Known> gone() {
         return known.values().stream()
                 .filter(tracked -> tracked.isGone() && !tracked.isReplaced)
-                .sorted(Comparator.comparingLong((Known tracked) -> tracked.seenAt).reversed())
+                .sorted(Comparator.comparingLong((Known tracked) -> tracked.seenAt)
+                        .reversed())
                 .toList();
     }
 

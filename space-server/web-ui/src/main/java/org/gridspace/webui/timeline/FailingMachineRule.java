@@ -33,8 +33,8 @@ final class FailingMachineRule {
                                 && worker.firstFailedTask == failing.get(0).firstFailedTask);
         Map<String, Long> counted = new HashMap<>();
         details.failures()
-                .forEach(
-                        cause -> cause.machines().forEach(tally -> counted.merge(tally.machine(), tally.count(), Long::sum)));
+                .forEach(cause ->
+                        cause.machines().forEach(tally -> counted.merge(tally.machine(), tally.count(), Long::sum)));
         Set<String> affected = new HashSet<>(counted.keySet());
         failing.forEach(worker -> affected.add(worker.machine()));
         if (isOneTask || affected.size() != 1) { // the retries of one task say nothing about a machine
@@ -48,14 +48,18 @@ final class FailingMachineRule {
                 (timed, master) ->
                         new Machine(name, Math.max(1, timed.attempts()), Math.max(timed.failed(), failed), 0)));
         List<Machine> workers = timeline.workers().stream()
-                .map(worker ->
-                        new Machine(worker.shortId() + " on " + worker.machine(), worker.returned + worker.failed, worker.failed, 0))
+                .map(worker -> new Machine(
+                        worker.shortId() + " on " + worker.machine(),
+                        worker.returned + worker.failed,
+                        worker.failed,
+                        0))
                 .toList();
         return blame(machines.values(), "machine", details).or(() -> blame(workers, "worker", details));
     }
 
     private static Optional<Advice> blame(Collection<Machine> all, String noun, JobDetails details) {
-        List<Machine> failing = all.stream().filter(machine -> machine.failed() > 0).toList();
+        List<Machine> failing =
+                all.stream().filter(machine -> machine.failed() > 0).toList();
         if (failing.size() != 1) {
             return Optional.empty();
         }

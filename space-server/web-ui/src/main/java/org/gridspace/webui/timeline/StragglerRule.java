@@ -45,8 +45,8 @@ final class StragglerRule {
             return Optional.empty();
         }
         Set<Integer> seen = new HashSet<>(); // a task may have a second copy
-        return Optional.of(
-                advice(slow.stream().filter(attempt -> seen.add(attempt.task())).toList(), timeline.names(), median, others));
+        return Optional.of(advice(
+                slow.stream().filter(attempt -> seen.add(attempt.task())).toList(), timeline.names(), median, others));
     }
 
     /** Returns the time for class loading and compilation, judged by the fastest first task of any process. */
@@ -82,8 +82,8 @@ final class StragglerRule {
                 ? "One straggler " + (isHolding ? "holds" : "held")
                 : "A few stragglers " + (isHolding ? "hold" : "held");
         List<String> tasks = slow.stream()
-                .map(attempt ->
-                        labels.ofTask(attempt.task()) + " on " + attempt.machine() + " (" + preciseTime(attempt.runMillis()) + ")")
+                .map(attempt -> labels.ofTask(attempt.task()) + " on " + attempt.machine() + " ("
+                        + preciseTime(attempt.runMillis()) + ")")
                 .toList();
         return new Advice(
                 Advice.STRAGGLERS,

@@ -363,7 +363,7 @@ final class ClaimCheck {
         return difference.missing().stream().noneMatch(names::contains)
                 && names.containsAll(difference.more())
                 && difference.changed().stream()
-                        .allMatch(each -> its.contains(new EntryType.Field(each.field(), each.its())));
+                        .allMatch(each -> its.contains(new EntryType.Field(each.field(), each.theirs())));
     }
 
     // Details shown with the diagnosis

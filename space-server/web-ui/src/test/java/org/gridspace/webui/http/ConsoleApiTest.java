@@ -23,9 +23,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.StatusEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
@@ -37,6 +39,7 @@ import org.gridspace.webui.ServedSpace;
 import org.gridspace.webui.model.GridMonitor;
 import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.timeline.JobTimelines;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
@@ -67,6 +70,9 @@ class ConsoleApiTest {
         job.job = JOB;
         job.name = "render";
         client.write(job, 3_600_000).get();
+        StatusEntry status = StatusEntry.template(JOB);
+        status.client = Onlooker.ownName();
+        client.write(status, 3_600_000).get();
         var directory = new ServedSpace(space);
         timer = Executors.newSingleThreadScheduledExecutor();
         publisher = new LiveViewPublisher(directory, new GridMonitor(directory, JobAdvisor.NONE, PATIENCE), timer);
@@ -100,9 +106,11 @@ class ConsoleApiTest {
     }
 
     /** Returns how a request fails for a guest with the given rights, or null if it succeeds. */
-    private static Throwable failureOf(ApiRoute route, Set<Right> rights) throws Exception {
+    private static @Nullable Throwable failureOf(ApiRoute route, Set<Right> rights) throws Exception {
         String granted = rights.stream().map(Right::toString).collect(Collectors.joining(" "));
-        client.onlooker().access("role admin everything *\nken " + granted + " *").get();
+        client.onlooker()
+                .access("role admin everything *\nken " + granted + " *")
+                .get();
         List<String> path = List.of(pathOf(route).split("/"));
         assertThat(api.find(route.method(), path)).containsSame(route);
         var request = new ApiRequest(route.match(path).orElseThrow(), Map.of(), ConsoleApi.JSON.readTree(BODY), GUEST);
@@ -147,7 +155,9 @@ class ConsoleApiTest {
                         .POST(HttpRequest.BodyPublishers.ofString(BODY))
                         .build();
                 if (route.method().equals(HttpMethod.POST)
-                        && browser.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() != 403) {
+                        && browser.send(request, HttpResponse.BodyHandlers.discarding())
+                                        .statusCode()
+                                != 403) {
                     allowed.add(route.pattern());
                 }
             }
@@ -161,13 +171,15 @@ class ConsoleApiTest {
     @Test
     void routes_areThoseOfTheOpenApiDescription() throws Exception {
         var described = new ArrayList<String>();
-        JsonNode paths = ConsoleApi.JSON.readTree(new File("web/public/openapi.json")).path("paths");
+        JsonNode paths =
+                ConsoleApi.JSON.readTree(new File("web/public/openapi.json")).path("paths");
         for (Map.Entry<String, JsonNode> path : paths.properties()) {
             path.getValue()
                     .fieldNames()
                     .forEachRemaining(method -> described.add(method.toUpperCase(Locale.ROOT) + " " + path.getKey()));
         }
-        described.removeAll(List.of("GET /metrics", "GET /api/live", "GET /api/me", "POST /api/unlock", "POST /api/link"));
+        described.removeAll(
+                List.of("GET /metrics", "GET /api/live", "GET /api/me", "POST /api/unlock", "POST /api/link"));
 
         assertThat(api.routes()).map(ConsoleApiTest::nameOf).containsExactlyInAnyOrderElementsOf(described);
     }

@@ -78,7 +78,8 @@ class DeadEntryApiTest {
     private Object change(String action, String entries, Right... rights) throws Exception {
         var member = new Member("lab", "ken", Set.of(Role.USER), "ken");
         var editor = new SpaceEditor(sight, new ConsolePermissions(member, Set.of(rights), "shop"));
-        return DeadEntryApi.change(editor, action.equals("remove"), ConsoleApi.JSON.readTree("{\"entries\":" + entries + "}"))
+        return DeadEntryApi.change(
+                        editor, action.equals("remove"), ConsoleApi.JSON.readTree("{\"entries\":" + entries + "}"))
                 .get();
     }
 

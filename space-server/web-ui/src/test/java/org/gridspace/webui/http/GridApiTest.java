@@ -170,8 +170,7 @@ class GridApiTest {
 
             BrowserLogin lender = guest(Role.LENDER);
             assertThat(api.visibleTo(lender).toString()).doesNotContain("farm", "render");
-            assertThatThrownBy(() -> api.job(request(job, lender)))
-                    .isInstanceOf(HttpStatusException.class);
+            assertThatThrownBy(() -> api.job(request(job, lender))).isInstanceOf(HttpStatusException.class);
             assertThatThrownBy(() -> api.cancel(request(job, lender))).isInstanceOf(HttpStatusException.class);
         }
     }

@@ -149,8 +149,9 @@ final class BlockedRequestExplainer {
     private static boolean isSame(CompiledTemplate one, CompiledTemplate other) {
         List<Condition> mine = one.template().conditions();
         List<Condition> theirs = other.template().conditions();
-        boolean same =
-                one.type() == other.type() && Arrays.equals(one.fields(), other.fields()) && mine.size() == theirs.size();
+        boolean same = one.type() == other.type()
+                && Arrays.equals(one.fields(), other.fields())
+                && mine.size() == theirs.size();
         for (int i = 0; same && i < mine.size(); i++) {
             same = mine.get(i).field() == theirs.get(i).field()
                     && mine.get(i).comparison() == theirs.get(i).comparison()

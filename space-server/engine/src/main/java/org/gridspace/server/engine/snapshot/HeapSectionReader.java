@@ -134,14 +134,16 @@ final class HeapSectionReader {
         }
     }
 
-    private static void readHold(SharedHeap target, ByteSource source, RestoreContext to) throws MalformedBytesException {
+    private static void readHold(SharedHeap target, ByteSource source, RestoreContext to)
+            throws MalformedBytesException {
         NamedLock monitor = target.monitors().getOrCreate(SharedHeap.nameOf(source.u64()));
         long token = to.requireIssued(source.number(), target.monitors().lastToken(), source);
         RestoreContext.require(monitor.holder() == null, "a monitor has two owners", source);
         to.state().locks().begin(new LockOwnership(monitor, token, to.session(source), 0));
     }
 
-    private static void readWait(SharedHeap target, ByteSource source, RestoreContext to) throws MalformedBytesException {
+    private static void readWait(SharedHeap target, ByteSource source, RestoreContext to)
+            throws MalformedBytesException {
         LockTable locks = to.state().locks();
         int sort = source.u8();
         RestoreContext.require(sort <= WATCHES, "unknown type of blocked heap request", source);

@@ -53,8 +53,7 @@ final class EntryDelivery {
     }
 
     /** Reads or takes one entry, and returns the reply. */
-    Outcome.Found deliver(
-            MatchParameters parameters, Session session, @Nullable Transaction transaction, long id) {
+    Outcome.Found deliver(MatchParameters parameters, Session session, @Nullable Transaction transaction, long id) {
         EntryTable table = store.table();
         Transaction holder = parameters.holdMillis() > 0
                 ? transactions.begin(session, parameters.holdMillis(), context.nowMillis())
@@ -80,8 +79,7 @@ final class EntryDelivery {
     }
 
     /** Returns the reply for entries that have been taken or claimed. */
-    Outcome deliver(
-            MatchParameters parameters, Session session, @Nullable Transaction transaction, EntryBatch batch) {
+    Outcome deliver(MatchParameters parameters, Session session, @Nullable Transaction transaction, EntryBatch batch) {
         if (parameters.claims() != null) {
             var claimed = new Outcome.Attempted(
                     batch.entries().stream().map(this::claimed).toList());

@@ -174,7 +174,8 @@ final class HeapStepValidator {
             SharedHeap monitorHeap = monitor.names().heap();
             if (monitorHeap != null && names.size() < MAX_NAMES_IN_MESSAGE) {
                 HeapNode node = monitorHeap.nodes().get(SharedHeap.nodeOf(monitor));
-                names.add(node == null ? "the new " + monitorHeap.name() : SharedClassDescriptor.className(node.type()));
+                names.add(
+                        node == null ? "the new " + monitorHeap.name() : SharedClassDescriptor.className(node.type()));
             }
         }
         return String.join(", ", names);
