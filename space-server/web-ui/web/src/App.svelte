@@ -113,12 +113,12 @@
   }
 
   function spaceTrouble(): string {
-    const says = {
+    const messages = {
       console: NO_CONSOLE,
       space: `The space ${space} is not responding (for ${time(live.behind)}).`,
       unknown: `No tracker knows a space called ${space}.`,
     };
-    return live.trouble ? says[live.trouble] : '';
+    return live.trouble ? messages[live.trouble] : '';
   }
 
   paint(theme());
@@ -238,7 +238,7 @@
       <button class="icon" onclick={flip} aria-label="Switch theme"><Icon name="theme" /></button>
     </header>
     {#if keyProblem}<p class="refused" role="alert">{keyProblem}</p>{/if}
-    {#if trouble}<Away says={trouble} {dataFrom} />{/if}
+    {#if trouble}<Away message={trouble} {dataFrom} />{/if}
     <main class:stale={trouble !== ''}>
       {#if !ready}
         <p class="hint">Loading …</p>

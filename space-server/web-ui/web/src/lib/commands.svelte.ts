@@ -1,8 +1,8 @@
 let options: string = $state('');
 
 /** Sets the command-line options that a command needs to find the grid that this console shows. */
-export function findWith(its: string): void {
-  options = its;
+export function findWith(gridOptions: string): void {
+  options = gridOptions;
 }
 
 /** Quotes an argument for a POSIX shell. */

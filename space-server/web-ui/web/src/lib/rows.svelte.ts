@@ -138,7 +138,7 @@ export class Rows {
     if (fresh.length > 0) {
       this.fields = [...this.fields, ...fresh];
     }
-    const places: number[] = this.fields.map((field) => got.fields.findIndex((its) => its.name === field.name));
+    const places: number[] = this.fields.map((field) => got.fields.findIndex((other) => other.name === field.name));
     return got.lines.map((line) => ({ ...line, values: places.map((place) => line.values[place] ?? MISSING) }));
   }
 

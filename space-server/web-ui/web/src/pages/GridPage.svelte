@@ -15,7 +15,7 @@
   const MOST_JOBS: number = 10;
   const MOST_WORKERS: number = 48;
   let problems = $derived(current ? grid.problems : []);
-  let doubts = $derived(grid.spaces.flatMap(({ name, doubts: its }) => its.map((each) => ({ ...each, space: name }))));
+  let doubts = $derived(grid.spaces.flatMap((space) => space.doubts.map((each) => ({ ...each, space: space.name }))));
   /** A user who has only spaces sees nothing about jobs and workers. */
   let computes: boolean = $derived(grid.jobs.length + grid.workers.length > 0);
   /** In a grid that runs jobs, classes that nobody takes are their data. */

@@ -3,17 +3,17 @@
 
   /** A banner that explains why updates have stopped and that they resume automatically. */
   interface Props {
-    says: string;
+    message: string;
     /** The time of the data that is still shown, or 0. */
     dataFrom: number;
   }
-  let { says, dataFrom }: Props = $props();
+  let { message, dataFrom }: Props = $props();
 </script>
 
 <p role="alert">
   <i class="dot bad"></i>
   <span>
-    <b><bdi>{says}</bdi></b>
+    <b><bdi>{message}</bdi></b>
     {#if dataFrom > 0}The data shown is from {moment(dataFrom)}.{/if}
     This page reconnects automatically.
   </span>
