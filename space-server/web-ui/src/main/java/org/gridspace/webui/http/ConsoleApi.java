@@ -65,17 +65,9 @@ final class ConsoleApi {
         add(POST, "jobs/{job}/cancel", ADMINISTER, grid::cancel);
         add(POST, "filters", NONE, r -> Map.of("filter", filters.save(r.body())));
         add(GET, "filters/{name}", NONE, r -> filters.named(r.segment("name")));
-        add(
-                GET,
-                "spaces",
-                NONE,
-                r -> Map.of("spaces", publisher.names(), "commandOptions", publisher.commandOptions()));
+        add(GET, "spaces", NONE, r -> spaces.list());
         add(GET, "spaces/{space}", READ, r -> spaces.poller(r).seen());
-        add(
-                GET,
-                "spaces/{space}/history",
-                READ,
-                r -> Map.of("points", spaces.poller(r).history()));
+        add(GET, "spaces/{space}/history", READ, spaces::history);
         add(GET, "spaces/{space}/clients", READ, spaces::clients);
         add(GET, "spaces/{space}/locks", READ, spaces::locks);
         add(GET, "spaces/{space}/transactions", READ, spaces::transactions);

@@ -23,12 +23,16 @@ import org.gridspace.webui.model.StoryFormatter;
 import org.gridspace.wire.ClaimRequest.Throttle;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the routes below {@code /api/spaces/NAME}. Called on threads that may block. */
+/** Implements the routes under {@code /api/spaces}. Called on threads that may block. */
 final class SpaceApi {
     private final LiveViewPublisher publisher;
 
     SpaceApi(LiveViewPublisher publisher) {
         this.publisher = publisher;
+    }
+
+    Object list() {
+        return Map.of("spaces", publisher.names(), "commandOptions", publisher.commandOptions());
     }
 
     SpacePoller poller(ApiRequest request) {
@@ -48,6 +52,10 @@ final class SpaceApi {
     private static SpacePoller polled(SpacePoller poller) {
         poller.seen();
         return poller;
+    }
+
+    Object history(ApiRequest request) {
+        return Map.of("points", poller(request).history());
     }
 
     Object waits(ApiRequest request) {
