@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.work;
 
+import org.gridspace.wire.ClaimRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongConsumer;
