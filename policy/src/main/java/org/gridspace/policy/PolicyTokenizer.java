@@ -1,5 +1,6 @@
 package org.gridspace.policy;
 
+import org.gridspace.common.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,7 +46,7 @@ final class PolicyTokenizer {
         }
 
         String shown() {
-            String start = text.length() <= MAX_SHOWN_LENGTH ? text : text.substring(0, MAX_SHOWN_LENGTH) + "…";
+            String start = Texts.shortened(text, MAX_SHOWN_LENGTH);
             return switch (kind) {
                 case END -> "the end of the file";
                 case STRING -> "\"" + start + "\"";

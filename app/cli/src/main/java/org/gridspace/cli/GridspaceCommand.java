@@ -1,5 +1,6 @@
 package org.gridspace.cli;
 
+import org.gridspace.common.Texts;
 import org.gridspace.cli.command.VersionProvider;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,6 @@ import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
 import org.gridspace.console.each.EachRun;
 import org.gridspace.disk.Os;
-import org.gridspace.failure.DeathCertificate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -307,6 +307,6 @@ public final class GridspaceCommand implements Runnable {
 
     private static void printFailure(String name, PrintWriter err, FailureReport failure) {
         Stream.concat(Stream.of(failure.line()), failure.more().stream())
-                .forEach(line -> err.println(name + ": " + DeathCertificate.cleanedLines(line, line.length())));
+                .forEach(line -> err.println(name + ": " + Texts.cleanedLines(line, line.length())));
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.codec;
 
+import org.gridspace.common.Texts;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.time.Year;
@@ -145,7 +146,7 @@ final class JsonValueWriter {
         try {
             return parse(plain instanceof Numeral && !hasFraction ? withoutFraction(text) : text, type, path);
         } catch (IllegalArgumentException e) {
-            throw path.refusal(String.valueOf(e.getMessage()).replace(text, shortened(text)));
+            throw path.refusal(String.valueOf(e.getMessage()).replace(text, Texts.shortened(text, 100)));
         }
     }
 
@@ -171,10 +172,6 @@ final class JsonValueWriter {
         return isWhole ? Long.toString((long) value) : numeral;
     }
 
-    private static String shortened(String text) {
-        return text.length() > 100 ? text.substring(0, 100) + "…" : text;
-    }
-
     private static IllegalArgumentException mismatch(@Nullable Object plain, String type, ValuePath path) {
         String found = plain instanceof Map
                 ? "an object"
@@ -183,7 +180,7 @@ final class JsonValueWriter {
                         : plain instanceof Numeral
                                 ? "a number"
                                 : plain instanceof String
-                                        ? "'" + shortened(plain.toString()) + "'"
+                                        ? "'" + Texts.shortened(plain.toString(), 100) + "'"
                                         : String.valueOf(plain);
         return path.refusal("a value of type " + EntryType.sourceName(type) + " cannot be made from " + found);
     }
@@ -233,7 +230,7 @@ final class JsonValueWriter {
         try {
             if (!name.matches("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*")) {
                 throw new IllegalArgumentException(
-                        "'" + shortened(name) + "' is not the name of a constant of " + type);
+                        "'" + Texts.shortened(name, 100) + "' is not the name of a constant of " + type);
             }
             return ofJdk(type) == null
                     ? tables.ordinals().getOrDefault(type + "." + name, EnumValues.UNKNOWN_ORDINAL)

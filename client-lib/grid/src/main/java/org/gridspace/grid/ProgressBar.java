@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ public final class ProgressBar {
         this.columns = columns;
         this.out = out;
         this.terminal = terminal;
-        this.label = DeathCertificate.cleaned(label, DeathCertificate.MAX_LINE);
+        this.label = Texts.cleaned(label, DeathCertificate.MAX_LINE);
     }
 
     /** Returns whether standard error, which receives progress output, is a terminal. */
@@ -78,7 +79,7 @@ public final class ProgressBar {
                     totalBytes > 0 ? Math.min(100, 100 * sentBytes / totalBytes) + " %" : (sentBytes >> 20) + " MiB";
             show(
                     fit(
-                            label + ": sending " + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE) + ",",
+                            label + ": sending " + Texts.cleaned(name, DeathCertificate.MAX_LINE) + ",",
                             new ArrayList<>(List.of(amount))),
                     elapsed);
         }
@@ -172,7 +173,7 @@ public final class ProgressBar {
             parts.add(state);
         }
         if (progress.workers() > 0) {
-            parts.add(progress.workers() + (progress.workers() == 1 ? " worker" : " workers"));
+            parts.add(Texts.counted(progress.workers(), "worker"));
         }
         return fit(label, parts);
     }

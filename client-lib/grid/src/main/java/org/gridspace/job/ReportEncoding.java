@@ -1,9 +1,9 @@
 package org.gridspace.job;
 
+import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.wire.ByteReader;
 import org.gridspace.wire.ByteWriter;
 
@@ -87,12 +87,12 @@ final class ReportEncoding {
 
         /** Reads one line of text, and replaces its control characters. */
         String line(int maxBytes) throws IOException {
-            return DeathCertificate.cleaned(text(maxBytes), maxBytes);
+            return Texts.cleaned(text(maxBytes), maxBytes);
         }
 
         /** Like {@link #line}, but keeps line feeds. */
         String lines(int maxBytes) throws IOException {
-            return DeathCertificate.cleanedLines(text(maxBytes), maxBytes);
+            return Texts.cleanedLines(text(maxBytes), maxBytes);
         }
 
         private String text(int maxBytes) throws IOException {

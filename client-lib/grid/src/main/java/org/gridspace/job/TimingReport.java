@@ -1,12 +1,12 @@
 package org.gridspace.job;
 
+import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.gridspace.annotation.Internal;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.TaskTiming.Outcome;
 import org.gridspace.job.TaskTiming.Phases;
 import org.gridspace.job.TaskTiming.Usage;
@@ -128,7 +128,7 @@ public record TimingReport(
             long writtenMillis = in.within(entry.writtenMillis, 0, ReportEncoding.MAX_TIME_MILLIS);
             var report = new TimingReport(
                     entry.ofJob,
-                    DeathCertificate.cleaned(entry.worker, MAX_NAME),
+                    Texts.cleaned(entry.worker, MAX_NAME),
                     in.line(MAX_NAME),
                     in.number(MAX_SLOT, "slots"),
                     in.integer(),

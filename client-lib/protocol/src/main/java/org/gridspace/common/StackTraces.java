@@ -89,18 +89,14 @@ public final class StackTraces {
             String text = String.valueOf(thrown.toString());
             String place = placeOf(root, caller);
             int room = place.isEmpty() ? Integer.MAX_VALUE : Math.max(MAX_SUMMARY / 2, MAX_SUMMARY - place.length());
-            String cause = ", caused by " + shortened(root.toString(), room / 2);
-            text = chain.size() == 1 || shortened(text, room).contains(root.toString())
-                    ? shortened(text, room)
-                    : shortened(text, room - cause.length()) + cause;
+            String cause = ", caused by " + Texts.shortened(root.toString(), room / 2);
+            text = chain.size() == 1 || Texts.shortened(text, room).contains(root.toString())
+                    ? Texts.shortened(text, room)
+                    : Texts.shortened(text, room - cause.length()) + cause;
             return text + place;
         } catch (RuntimeException | StackOverflowError e) {
             return thrown.getClass().getName();
         }
-    }
-
-    private static String shortened(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, text.offsetByCodePoints(length, -1)) + "…";
     }
 
     private static String placeOf(Throwable root, @Nullable Class<?> caller) {

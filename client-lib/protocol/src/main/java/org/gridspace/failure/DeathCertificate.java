@@ -1,5 +1,6 @@
 package org.gridspace.failure;
 
+import org.gridspace.common.Texts;
 import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
@@ -159,7 +160,7 @@ public final class DeathCertificate implements Serializable {
      * @return the sanitized and truncated text
      */
     public static String cleaned(String text, int maxLength) {
-        return cleaned(text, maxLength, false);
+        return Texts.cleaned(text, maxLength);
     }
 
     /**
@@ -170,32 +171,7 @@ public final class DeathCertificate implements Serializable {
      * @return the sanitized and truncated text
      */
     public static String cleanedLines(String text, int maxLength) {
-        return cleaned(text, maxLength, true);
-    }
-
-    private static String cleaned(String text, int maxLength, boolean lines) {
-        int length = Math.min(text.length(), maxLength);
-        char[] replaced = null;
-        for (int i = 0; i < length; i++) {
-            char c = text.charAt(i);
-            if (!isHarmless(c) && !(lines && c == '\n')) {
-                replaced = replaced == null ? text.substring(0, length).toCharArray() : replaced;
-                replaced[i] = c == '\t' ? ' ' : '?';
-            }
-        }
-        return replaced == null ? text.substring(0, length) : new String(replaced);
-    }
-
-    /**
-     * Rejects control characters, which can control a terminal, and format characters, which can reverse the text
-     * direction.
-     */
-    private static boolean isHarmless(char c) {
-        int type = Character.getType(c);
-        return type != Character.CONTROL
-                && type != Character.FORMAT
-                && type != Character.LINE_SEPARATOR
-                && type != Character.PARAGRAPH_SEPARATOR;
+        return Texts.cleanedLines(text, maxLength);
     }
 
     /** Builds a {@link DeathCertificate}. Details that are not set remain unknown. Not thread-safe. */

@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import org.gridspace.common.Texts;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -180,7 +181,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         try {
             int unfinished = awaitClaims();
             if (unfinished > 0) {
-                log.tell("gives up " + entries(unfinished)
+                log.tell("gives up " + Texts.counted(unfinished, "entry", "entries")
                         + (ExitDrain.isExiting() ? ", because the program must exit" : ", because it must stop")
                         + ". The results are discarded, and "
                         + (source.isWaiting()
@@ -216,7 +217,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
                 return open;
             } else if (!hasTold) {
                 log.tell("waits up to " + (graceMillis % 1_000 == 0 ? graceMillis / 1_000 + " s" : graceMillis + " ms")
-                        + " to finish " + entries(open) + (ExitDrain.isExiting() ? " before the program exits" : ""));
+                        + " to finish " + Texts.counted(open, "entry", "entries") + (ExitDrain.isExiting() ? " before the program exits" : ""));
             }
         }
     }
@@ -224,10 +225,6 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     private static boolean isExit(StackTraceElement frame) {
         return frame.getClassName().equals(Runtime.class.getName())
                 && frame.getMethodName().equals("exit");
-    }
-
-    private static String entries(int count) {
-        return count + (count == 1 ? " entry" : " entries");
     }
 
     /** Tells the space the slots of a consumer that claims ahead, which its number of claims does not show. */

@@ -1,8 +1,8 @@
 package org.gridspace.client;
 
+import org.gridspace.common.Texts;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.entry.PackedEntry;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.RequestLimits;
 
@@ -39,7 +39,7 @@ public final class DeadEntry<T> {
 
     /** Returns why its last attempt failed, as one line of at most 1,024 characters. */
     public String reason() {
-        return DeathCertificate.cleaned(state.reason(), RequestLimits.REASON_CHARS);
+        return Texts.cleaned(state.reason(), RequestLimits.REASON_CHARS);
     }
 
     long id() {

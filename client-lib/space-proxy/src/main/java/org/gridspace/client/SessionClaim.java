@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import org.gridspace.common.Texts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +15,6 @@ import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.TransactionEnded;
@@ -220,7 +220,7 @@ final class SessionClaim<T> implements Claim<T> {
     /** Returns a reason as the space stores it. */
     static String cleaned(String reason) {
         String line = reason.isBlank() ? "no reason was given" : reason.strip().replace('\n', ' ');
-        return DeathCertificate.cleaned(line, RequestLimits.REASON_CHARS);
+        return Texts.cleaned(line, RequestLimits.REASON_CHARS);
     }
 
     /** Returns the entry's number, but not its content. */

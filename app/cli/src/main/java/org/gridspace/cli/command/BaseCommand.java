@@ -1,8 +1,8 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
-import org.gridspace.failure.DeathCertificate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -59,7 +59,7 @@ public abstract class BaseCommand implements Callable<Integer> {
 
     /** Prints a warning after the command's name. */
     final void warn(String text) {
-        err().println(spec.qualifiedName() + ": " + DeathCertificate.cleanedLines(text, text.length()));
+        err().println(spec.qualifiedName() + ": " + Texts.cleanedLines(text, text.length()));
         err().flush();
     }
 

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -206,6 +207,6 @@ public final class DeadCommand extends EntriesCommand {
 
     private static String fields(DeadEntryScan.Found dead) {
         String text = String.join(" ", new EntryPrinter(dead.entry()).fields());
-        return text.length() > MAX_FIELDS_CHARS ? text.substring(0, MAX_FIELDS_CHARS - 1) + "…" : text;
+        return Texts.shortened(text, MAX_FIELDS_CHARS);
     }
 }

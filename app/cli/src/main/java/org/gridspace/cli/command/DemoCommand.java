@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,8 +129,7 @@ public final class DemoCommand extends BaseCommand implements ExampleRunningComm
             if (!stay) {
                 out.println("To watch the grid in a browser, run: ./gridspace demo --stay");
             }
-            out.println("Done in " + result.seconds() + " s by " + workers
-                    + (workers == 1 ? " worker" : " workers") + ", sandbox level " + level + "."
+            out.println("Done in " + result.seconds() + " s by " + Texts.counted(workers, "worker") + ", sandbox level " + level + "."
                     + (missing.isEmpty() ? "" : " Why the level is not higher: " + missing));
             out.flush();
         }

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,6 @@ import org.gridspace.cli.outcome.FailureReport;
 import org.gridspace.cli.output.Json;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.policy.PolicyLocator;
 import picocli.CommandLine.Command;
@@ -110,7 +110,7 @@ public final class DoctorCommand extends BaseCommand {
     /** Prints one line. The text can contain names that other members have chosen. */
     private void print(String status, String check, String text) {
         out().println(String.format(
-                Locale.ROOT, "%-8s %-9s %s", status, check, DeathCertificate.cleaned(text, text.length())));
+                Locale.ROOT, "%-8s %-9s %s", status, check, Texts.cleaned(text, text.length())));
         out().flush();
     }
 

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -18,7 +19,6 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.gridspace.webui.model.FieldEncoder;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ final class EntryAssembler {
      */
     EntryAssembler(Callable<SpaceClient> connector, Consumer<String> notes, int maxDefined) {
         this.connector = connector;
-        this.notes = note -> notes.accept(DeathCertificate.cleaned(note, note.length()));
+        this.notes = note -> notes.accept(Texts.cleaned(note, note.length()));
         this.maxDefined = maxDefined;
     }
 
@@ -145,7 +145,7 @@ final class EntryAssembler {
     private void reportHidden(String className, String key, @Nullable String fieldType) {
         if (hiddenKeys.size() < MAX_HIDDEN_KEYS && hiddenKeys.add(List.of(className, key))) {
             notes.accept((fieldType == null
-                            ? className + " cannot get a field for the key '" + DeathCertificate.cleaned(key, 100) + "'"
+                            ? className + " cannot get a field for the key '" + Texts.cleaned(key, 100) + "'"
                             : "field '" + key + "' of " + className + " has the type " + fieldType
                                     + ", which a value does not fit")
                     + ". The value is kept and returns in JSON, but conditions and Java programs do not see it"

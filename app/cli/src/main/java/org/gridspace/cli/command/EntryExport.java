@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +44,7 @@ final class EntryExport {
                     .print(Json.escaped(new String(EntryJson.line(entry, seen.size() > 1), StandardCharsets.UTF_8)));
         } catch (EntryUnusable e) {
             if (++omitted <= MAX_WARNINGS) {
-                command.warn(DeathCertificate.cleaned(String.valueOf(e.getMessage()), DeathCertificate.MAX_LINE));
+                command.warn(Texts.cleaned(String.valueOf(e.getMessage()), DeathCertificate.MAX_LINE));
             }
         }
     }

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -201,8 +202,7 @@ final class EntryLoader {
     }
 
     String summary() {
-        return written
-                + (written == 1 ? " entry was written" : " entries were written")
+        return Texts.counted(written, "entry was written", "entries were written")
                 + (skipped == 0 ? "" : " and " + skipped + " skipped");
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import org.gridspace.codec.ValueDescription;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ record EntryPrinter(PackedEntry entry) {
     }
 
     private static String cleaned(String name) {
-        return DeathCertificate.cleaned(name, name.length());
+        return Texts.cleaned(name, name.length());
     }
 
     /** Returns each field as {@code name=value}. A value is JSON, except that an enum constant is its name. */

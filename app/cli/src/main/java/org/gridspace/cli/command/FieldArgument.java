@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -10,7 +11,6 @@ import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.webui.model.EntryBrowser;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +64,7 @@ record FieldArgument(String name, String typeName, String text) {
     /** Returns a new entry type consisting of one class that declares all {@code fields}. */
     static EntryType define(String className, List<FieldArgument> fields) {
         String names = className + fields.stream().map(FieldArgument::name).collect(Collectors.joining());
-        if (!DeathCertificate.cleaned(names, names.length()).equals(names)) {
+        if (!Texts.cleaned(names, names.length()).equals(names)) {
             throw UsageErrors.of(
                     "the name of the class " + className + " or of one of its fields has a control character");
         }

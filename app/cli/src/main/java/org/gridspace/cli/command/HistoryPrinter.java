@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,7 +17,6 @@ import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.Story;
@@ -79,11 +79,11 @@ final class HistoryPrinter {
         var heading = new StringBuilder(entry.page().label(story.entry(), story.type()));
         heading.append(story.isGone() ? " (gone)" : "");
         fields(entry).forEach((name, value) -> heading.append(" " + name + "=" + Json.text(value)));
-        out.println(DeathCertificate.cleaned(heading.toString(), MAX_HEADING_CHARS)
+        out.println(Texts.cleaned(heading.toString(), MAX_HEADING_CHARS)
                 + (heading.length() > MAX_HEADING_CHARS ? "…" : ""));
         for (StoryFormatter.Line line : entry.page().lines(story)) {
             out.println((line.at() == 0 ? "--:--:--" : time(line.at())) + "  "
-                    + DeathCertificate.cleaned(line.says(), line.says().length()));
+                    + Texts.cleaned(line.says(), line.says().length()));
         }
         out.println();
     }

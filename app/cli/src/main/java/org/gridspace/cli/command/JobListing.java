@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,7 +62,7 @@ final class JobListing {
                 .toList();
         Set<String> silent = new TreeSet<>();
         List<FoundSpace> spaces = space == null ? answeringSpaces(grid, silent) : List.of(grid.awaitSpace(space));
-        silent.forEach(name -> warnings.accept("the space " + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE)
+        silent.forEach(name -> warnings.accept("the space " + Texts.cleaned(name, DeathCertificate.MAX_LINE)
                 + " is registered, but does not answer, so its jobs are missing"));
         List<SpaceJobs> read = new ArrayList<>();
         for (FoundSpace found : spaces) {

@@ -1,8 +1,8 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import org.gridspace.cli.output.Json;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.LogEntry;
 import org.gridspace.webui.timeline.StackRequest;
 import org.jspecify.annotations.Nullable;
@@ -59,12 +59,12 @@ final class JobLogPrinter {
         if (parts.length < PARTS || task != null && !parts[0].equals(task.toString())) {
             return;
         }
-        String text = DeathCertificate.cleaned(parts[2], MAX_LINE_LENGTH);
-        String worker = DeathCertificate.cleaned(parts[1], MAX_LINE_LENGTH);
+        String text = Texts.cleaned(parts[2], MAX_LINE_LENGTH);
+        String worker = Texts.cleaned(parts[1], MAX_LINE_LENGTH);
         if (json) {
             Json.print(out, Json.object("task", number(parts[0]), "worker", worker, "line", text));
         } else {
-            out.println("[" + job + " " + DeathCertificate.cleaned(parts[0], MAX_LINE_LENGTH) + " @" + worker + "] "
+            out.println("[" + job + " " + Texts.cleaned(parts[0], MAX_LINE_LENGTH) + " @" + worker + "] "
                     + text);
         }
     }

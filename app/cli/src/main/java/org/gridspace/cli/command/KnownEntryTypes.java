@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +16,6 @@ import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.OpenClass;
 import org.gridspace.entry.EntryType;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Filter;
 import org.gridspace.webui.model.FieldEncoder;
 
@@ -105,7 +105,7 @@ final class KnownEntryTypes {
                                 .map(EntryType::className)
                                 .distinct()
                                 .toList())
-                .map(name -> DeathCertificate.cleaned(name, name.length()))
+                .map(name -> Texts.cleaned(name, name.length()))
                 .map(name -> name.indexOf('$') < 0 ? name : "'" + name + "'");
     }
 

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -90,7 +91,7 @@ record LocalGridLookup(LocalGridRecord grid) implements GridLookup {
 
     @Override
     public String toString() {
-        return id() + " (" + DeathCertificate.cleaned(grid.program(), DeathCertificate.MAX_LINE) + ", process "
+        return id() + " (" + Texts.cleaned(grid.program(), DeathCertificate.MAX_LINE) + ", process "
                 + grid.process() + ")";
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public final class NewCommand extends BaseCommand {
         out().println("Created the Maven project " + folder + " and installed Gridspace " + made.version() + " into "
                 + made.repository() + ". To build and run it:");
         if (!place.equals(Path.of("").toAbsolutePath())) {
-            out().println("  cd " + quoted(folder.toString()));
+            out().println("  cd " + Texts.shellWord(folder.toString()));
         }
         out().println("  mvn package");
         out().println("  java -jar target/" + made.artifact() + ".jar");
@@ -64,10 +65,5 @@ public final class NewCommand extends BaseCommand {
         try (Stream<Path> files = Files.list(place)) {
             return files.findAny().isEmpty();
         }
-    }
-
-    /** Quotes text for a POSIX shell if necessary. */
-    private static String quoted(String text) {
-        return text.matches("[\\w./+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class QueuePrinter {
                     .filter(each -> !each.to().equals("waits")) // the doubt about requests that are not analyzed yet
                     .toList();
             if (spaces.size() > 1 && !findings.isEmpty()) {
-                out.println(DeathCertificate.cleaned(space.space(), DeathCertificate.MAX_LINE) + ":");
+                out.println(Texts.cleaned(space.space(), DeathCertificate.MAX_LINE) + ":");
             }
             SpaceSample.printFindings(findings, out);
             space.queues().stream()

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
@@ -37,7 +38,7 @@ public final class RemoveCommand extends QueryCommand {
         if (output.json()) {
             Json.print(out(), Json.object("removed", count));
         } else {
-            out().println(count + (count == 1 ? " entry was removed" : " entries were removed"));
+            out().println(Texts.counted(count, "entry was removed", "entries were removed"));
         }
     }
 }

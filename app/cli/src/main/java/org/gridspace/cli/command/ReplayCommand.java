@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -16,7 +17,6 @@ import org.gridspace.cli.program.UserProgram;
 import org.gridspace.cli.replay.Replay;
 import org.gridspace.code.digest.NotCacheableException;
 import org.gridspace.debug.DebuggerRelay;
-import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -77,7 +77,7 @@ public final class ReplayCommand extends BaseCommand {
                     + saved.getOrDefault(Key.WHAT.name(), "")
                             .replaceFirst("^Element", "element")
                             .replaceFirst("^Task", "task")
-                    + " of " + DeathCertificate.cleaned(job, job.length()) + " without a sandbox"
+                    + " of " + Texts.cleaned(job, job.length()) + " without a sandbox"
                     + (debugger == null
                             ? ""
                             : "; attach a debugger, as with: jdb -attach 127.0.0.1:" + debugger.port()));

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -70,7 +71,7 @@ public final class SharesCommand extends LookupCommand {
                     .filter(worker -> worker.attributes().containsKey(JobNeeds.RESTING))
                     .map(worker -> name(worker) + " is not taking tasks: "
                             + worker.attributes().get(JobNeeds.RESTING))
-                    .forEach(line -> out().println(DeathCertificate.cleaned(line, DeathCertificate.MAX_LINE)));
+                    .forEach(line -> out().println(Texts.cleaned(line, DeathCertificate.MAX_LINE)));
         }
         out().flush();
         return ExitCode.DONE.number();

@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.model.HoldingClient;
@@ -64,7 +64,7 @@ final class SpaceSample {
     static void printFindings(List<SpaceOverview.Notice> findings, PrintWriter out) {
         findings.forEach(alert -> {
             String line = (alert.says() + " " + alert.more()).strip();
-            out.println(DeathCertificate.cleaned(line, line.length()));
+            out.println(Texts.cleaned(line, line.length()));
         });
     }
 

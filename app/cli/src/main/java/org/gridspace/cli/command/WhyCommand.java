@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,6 @@ import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Filter;
 import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
@@ -95,7 +95,7 @@ public final class WhyCommand extends EntriesCommand {
     }
 
     private static void printCleaned(PrintWriter out, String text) {
-        out.println(DeathCertificate.cleanedLines(text, text.length()));
+        out.println(Texts.cleanedLines(text, text.length()));
     }
 
     private void printVerdict(WaitDiagnosis verdict) {

@@ -1,10 +1,10 @@
 package org.gridspace.cli.output;
 
+import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.gridspace.failure.DeathCertificate;
 
 /**
  * Prints rows of text in aligned columns under headings. Cells are sanitized so that untrusted text cannot control the
@@ -29,7 +29,7 @@ public final class Table {
                     "the row has " + cells.length + " cells, but the table has " + columns + " columns");
         }
         rows.add(Stream.of(cells)
-                .map(cell -> DeathCertificate.cleaned(cell, cell.length()))
+                .map(cell -> Texts.cleaned(cell, cell.length()))
                 .toList());
     }
 

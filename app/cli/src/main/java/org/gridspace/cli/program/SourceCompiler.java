@@ -1,5 +1,6 @@
 package org.gridspace.cli.program;
 
+import org.gridspace.common.Texts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -136,7 +137,7 @@ final class SourceCompiler {
                 : "";
         return new CommandFailedException(
                 ExitCode.USAGE,
-                source.file() + " does not compile: " + wrong.size() + (wrong.size() == 1 ? " error" : " errors")
+                source.file() + " does not compile: " + Texts.counted(wrong.size(), "error")
                         + hint);
     }
 

@@ -1,11 +1,11 @@
 package org.gridspace.console.each;
 
+import org.gridspace.common.Texts;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
 import java.util.Objects;
-import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the job log and the messages of {@code each}. Confined to one thread. */
@@ -41,7 +41,7 @@ public final class Report implements AutoCloseable {
 
     /** Prints a line of Gridspace's own. */
     static void say(String text) {
-        System.err.println("gridspace each: " + DeathCertificate.cleanedLines(text, text.length()));
+        System.err.println("gridspace each: " + Texts.cleanedLines(text, text.length()));
     }
 
     /** @param code the exit code with which the command counts, which for a signal is 128 plus its number */

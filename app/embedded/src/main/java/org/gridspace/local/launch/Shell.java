@@ -1,5 +1,6 @@
 package org.gridspace.local.launch;
 
+import org.gridspace.common.Texts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -65,7 +66,7 @@ final class Shell {
 
     /** Returns shell text for exactly the given word. */
     static String quote(String word) {
-        return word.matches("[\\w%+,./:@-][\\w%+,./:=@-]*") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return Texts.shellWord(word);
     }
 
     /** Returns shell text for exactly the given words. */

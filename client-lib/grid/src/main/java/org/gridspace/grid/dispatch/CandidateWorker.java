@@ -1,7 +1,7 @@
 package org.gridspace.grid.dispatch;
 
+import org.gridspace.common.Texts;
 import java.util.ArrayList;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.WorkerOfferEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -194,6 +194,6 @@ final class CandidateWorker {
 
     /** Returns the beginning of a worker's ID, made safe to print. */
     static String shortName(String workerId) {
-        return DeathCertificate.cleaned(workerId.substring(0, Math.min(SHORT_NAME, workerId.length())), SHORT_NAME);
+        return Texts.cleaned(workerId.substring(0, Math.min(SHORT_NAME, workerId.length())), SHORT_NAME);
     }
 }

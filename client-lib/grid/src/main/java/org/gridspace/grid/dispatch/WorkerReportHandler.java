@@ -1,5 +1,6 @@
 package org.gridspace.grid.dispatch;
 
+import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +14,6 @@ import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.WorkerLost;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.WorkerReportEntry;
@@ -163,6 +163,6 @@ final class WorkerReportHandler {
     }
 
     private static String cleaned(@Nullable String text, int maxLength) {
-        return DeathCertificate.cleaned(Objects.requireNonNullElse(text, "unknown"), maxLength);
+        return Texts.cleaned(Objects.requireNonNullElse(text, "unknown"), maxLength);
     }
 }

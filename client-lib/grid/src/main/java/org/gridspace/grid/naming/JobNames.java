@@ -1,5 +1,6 @@
 package org.gridspace.grid.naming;
 
+import org.gridspace.common.Texts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.JobDetailsEntry;
 
 /**
@@ -95,6 +95,6 @@ public record JobNames(long reused, Map<Integer, String> tasks, List<List<String
     }
 
     private static String cleaned(String label) {
-        return DeathCertificate.cleaned(label, MAX_LABEL);
+        return Texts.cleaned(label, MAX_LABEL);
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.grid.naming;
 
+import org.gridspace.common.Texts;
 import java.lang.reflect.Array;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a user's object into one short line that is safe to print, whatever its {@code toString()} does. Thread-safe. */
@@ -98,7 +98,7 @@ public final class ValueNamer {
         String kept = text.length() <= MAX_LENGTH
                 ? text
                 : text.substring(0, MAX_LENGTH - KEPT_END - 3) + "..." + text.substring(text.length() - KEPT_END);
-        return DeathCertificate.cleaned(kept.replace('\n', ' '), MAX_LENGTH).strip();
+        return Texts.cleaned(kept.replace('\n', ' '), MAX_LENGTH).strip();
     }
 
     /** Returns a label such as "element 39 (broken.jpg)". Leaves out a name that only repeats the number. */

@@ -1,5 +1,6 @@
 package org.gridspace.grid.outcome;
 
+import org.gridspace.common.Texts;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +31,6 @@ import org.gridspace.code.digest.Digest;
 import org.gridspace.code.digest.FileDigests;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.disk.TreeDeleter;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.WorkerLost;
 import org.gridspace.grid.naming.ValueNamer;
 import org.gridspace.grid.result.MapBatchResult;
@@ -130,7 +130,7 @@ public final class FailureSaver {
             files.put(Key.WHAT, what);
             files.put(Key.MACHINE, machine);
             files.put(Key.DIRECTORY, Path.of("").toAbsolutePath());
-            files.put(Key.FAILURE, DeathCertificate.cleaned(FailureCauses.describe(failed.failure), MAX_MESSAGE));
+            files.put(Key.FAILURE, Texts.cleaned(FailureCauses.describe(failed.failure), MAX_MESSAGE));
             if (batch != null) {
                 files.put(Key.POSITION, failed.position);
             }

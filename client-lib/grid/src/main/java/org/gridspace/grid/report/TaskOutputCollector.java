@@ -1,5 +1,6 @@
 package org.gridspace.grid.report;
 
+import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -121,7 +122,7 @@ public final class TaskOutputCollector {
         this.names = names;
         this.client = client;
         this.job = job;
-        this.name = DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE);
+        this.name = Texts.cleaned(name, DeathCertificate.MAX_LINE);
         this.options = options;
         this.out = out;
         this.log = log;
@@ -277,7 +278,7 @@ public final class TaskOutputCollector {
                                         ? text.replaceAll("(?m)^" + ControlEntry.STACK_LINE + ".*\n", "")
                                         : text);
             }
-            String worker = DeathCertificate.cleaned(String.valueOf(next.entry().worker), SHORT_NAME);
+            String worker = Texts.cleaned(String.valueOf(next.entry().worker), SHORT_NAME);
             log.add(next.entry().number + " " + worker + " ", text);
             if (options.showsOutput()) {
                 String heading = "[" + name + " " + next.entry().number + " @" + worker + "] ";
@@ -308,7 +309,7 @@ public final class TaskOutputCollector {
     private static String text(OutputEntry entry) {
         String text = entry.text == null ? "" : entry.text;
         long leftOut = (entry.leftOut == null ? 0 : entry.leftOut) + Math.max(0, text.length() - MAX_CHARACTERS);
-        String clean = DeathCertificate.cleanedLines(text, MAX_CHARACTERS);
+        String clean = Texts.cleanedLines(text, MAX_CHARACTERS);
         if (leftOut <= 0) {
             return clean;
         }

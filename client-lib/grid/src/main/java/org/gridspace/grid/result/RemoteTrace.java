@@ -1,7 +1,7 @@
 package org.gridspace.grid.result;
 
+import org.gridspace.common.Texts;
 import org.gridspace.common.StackTraces;
-import org.gridspace.failure.DeathCertificate;
 
 /**
  * Stands in for a task's exception that could not be sent back as an object. It is used as the cause of the failure and
@@ -18,7 +18,7 @@ final class RemoteTrace extends Exception {
      * @param stackTrace the untrusted text from the worker; it is truncated and control characters are replaced
      */
     RemoteTrace(String stackTrace) {
-        super(DeathCertificate.cleanedLines(stackTrace.replace("\r\n", "\n"), MAX_LENGTH), null, false, false);
+        super(Texts.cleanedLines(stackTrace.replace("\r\n", "\n"), MAX_LENGTH), null, false, false);
     }
 
     /** Returns an exception that others have influenced, or a stand-in if printing it could control a terminal. */

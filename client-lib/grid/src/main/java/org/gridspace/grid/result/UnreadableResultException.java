@@ -1,6 +1,6 @@
 package org.gridspace.grid.result;
 
-import org.gridspace.failure.DeathCertificate;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.TaskFailed;
 
 /**
@@ -12,7 +12,7 @@ public class UnreadableResultException extends Exception {
     private static final int MAX_MESSAGE = 16_384;
 
     UnreadableResultException(String why, Throwable cause) {
-        super(DeathCertificate.cleanedLines(why, MAX_MESSAGE), RemoteTrace.unlessHarmless(cause));
+        super(Texts.cleanedLines(why, MAX_MESSAGE), RemoteTrace.unlessHarmless(cause));
     }
 
     /** Returns the exception with which the task's future fails. */

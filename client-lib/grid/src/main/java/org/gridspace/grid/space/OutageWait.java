@@ -1,5 +1,6 @@
 package org.gridspace.grid.space;
 
+import org.gridspace.common.Texts;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -48,7 +49,7 @@ public final class OutageWait {
             throw lost(space, failure, "; gave up after " + text(limitNanos) + " (" + property + ")");
         } else if (!hasTold || nowNanos - toldNanos >= REMINDER_NANOS) {
             out.accept((hasTold ? "Still waiting" : "Waiting") + " for the space " + space + ": " + reason(failure)
-                    + ". The job has " + count(tasks) + ", and continues "
+                    + ". The job has " + Texts.counted(tasks, "unfinished task") + ", and continues "
                     + (limitNanos == Long.MAX_VALUE
                             ? "when the space returns"
                             : "if the space returns within " + text(limitNanos - waitedNanos) + " (" + property + ")"));
@@ -65,7 +66,7 @@ public final class OutageWait {
     /** Records the end of the outage. */
     public void onRecovered(SpaceAddress space, boolean wasJobLost, int tasks) {
         if (wasJobLost && tasks > 0) {
-            out.accept("The space " + space.name() + " is back, but has lost the job; submitting " + count(tasks)
+            out.accept("The space " + space.name() + " is back, but has lost the job; submitting " + Texts.counted(tasks, "unfinished task")
                     + " again");
         } else if (hasTold) {
             out.accept("The space " + space.name() + " is back; the job continues");
@@ -85,11 +86,7 @@ public final class OutageWait {
                 .filter(Objects::nonNull)
                 .reduce((outer, inner) -> inner)
                 .orElse(failure.toString());
-        return DeathCertificate.cleaned(message, DeathCertificate.MAX_LINE);
-    }
-
-    private static String count(int tasks) {
-        return tasks + (tasks == 1 ? " unfinished task" : " unfinished tasks");
+        return Texts.cleaned(message, DeathCertificate.MAX_LINE);
     }
 
     private static String text(long nanos) {

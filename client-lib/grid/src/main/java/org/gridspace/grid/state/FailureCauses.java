@@ -1,5 +1,6 @@
 package org.gridspace.grid.state;
 
+import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.grid.naming.ElementDescriber;
 import org.gridspace.job.JobDetails;
 import org.gridspace.job.JobDetails.FailureCause;
@@ -132,7 +132,7 @@ public final class FailureCauses {
     /** Returns the name of the machine that has sent a result, or an empty string if it is unknown. */
     public static String machineOf(ResultEntry result) {
         return result instanceof TaskResultEntry known && known.machine != null
-                ? DeathCertificate.cleaned(known.machine, TimingReport.MAX_NAME)
+                ? Texts.cleaned(known.machine, TimingReport.MAX_NAME)
                 : "";
     }
 
@@ -141,7 +141,7 @@ public final class FailureCauses {
     }
 
     private static String line(String text) {
-        return DeathCertificate.cleaned(text.replace('\n', ' '), JobDetails.MAX_LINE);
+        return Texts.cleaned(text.replace('\n', ' '), JobDetails.MAX_LINE);
     }
 
     /** Returns the first frame of a stack trace, without the names of its class loader and module. */
@@ -161,7 +161,7 @@ public final class FailureCauses {
         if (trace.length() > JobDetails.MAX_TRACE && cause > half) {
             trace = trace.substring(0, half) + "\n\t..." + trace.substring(cause);
         }
-        return DeathCertificate.cleanedLines(trace, JobDetails.MAX_TRACE);
+        return Texts.cleanedLines(trace, JobDetails.MAX_TRACE);
     }
 
     private static String placeOf(Throwable failure) {

@@ -1,5 +1,6 @@
 package org.gridspace.grid.state;
 
+import org.gridspace.common.Texts;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.gridspace.failure.DeathCertificate;
@@ -30,7 +31,7 @@ public record JobContext(
 
     /** Prints a line for the user, after the name of the job. */
     public void print(String line) {
-        standardError.accept("[" + DeathCertificate.cleaned(name, DeathCertificate.MAX_LINE) + "] "
-                + DeathCertificate.cleanedLines(line, line.length()) + System.lineSeparator());
+        standardError.accept("[" + Texts.cleaned(name, DeathCertificate.MAX_LINE) + "] "
+                + Texts.cleanedLines(line, line.length()) + System.lineSeparator());
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.grid.state;
 
+import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,6 @@ import java.util.function.Predicate;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.grid.space.WorkerDirectory;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.vocabulary.Timeout;
@@ -149,7 +149,7 @@ public final class WorkerAvailabilityMonitor {
             Optional<String> now = isConclusive ? needed.warningIfUnmet(job, workers) : lastWarning;
             if (!now.equals(lastWarning)) {
                 now.ifPresent(
-                        what -> LOG.log(System.Logger.Level.WARNING, DeathCertificate.cleaned(what, what.length())));
+                        what -> LOG.log(System.Logger.Level.WARNING, Texts.cleaned(what, what.length())));
             }
             met |= isConclusive && now.isEmpty();
             lastWarning = now;

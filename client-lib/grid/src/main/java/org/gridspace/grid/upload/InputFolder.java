@@ -1,5 +1,6 @@
 package org.gridspace.grid.upload;
 
+import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -104,7 +105,7 @@ final class InputFolder implements JobInputStore.ContentWriter {
                 .limit(MAX_SHOWN)
                 .map(path -> path.equals(root) ? "its content" : Os.relativeName(root, path))
                 .collect(Collectors.joining(", "));
-        return DeathCertificate.cleaned(names, DeathCertificate.MAX_LINE)
+        return Texts.cleaned(names, DeathCertificate.MAX_LINE)
                 + (paths.size() > MAX_SHOWN ? " and " + (paths.size() - MAX_SHOWN) + " more" : "");
     }
 

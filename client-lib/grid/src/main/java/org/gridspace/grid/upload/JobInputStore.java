@@ -1,5 +1,6 @@
 package org.gridspace.grid.upload;
 
+import org.gridspace.common.Texts;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -165,7 +166,7 @@ public final class JobInputStore implements AutoCloseable {
             try {
                 return upload.run();
             } catch (ChunkRejectedException e) {
-                String reason = DeathCertificate.cleaned(String.valueOf(e.getMessage()), DeathCertificate.MAX_LINE);
+                String reason = Texts.cleaned(String.valueOf(e.getMessage()), DeathCertificate.MAX_LINE);
                 if (fullDisk == null
                         || RequestRefused.denialOf(e) != null
                         || !fullDisk.await(blobs::isDiskFull, reason, rejections, startNanos)) {

@@ -1,5 +1,6 @@
 package org.gridspace.client.consumer;
 
+import org.gridspace.common.Texts;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -11,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gridspace.failure.DeathCertificate;
 
 /** A cron expression with five fields, as described at {@code Schedule.cron}. Immutable. */
 public final class CronExpression {
@@ -127,7 +127,7 @@ public final class CronExpression {
 
     private IllegalArgumentException invalid(String cause) {
         String message = "the cron expression '" + text + "' is invalid: " + cause;
-        return new IllegalArgumentException(DeathCertificate.cleaned(message, message.length()));
+        return new IllegalArgumentException(Texts.cleaned(message, message.length()));
     }
 
     private boolean matches(LocalDate date) {

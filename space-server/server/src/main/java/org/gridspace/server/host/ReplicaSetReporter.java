@@ -1,5 +1,6 @@
 package org.gridspace.server.host;
 
+import org.gridspace.common.Texts;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class ReplicaSetReporter {
         } else if (all > 1 || before != null) {
             LOG.log(
                     Level.INFO,
-                    "space " + name + " has " + all + (all == 1 ? " replica" : " replicas") + ": this host (the leader)"
+                    "space " + name + " has " + Texts.counted(all, "replica") + ": this host (the leader)"
                             + (others.isEmpty() ? "" : " and " + String.join(", ", new TreeSet<>(others))));
         }
     }

@@ -1,5 +1,6 @@
 package org.gridspace.webui.diagnosis;
 
+import org.gridspace.common.Texts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -101,7 +102,7 @@ public final class ConditionFormat {
      * omitted.
      */
     static String arguments(String className, List<Answer.Demand> demands) {
-        var arguments = new StringBuilder(quoted(className));
+        var arguments = new StringBuilder(Texts.shellWord(className));
         for (Answer.Demand demand : demands) {
             FieldValueFormat.DisplayValue value = FieldValueFormat.of(demand.value());
             byte[] wanted = demand.value().shown();
@@ -109,17 +110,12 @@ public final class ConditionFormat {
                 continue;
             }
             if (EnumValues.isConstant(wanted)) {
-                arguments.append(' ').append(quoted(demand.field() + "=" + value.readable()));
+                arguments.append(' ').append(Texts.shellWord(demand.field() + "=" + value.readable()));
             } else if (!value.kind().equals("object")) {
-                arguments.append(' ').append(quoted(demand.field() + "=" + value.kind() + ":" + value.text()));
+                arguments.append(' ').append(Texts.shellWord(demand.field() + "=" + value.kind() + ":" + value.text()));
             }
         }
         return arguments.toString();
-    }
-
-    /** Quotes an argument for a POSIX shell. */
-    private static String quoted(String argument) {
-        return argument.matches("[A-Za-z0-9_.,:=/+-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }
 
     private static String sign(Filter.Comparison comparison) {

@@ -1,6 +1,6 @@
 package org.gridspace.webui.diagnosis;
 
-import org.gridspace.failure.DeathCertificate;
+import org.gridspace.common.Texts;
 import org.gridspace.insight.Row;
 
 /** A diagnosis sentence about matching entries and the clients or transactions that hold them. */
@@ -97,7 +97,7 @@ sealed interface HeldEntryClaim extends DiagnosisClaim {
         public String text() {
             return matching(count, all) + " dead; #" + entry + " failed "
                     + (attempts == 1 ? "once, with" : QuantityFormat.count(attempts) + " times, last with") + " “"
-                    + DeathCertificate.cleaned(reason, MAX_REASON_CHARS)
+                    + Texts.cleaned(reason, MAX_REASON_CHARS)
                     + (reason.length() > MAX_REASON_CHARS ? "…" : "")
                     + "”. Use `gridspace dead` to list, retry or remove dead entries.";
         }

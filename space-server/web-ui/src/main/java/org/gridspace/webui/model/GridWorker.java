@@ -1,5 +1,6 @@
 package org.gridspace.webui.model;
 
+import org.gridspace.common.Texts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -8,7 +9,6 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.discovery.MemberInfo;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.Owner;
@@ -180,10 +180,10 @@ public record GridWorker(
     }
 
     private static String name(String reported) {
-        return DeathCertificate.cleaned(reported, MAX_NAME_LENGTH);
+        return Texts.cleaned(reported, MAX_NAME_LENGTH);
     }
 
     private static String text(String reported) {
-        return DeathCertificate.cleaned(reported, MAX_TEXT_LENGTH);
+        return Texts.cleaned(reported, MAX_TEXT_LENGTH);
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.webui.model;
 
+import org.gridspace.common.Texts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +11,6 @@ import java.util.Set;
 import java.util.UUID;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.job.ElementCountEntry;
@@ -255,6 +255,6 @@ public final class JobInspector {
 
     /** Returns a job name as it is displayed: sanitized and truncated. */
     public static String shown(String name) {
-        return DeathCertificate.cleaned(name, MAX_NAME_LENGTH);
+        return Texts.cleaned(name, MAX_NAME_LENGTH);
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.webui.model;
 
+import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 
@@ -57,9 +58,9 @@ public record JobVerdict(String cause, String level, String says, String evidenc
 
     /** Bounds and sanitizes the texts, which quote other processes. */
     public JobVerdict {
-        says = DeathCertificate.cleaned(says, DeathCertificate.MAX_LINE);
-        evidence = DeathCertificate.cleaned(evidence, DeathCertificate.MAX_LINE);
-        remedy = DeathCertificate.cleaned(remedy, DeathCertificate.MAX_LINE);
+        says = Texts.cleaned(says, DeathCertificate.MAX_LINE);
+        evidence = Texts.cleaned(evidence, DeathCertificate.MAX_LINE);
+        remedy = Texts.cleaned(remedy, DeathCertificate.MAX_LINE);
     }
 
     /** Returns whether the level is {@code bad} or {@code warn}. */

@@ -1,5 +1,6 @@
 package org.gridspace.webui.model;
 
+import org.gridspace.common.Texts;
 import static org.gridspace.webui.diagnosis.QuantityFormat.count;
 import static org.gridspace.webui.diagnosis.QuantityFormat.rate;
 import static org.gridspace.webui.diagnosis.QuantityFormat.time;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.entry.EntryType;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
@@ -298,6 +298,6 @@ final class QueueAlerts {
     }
 
     private static String shown(String text) {
-        return DeathCertificate.cleaned(text, MAX_TEXT);
+        return Texts.cleaned(text, MAX_TEXT);
     }
 }

@@ -1,5 +1,6 @@
 package org.gridspace.webui.model;
 
+import org.gridspace.common.Texts;
 import static org.gridspace.webui.diagnosis.QuantityFormat.count;
 import static org.gridspace.webui.diagnosis.QuantityFormat.time;
 
@@ -13,7 +14,6 @@ import java.util.Optional;
 import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
@@ -59,7 +59,7 @@ public record ScheduleSummary(String name, String times, long dueMillis, String 
     }
 
     private static String shown(String text) {
-        return DeathCertificate.cleaned(text, MAX_TEXT);
+        return Texts.cleaned(text, MAX_TEXT);
     }
 
     /** Returns alerts for the schedules that are late. */

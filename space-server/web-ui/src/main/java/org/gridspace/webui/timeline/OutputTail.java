@@ -1,5 +1,6 @@
 package org.gridspace.webui.timeline;
 
+import org.gridspace.common.Texts;
 import static org.gridspace.webui.diagnosis.QuantityFormat.count;
 
 import java.util.ArrayDeque;
@@ -13,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.LogEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -76,8 +76,8 @@ public record OutputTail(List<Line> lines, List<String> notes) {
                 isCut |= line.length() - heading.end() > MAX_LINE_LENGTH;
                 lines.add(new Line(
                         Integer.parseInt(heading.group(1)),
-                        DeathCertificate.cleaned(heading.group(2), MAX_LINE_LENGTH),
-                        DeathCertificate.cleaned(line.substring(heading.end()), MAX_LINE_LENGTH)));
+                        Texts.cleaned(heading.group(2), MAX_LINE_LENGTH),
+                        Texts.cleaned(line.substring(heading.end()), MAX_LINE_LENGTH)));
             }
         }
         List<String> notes = new ArrayList<>();

@@ -1,5 +1,6 @@
 package org.gridspace.webui.timeline;
 
+import org.gridspace.common.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +15,6 @@ import java.util.function.Consumer;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.LogEntry;
 
@@ -85,8 +85,8 @@ public final class StackRequest {
             number++;
             if (at > 0) {
                 add(
-                        DeathCertificate.cleaned(line.substring(0, at), at),
-                        DeathCertificate.cleaned(line.substring(at + mark.length()), line.length()),
+                        Texts.cleaned(line.substring(0, at), at),
+                        Texts.cleaned(line.substring(at + mark.length()), line.length()),
                         receiver);
             }
         }

@@ -1,5 +1,6 @@
 package org.gridspace.worker.job;
 
+import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -28,9 +29,9 @@ public final class TaskOutputLog {
         if (!LOG.isLoggable(Level.INFO)) {
             return;
         }
-        String name = DeathCertificate.cleaned(job.toString(), HEADING);
+        String name = Texts.cleaned(job.toString(), HEADING);
         lines.lines().forEach(line -> {
-            String clean = DeathCertificate.cleaned(line, DeathCertificate.MAX_LINE);
+            String clean = Texts.cleaned(line, DeathCertificate.MAX_LINE);
             if (!bucket.tryTake(clean.length() + HEADING, System.nanoTime())) {
                 droppedLines++;
                 return;

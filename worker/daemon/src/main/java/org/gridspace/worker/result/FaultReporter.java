@@ -1,5 +1,6 @@
 package org.gridspace.worker.result;
 
+import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -12,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.session.ClientName;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.WorkerReportEntry;
@@ -149,7 +149,7 @@ public final class FaultReporter {
         report.number = tasks.first();
         report.worker = worker;
         report.machine = MACHINE;
-        report.reason = DeathCertificate.cleaned(reason, WorkerReportEntry.MAX_REASON);
+        report.reason = Texts.cleaned(reason, WorkerReportEntry.MAX_REASON);
         return report;
     }
 

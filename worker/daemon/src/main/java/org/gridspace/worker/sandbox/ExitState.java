@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.ChildMain;
@@ -190,7 +190,7 @@ final class ExitState {
         List<String> lines = tail.lines();
         String last = lines.isEmpty()
                 ? ""
-                : "; last output: " + DeathCertificate.cleaned(lines.get(lines.size() - 1), LINE_IN_MESSAGE);
+                : "; last output: " + Texts.cleaned(lines.get(lines.size() - 1), LINE_IN_MESSAGE);
         return new SandboxProcessDiedException(
                 "the sandbox process " + known.reason() + last, known, code, lines, heartbeat.last(), ran);
     }

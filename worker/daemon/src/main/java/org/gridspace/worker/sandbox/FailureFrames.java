@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import org.gridspace.common.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.failure.DeathCertificate;
@@ -31,7 +32,7 @@ final class FailureFrames {
     /** Decodes {@link FrameType#LIMIT}. */
     static ExitReason limit(Frame frame) throws BadFrameException {
         String label = frame.text();
-        String detail = DeathCertificate.cleaned(frame.text(), DeathCertificate.MAX_LINE);
+        String detail = Texts.cleaned(frame.text(), DeathCertificate.MAX_LINE);
         String trace = cutOrNull(frame.textOrNull(), SandboxProcessSettings.MAX_TRACE);
         frame.end();
         Resource limit = Resource.named(label)

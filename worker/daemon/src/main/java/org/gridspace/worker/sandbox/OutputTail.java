@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.InputStream;
@@ -210,7 +211,7 @@ final class OutputTail implements Runnable {
         }
         int dying = text.lastIndexOf(OUT_OF_MEMORY);
         if (dying >= 0) {
-            outOfMemory = DeathCertificate.cleaned(text.substring(dying + OUT_OF_MEMORY.length()), REASON);
+            outOfMemory = Texts.cleaned(text.substring(dying + OUT_OF_MEMORY.length()), REASON);
             reportLines = REPORT_LINES + 1; // nothing else has gone wrong
             return false;
         } else if (reportLines > REPORT_LINES) {
@@ -220,11 +221,11 @@ final class OutputTail implements Runnable {
         outOfNativeMemory |= text.contains(NATIVE);
         if (reportLines > 0 || text.contains(CRASH) || text.contains(NATIVE)) {
             if (reportLines == 2 && crash == null) {
-                crash = DeathCertificate.cleaned(text.replace('#', ' ').strip(), REASON);
+                crash = Texts.cleaned(text.replace('#', ' ').strip(), REASON);
             }
             if (crash != null && String.valueOf(lines.peekLast()).equals(FRAME_FOLLOWS)) {
                 crash += " in "
-                        + DeathCertificate.cleaned(text.replaceFirst("^#", "").strip(), REASON);
+                        + Texts.cleaned(text.replaceFirst("^#", "").strip(), REASON);
             }
             reportLines++;
             if (text.equals("#")) {
@@ -237,7 +238,7 @@ final class OutputTail implements Runnable {
 
     @GuardedBy("this")
     private void keep(String text) {
-        lines.addLast(DeathCertificate.cleaned(text, LINE));
+        lines.addLast(Texts.cleaned(text, LINE));
         if (lines.size() > LINES) {
             lines.removeFirst();
         }
@@ -265,7 +266,7 @@ final class OutputTail implements Runnable {
     synchronized List<String> lines() {
         List<String> all = new ArrayList<>(lines);
         if (line.length() > 0) {
-            all.add(DeathCertificate.cleaned(line.toString(), LINE));
+            all.add(Texts.cleaned(line.toString(), LINE));
         }
         return all;
     }

@@ -1,5 +1,6 @@
 package org.gridspace.worker.slot;
 
+import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -13,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.gridspace.common.Backoff;
-import org.gridspace.failure.DeathCertificate;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.worker.input.WorkerFault;
 import org.gridspace.worker.job.FileDamageDetector;
@@ -56,7 +56,7 @@ public final class WorkerHealth {
         long recordedAtNanos;
 
         JobFaults(String name) {
-            this.name = DeathCertificate.cleaned(name, MAX_TEXT);
+            this.name = Texts.cleaned(name, MAX_TEXT);
         }
     }
 
@@ -231,6 +231,6 @@ public final class WorkerHealth {
     }
 
     private static String text(WorkerFault fault) {
-        return DeathCertificate.cleaned(fault.reason(), MAX_TEXT);
+        return Texts.cleaned(fault.reason(), MAX_TEXT);
     }
 }
