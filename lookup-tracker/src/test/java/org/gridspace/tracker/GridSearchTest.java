@@ -1,33 +1,33 @@
 package org.gridspace.tracker;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.FutureTask;
-import org.gridspace.discovery.FoundSpace;
-import org.gridspace.discovery.NodeCard;
-import org.gridspace.disk.ExclusiveFileLock;
-import org.junit.jupiter.api.io.TempDir;
-import static org.awaitility.Awaitility.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.discovery.FoundSpace;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.GridSearch;
+import org.gridspace.discovery.NodeCard;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.testkit.PortReservations;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class GridSearchTest {
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -150,7 +150,8 @@ class GridSearchTest {
         Files.createDirectories(NodeCard.folderIn(home));
         new NodeCard(List.of(), List.of(), null, "attic", "", true, false).write(home);
         System.setProperty("gridspace.directory", home.toString());
-        try (ExclusiveFileLock unusedLock = ExclusiveFileLock.tryAcquire(NodeCard.claimIn(home)).orElseThrow();
+        try (ExclusiveFileLock unusedLock =
+                        ExclusiveFileLock.tryAcquire(NodeCard.claimIn(home)).orElseThrow();
                 TrackerServer tracker = TrackerServer.start(TrackerConfig.loopback());
                 ServerSocket host = listener();
                 GridSearch search = GridSearch.open(GridNetwork.loopback(tracker.address()), PATIENT)) {

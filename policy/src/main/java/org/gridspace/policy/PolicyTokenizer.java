@@ -1,10 +1,10 @@
 package org.gridspace.policy;
 
-import org.gridspace.common.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.gridspace.common.Texts;
 
 /**
  * Splits a policy file into words, quoted strings and symbols. Confined to one parser.

@@ -2,9 +2,9 @@ package org.gridspace.cli;
 
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.gridspace.cli.command.VersionProvider;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.cli.command.VersionProvider;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

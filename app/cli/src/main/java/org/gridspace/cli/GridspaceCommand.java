@@ -1,7 +1,5 @@
 package org.gridspace.cli;
 
-import org.gridspace.common.Texts;
-import org.gridspace.cli.command.VersionProvider;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -51,6 +49,7 @@ import org.gridspace.cli.command.TakeCommand;
 import org.gridspace.cli.command.TrackerCommand;
 import org.gridspace.cli.command.TransactionsCommand;
 import org.gridspace.cli.command.VerifyCommand;
+import org.gridspace.cli.command.VersionProvider;
 import org.gridspace.cli.command.WatchCommand;
 import org.gridspace.cli.command.WhyCommand;
 import org.gridspace.cli.command.WorkerCommand;
@@ -60,6 +59,7 @@ import org.gridspace.cli.logging.DeferredLog4j;
 import org.gridspace.cli.node.NodeAdminChannel;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
+import org.gridspace.common.Texts;
 import org.gridspace.console.each.EachRun;
 import org.gridspace.disk.Os;
 import picocli.CommandLine;

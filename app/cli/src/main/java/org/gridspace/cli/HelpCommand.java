@@ -1,10 +1,10 @@
 package org.gridspace.cli;
 
 import java.util.concurrent.Callable;
+import org.gridspace.cli.command.VersionProvider;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.jspecify.annotations.Nullable;
-import org.gridspace.cli.command.VersionProvider;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

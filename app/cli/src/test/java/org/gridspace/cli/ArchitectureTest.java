@@ -1,11 +1,11 @@
 package org.gridspace.cli;
 
-import com.tngtech.archunit.base.DescribedPredicate;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -66,7 +66,8 @@ class ArchitectureTest extends ArchitectureRules {
         Pattern folder = Pattern.compile("/(" + modules + ")/([\\w-]+/)?target/");
         return DescribedPredicate.describe(
                 "come from " + modules,
-                type -> folder.matcher(type.getSource().orElseThrow().getUri().toString()).find());
+                type -> folder.matcher(type.getSource().orElseThrow().getUri().toString())
+                        .find());
     }
 
     /** A bundled logging library would conflict with that of the user's program, or print warnings if there is none. */

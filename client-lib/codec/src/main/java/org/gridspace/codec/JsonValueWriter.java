@@ -1,6 +1,5 @@
 package org.gridspace.codec;
 
-import org.gridspace.common.Texts;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.time.Year;
@@ -18,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.gridspace.codec.JsonValues.Numeral;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.jspecify.annotations.Nullable;

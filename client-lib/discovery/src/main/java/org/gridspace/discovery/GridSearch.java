@@ -121,7 +121,8 @@ public final class GridSearch implements AutoCloseable {
         long start = System.nanoTime();
         Optional<FoundSpace> found = discovery.awaitSpace(name, limit);
         // A node that has just started, and finds no tracker, is ready before the other members know its space.
-        if (found.isEmpty() && NodeCard.find().filter(node -> node.space().equals(name)).isPresent()) {
+        if (found.isEmpty()
+                && NodeCard.find().filter(node -> node.space().equals(name)).isPresent()) {
             found = discovery.awaitSpace(name, limit.longest().minusNanos(System.nanoTime() - start));
         }
         if (found.isEmpty()) {

@@ -1,6 +1,5 @@
 package org.gridspace.grid;
 
-import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntSupplier;
 import org.gridspace.annotation.Internal;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package org.gridspace.job;
 
-import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.gridspace.common.Texts;
 import org.gridspace.wire.ByteReader;
 import org.gridspace.wire.ByteWriter;
 

@@ -1,12 +1,12 @@
 package org.gridspace.job;
 
-import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.gridspace.annotation.Internal;
+import org.gridspace.common.Texts;
 import org.gridspace.job.TaskTiming.Outcome;
 import org.gridspace.job.TaskTiming.Phases;
 import org.gridspace.job.TaskTiming.Usage;

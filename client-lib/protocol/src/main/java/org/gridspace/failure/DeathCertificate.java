@@ -1,6 +1,5 @@
 package org.gridspace.failure;
 
-import org.gridspace.common.Texts;
 import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.common.Texts;
 import org.jspecify.annotations.Nullable;
 
 /**

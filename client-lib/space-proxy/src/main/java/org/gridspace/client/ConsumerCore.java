@@ -1,6 +1,5 @@
 package org.gridspace.client;
 
-import org.gridspace.common.Texts;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +18,7 @@ import org.gridspace.client.consumer.ConsumerLog;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.ExitDrain;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
@@ -217,7 +217,8 @@ abstract class ConsumerCore<T> implements EntryConsumer {
                 return open;
             } else if (!hasTold) {
                 log.tell("waits up to " + (graceMillis % 1_000 == 0 ? graceMillis / 1_000 + " s" : graceMillis + " ms")
-                        + " to finish " + Texts.counted(open, "entry", "entries") + (ExitDrain.isExiting() ? " before the program exits" : ""));
+                        + " to finish " + Texts.counted(open, "entry", "entries")
+                        + (ExitDrain.isExiting() ? " before the program exits" : ""));
             }
         }
     }

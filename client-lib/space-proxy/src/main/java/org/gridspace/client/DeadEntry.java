@@ -1,7 +1,7 @@
 package org.gridspace.client;
 
-import org.gridspace.common.Texts;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.RequestLimits;

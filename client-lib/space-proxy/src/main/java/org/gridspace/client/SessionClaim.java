@@ -1,6 +1,5 @@
 package org.gridspace.client;
 
-import org.gridspace.common.Texts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.Session;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.GridException;

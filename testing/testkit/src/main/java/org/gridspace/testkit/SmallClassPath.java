@@ -1,7 +1,7 @@
 package org.gridspace.testkit;
 
-import java.util.function.Predicate;
 import java.io.File;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +33,9 @@ public final class SmallClassPath implements BeforeAllCallback, AfterAllCallback
     private static void keep(Predicate<String> isKept) {
         System.setProperty(
                 PROPERTY,
-                Stream.of(ORIGINAL.split(File.pathSeparator)).filter(isKept).collect(Collectors.joining(File.pathSeparator)));
+                Stream.of(ORIGINAL.split(File.pathSeparator))
+                        .filter(isKept)
+                        .collect(Collectors.joining(File.pathSeparator)));
     }
 
     @Override

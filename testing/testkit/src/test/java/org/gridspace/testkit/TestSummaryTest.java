@@ -1,6 +1,5 @@
 package org.gridspace.testkit;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -14,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import org.gridspace.testkit.queue.TestRun;
 import org.junit.jupiter.api.Test;
@@ -80,7 +80,8 @@ class TestSummaryTest {
         var output = new ByteArrayOutputStream();
         int exitCode = TestRun.run(
                 new TestRun.Setting(checkout, checkout.resolve("passes"), Instant.now(), isSkipFailure),
-                List.of(arguments), new PrintStream(output, true, StandardCharsets.UTF_8));
+                List.of(arguments),
+                new PrintStream(output, true, StandardCharsets.UTF_8));
         return new Run(exitCode, output.toString(StandardCharsets.UTF_8).strip());
     }
 

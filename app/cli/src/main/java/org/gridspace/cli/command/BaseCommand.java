@@ -1,8 +1,8 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
+import org.gridspace.common.Texts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

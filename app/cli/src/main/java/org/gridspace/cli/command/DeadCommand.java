@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
 import org.gridspace.client.Onlooker;
 import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.insight.Filter;

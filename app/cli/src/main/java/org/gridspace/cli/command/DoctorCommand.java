@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
 import org.gridspace.cli.output.Json;
+import org.gridspace.common.Texts;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.PolicyDenied;
@@ -109,8 +109,7 @@ public final class DoctorCommand extends BaseCommand {
 
     /** Prints one line. The text can contain names that other members have chosen. */
     private void print(String status, String check, String text) {
-        out().println(String.format(
-                Locale.ROOT, "%-8s %-9s %s", status, check, Texts.cleaned(text, text.length())));
+        out().println(String.format(Locale.ROOT, "%-8s %-9s %s", status, check, Texts.cleaned(text, text.length())));
         out().flush();
     }
 

@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.JsonValues;
 import org.gridspace.codec.OpenClass;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedEntry;

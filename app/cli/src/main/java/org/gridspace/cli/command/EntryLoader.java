@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +16,7 @@ import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.Write;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.RequestDenied;

@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.StringJoiner;
 import org.gridspace.cli.output.Json;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueDescription;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;

@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;

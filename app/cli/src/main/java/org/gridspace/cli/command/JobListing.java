@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +16,7 @@ import java.util.stream.Stream;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.SpellingSuggester;
+import org.gridspace.common.Texts;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;

@@ -1,8 +1,8 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import org.gridspace.cli.output.Json;
+import org.gridspace.common.Texts;
 import org.gridspace.job.LogEntry;
 import org.gridspace.webui.timeline.StackRequest;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +64,7 @@ final class JobLogPrinter {
         if (json) {
             Json.print(out, Json.object("task", number(parts[0]), "worker", worker, "line", text));
         } else {
-            out.println("[" + job + " " + Texts.cleaned(parts[0], MAX_LINE_LENGTH) + " @" + worker + "] "
-                    + text);
+            out.println("[" + job + " " + Texts.cleaned(parts[0], MAX_LINE_LENGTH) + " @" + worker + "] " + text);
         }
     }
 

@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +14,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.OpenClass;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Filter;
 import org.gridspace.webui.model.FieldEncoder;

@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceControl;
+import org.gridspace.common.Texts;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.FoundSpace;
 import org.gridspace.failure.DeathCertificate;
@@ -91,7 +91,7 @@ record LocalGridLookup(LocalGridRecord grid) implements GridLookup {
 
     @Override
     public String toString() {
-        return id() + " (" + Texts.cleaned(grid.program(), DeathCertificate.MAX_LINE) + ", process "
-                + grid.process() + ")";
+        return id() + " (" + Texts.cleaned(grid.program(), DeathCertificate.MAX_LINE) + ", process " + grid.process()
+                + ")";
     }
 }

@@ -1,12 +1,12 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.project.ProjectCreator;
+import org.gridspace.common.Texts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.webui.diagnosis.QuantityFormat;

@@ -1,9 +1,9 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.common.Texts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

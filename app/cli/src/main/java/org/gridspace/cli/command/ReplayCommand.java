@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -16,6 +15,7 @@ import org.gridspace.cli.output.Table;
 import org.gridspace.cli.program.UserProgram;
 import org.gridspace.cli.replay.Replay;
 import org.gridspace.code.digest.NotCacheableException;
+import org.gridspace.common.Texts;
 import org.gridspace.debug.DebuggerRelay;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -1,12 +1,12 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
+import org.gridspace.common.Texts;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.DeathCertificate;

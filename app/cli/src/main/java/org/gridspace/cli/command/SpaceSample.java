@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.model.HoldingClient;

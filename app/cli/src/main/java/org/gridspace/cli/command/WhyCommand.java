@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +7,7 @@ import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
+import org.gridspace.common.Texts;
 import org.gridspace.insight.Filter;
 import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;

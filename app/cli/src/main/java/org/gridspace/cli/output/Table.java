@@ -1,10 +1,10 @@
 package org.gridspace.cli.output;
 
-import org.gridspace.common.Texts;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.gridspace.common.Texts;
 
 /**
  * Prints rows of text in aligned columns under headings. Cells are sanitized so that untrusted text cannot control the
@@ -28,9 +28,8 @@ public final class Table {
             throw new IllegalArgumentException(
                     "the row has " + cells.length + " cells, but the table has " + columns + " columns");
         }
-        rows.add(Stream.of(cells)
-                .map(cell -> Texts.cleaned(cell, cell.length()))
-                .toList());
+        rows.add(
+                Stream.of(cells).map(cell -> Texts.cleaned(cell, cell.length())).toList());
     }
 
     /** Prints the headings and rows without trailing spaces. */

@@ -1,11 +1,11 @@
 package org.gridspace.console.each;
 
-import org.gridspace.common.Texts;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
 import java.util.Objects;
+import org.gridspace.common.Texts;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the job log and the messages of {@code each}. Confined to one thread. */

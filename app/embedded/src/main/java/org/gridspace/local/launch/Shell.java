@@ -1,6 +1,5 @@
 package org.gridspace.local.launch;
 
-import org.gridspace.common.Texts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -20,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.Texts;
 import org.gridspace.keys.Sockets;
 import org.jspecify.annotations.Nullable;
 

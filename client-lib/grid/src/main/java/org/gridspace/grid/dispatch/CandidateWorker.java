@@ -1,7 +1,7 @@
 package org.gridspace.grid.dispatch;
 
-import org.gridspace.common.Texts;
 import java.util.ArrayList;
+import org.gridspace.common.Texts;
 import org.gridspace.job.WorkerOfferEntry;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package org.gridspace.grid.dispatch;
 
-import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.WorkerLost;
 import org.gridspace.job.TaskBatch;
 import org.gridspace.job.WorkerReportEntry;

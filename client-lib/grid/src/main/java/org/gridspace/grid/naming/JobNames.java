@@ -1,6 +1,5 @@
 package org.gridspace.grid.naming;
 
-import org.gridspace.common.Texts;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.gridspace.common.Texts;
 import org.gridspace.job.JobDetailsEntry;
 
 /**

@@ -1,6 +1,5 @@
 package org.gridspace.grid.naming;
 
-import org.gridspace.common.Texts;
 import java.lang.reflect.Array;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.Texts;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a user's object into one short line that is safe to print, whatever its {@code toString()} does. Thread-safe. */

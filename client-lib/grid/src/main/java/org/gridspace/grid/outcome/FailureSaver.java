@@ -1,6 +1,5 @@
 package org.gridspace.grid.outcome;
 
-import org.gridspace.common.Texts;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +28,7 @@ import org.gridspace.code.PackedTask;
 import org.gridspace.code.ReproducibleJarWriter;
 import org.gridspace.code.digest.Digest;
 import org.gridspace.code.digest.FileDigests;
+import org.gridspace.common.Texts;
 import org.gridspace.disk.PathFingerprint;
 import org.gridspace.disk.TreeDeleter;
 import org.gridspace.failure.WorkerLost;

@@ -1,6 +1,5 @@
 package org.gridspace.grid.report;
 
-import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -24,6 +23,7 @@ import java.util.stream.Collectors;
 import org.gridspace.client.PendingMatch;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.grid.space.UnusableEntryDetector;
 import org.gridspace.grid.state.JobSettings;

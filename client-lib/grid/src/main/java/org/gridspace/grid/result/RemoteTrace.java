@@ -1,7 +1,7 @@
 package org.gridspace.grid.result;
 
-import org.gridspace.common.Texts;
 import org.gridspace.common.StackTraces;
+import org.gridspace.common.Texts;
 
 /**
  * Stands in for a task's exception that could not be sent back as an object. It is used as the cause of the failure and

@@ -1,11 +1,11 @@
 package org.gridspace.grid.space;
 
-import org.gridspace.common.Texts;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.StackTraces;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.keys.NotAdmitted;
@@ -66,8 +66,8 @@ public final class OutageWait {
     /** Records the end of the outage. */
     public void onRecovered(SpaceAddress space, boolean wasJobLost, int tasks) {
         if (wasJobLost && tasks > 0) {
-            out.accept("The space " + space.name() + " is back, but has lost the job; submitting " + Texts.counted(tasks, "unfinished task")
-                    + " again");
+            out.accept("The space " + space.name() + " is back, but has lost the job; submitting "
+                    + Texts.counted(tasks, "unfinished task") + " again");
         } else if (hasTold) {
             out.accept("The space " + space.name() + " is back; the job continues");
         }

@@ -1,6 +1,5 @@
 package org.gridspace.grid.state;
 
-import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.gridspace.common.Texts;
 import org.gridspace.grid.naming.ElementDescriber;
 import org.gridspace.job.JobDetails;
 import org.gridspace.job.JobDetails.FailureCause;

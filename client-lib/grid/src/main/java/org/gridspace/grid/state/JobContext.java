@@ -1,8 +1,8 @@
 package org.gridspace.grid.state;
 
-import org.gridspace.common.Texts;
 import java.util.UUID;
 import java.util.function.Consumer;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.grid.space.SpaceOutage;
 

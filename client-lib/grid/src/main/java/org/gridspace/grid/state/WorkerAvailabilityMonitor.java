@@ -1,6 +1,5 @@
 package org.gridspace.grid.state;
 
-import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.Texts;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.grid.space.WorkerDirectory;
@@ -148,8 +148,7 @@ public final class WorkerAvailabilityMonitor {
             boolean isConclusive = !workers.isEmpty() || !areWorkersLocal && age > workerWaitNanos && !met;
             Optional<String> now = isConclusive ? needed.warningIfUnmet(job, workers) : lastWarning;
             if (!now.equals(lastWarning)) {
-                now.ifPresent(
-                        what -> LOG.log(System.Logger.Level.WARNING, Texts.cleaned(what, what.length())));
+                now.ifPresent(what -> LOG.log(System.Logger.Level.WARNING, Texts.cleaned(what, what.length())));
             }
             met |= isConclusive && now.isEmpty();
             lastWarning = now;

@@ -1,6 +1,5 @@
 package org.gridspace.grid.upload;
 
-import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.gridspace.common.Texts;
 import org.gridspace.disk.Os;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.task.file.FolderArchiver;

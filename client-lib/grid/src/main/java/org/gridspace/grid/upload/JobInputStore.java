@@ -1,6 +1,5 @@
 package org.gridspace.grid.upload;
 
-import org.gridspace.common.Texts;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,6 +19,7 @@ import org.gridspace.client.piece.BlobReference;
 import org.gridspace.client.piece.ChunkRejectedException;
 import org.gridspace.code.BlobStore;
 import org.gridspace.code.CountedBlob;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;

@@ -1,6 +1,5 @@
 package org.gridspace.client.consumer;
 
-import org.gridspace.common.Texts;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gridspace.common.Texts;
 
 /** A cron expression with five fields, as described at {@code Schedule.cron}. Immutable. */
 public final class CronExpression {

@@ -1,6 +1,5 @@
 package org.gridspace.server.host;
 
-import org.gridspace.common.Texts;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.gridspace.common.Texts;
 
 /**
  * Logs which hosts replicate a space that this host leads, whenever that set changes. The command line shows the INFO

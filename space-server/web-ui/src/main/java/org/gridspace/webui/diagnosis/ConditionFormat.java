@@ -1,10 +1,10 @@
 package org.gridspace.webui.diagnosis;
 
-import org.gridspace.common.Texts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;

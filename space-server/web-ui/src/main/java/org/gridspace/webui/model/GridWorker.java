@@ -1,6 +1,5 @@
 package org.gridspace.webui.model;
 
-import org.gridspace.common.Texts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gridspace.common.Texts;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferedJava;

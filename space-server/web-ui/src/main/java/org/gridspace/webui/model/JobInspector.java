@@ -1,6 +1,5 @@
 package org.gridspace.webui.model;
 
-import org.gridspace.common.Texts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;

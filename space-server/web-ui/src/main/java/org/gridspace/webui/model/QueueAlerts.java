@@ -1,6 +1,5 @@
 package org.gridspace.webui.model;
 
-import org.gridspace.common.Texts;
 import static org.gridspace.webui.diagnosis.QuantityFormat.count;
 import static org.gridspace.webui.diagnosis.QuantityFormat.rate;
 import static org.gridspace.webui.diagnosis.QuantityFormat.time;
@@ -14,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.gridspace.client.session.ClientName;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FlowFigures;

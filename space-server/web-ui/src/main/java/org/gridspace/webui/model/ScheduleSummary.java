@@ -1,6 +1,5 @@
 package org.gridspace.webui.model;
 
-import org.gridspace.common.Texts;
 import static org.gridspace.webui.diagnosis.QuantityFormat.count;
 import static org.gridspace.webui.diagnosis.QuantityFormat.time;
 
@@ -13,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;

@@ -1,6 +1,5 @@
 package org.gridspace.webui.timeline;
 
-import org.gridspace.common.Texts;
 import static org.gridspace.webui.diagnosis.QuantityFormat.count;
 
 import java.util.ArrayDeque;
@@ -14,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.common.Texts;
 import org.gridspace.job.LogEntry;
 import org.jspecify.annotations.Nullable;
 

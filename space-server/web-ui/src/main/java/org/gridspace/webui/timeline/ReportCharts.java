@@ -1,12 +1,12 @@
 package org.gridspace.webui.timeline;
 
-import org.gridspace.common.Texts;
 import static org.gridspace.webui.diagnosis.QuantityFormat.count;
 import static org.gridspace.webui.diagnosis.QuantityFormat.preciseTime;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.gridspace.common.Texts;
 
 /** Draws the charts of a report as inline SVG. Stateless. */
 final class ReportCharts {
@@ -51,8 +51,7 @@ final class ReportCharts {
                 "The attempts of " + count(stream.workers().size(), "worker", "workers") + " by slot and time");
         int top = 0;
         for (TaskStream.Worker worker : stream.workers()) {
-            String label =
-                    Texts.cleaned(worker.machine(), MAX_LABEL) + (worker.lostAt() == null ? "" : " (lost)");
+            String label = Texts.cleaned(worker.machine(), MAX_LABEL) + (worker.lostAt() == null ? "" : " (lost)");
             html.add("<rect class=idle x={} y={} width={} height={} />", LEFT, top, PIXELS, height(worker) - GAP);
             html.add("<text x={} y={} text-anchor=end>{}</text>", LEFT - GAP, top + LANE - 2, label);
             int y = top + LANE / 2;

@@ -1,6 +1,5 @@
 package org.gridspace.webui.timeline;
 
-import org.gridspace.common.Texts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import java.util.function.Consumer;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.common.Texts;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.LogEntry;
 

@@ -76,7 +76,8 @@ public final class SlowTests {
     }
 
     private boolean isInput(String file, Set<String> fileAreas, TestClass test) {
-        return file.startsWith(test.sourceFolder()) && file.indexOf('/', test.sourceFolder().length()) < 0
+        return file.startsWith(test.sourceFolder())
+                        && file.indexOf('/', test.sourceFolder().length()) < 0
                 || !Collections.disjoint(fileAreas, areasByClass.getOrDefault(test.simpleName(), List.of()));
     }
 

@@ -77,7 +77,8 @@ public record TestClass(String module, String name, ConcurrencyRule concurrency)
 
     /** Returns the folder of the class's package, relative to the checkout and with a final slash. */
     String sourceFolder() {
-        return module + "/src/test/java/" + name.substring(0, name.lastIndexOf('.') + 1).replace('.', '/');
+        return module + "/src/test/java/"
+                + name.substring(0, name.lastIndexOf('.') + 1).replace('.', '/');
     }
 
     /** Returns the module and the simple name, in the format of the reports and the list of durations. */

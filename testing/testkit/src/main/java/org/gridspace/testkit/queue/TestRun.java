@@ -1,13 +1,12 @@
 package org.gridspace.testkit.queue;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.testkit.queue.TestClassResult.Outcome;
@@ -61,7 +61,8 @@ public final class TestRun {
      */
     public record Setting(Path checkout, Path passes, Instant buildStart, boolean isSkipFailure) {}
 
-    private TestRun(Path checkout, List<TestClass> classes, List<String> jvmOptions, PassRecords passes, PrintStream out)
+    private TestRun(
+            Path checkout, List<TestClass> classes, List<String> jvmOptions, PassRecords passes, PrintStream out)
             throws IOException {
         this.checkout = checkout;
         this.jvmOptions = jvmOptions;

@@ -1,9 +1,9 @@
 package org.gridspace.worker.job;
 
-import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import org.gridspace.common.Texts;
 import org.gridspace.common.TokenBucket;
 import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;

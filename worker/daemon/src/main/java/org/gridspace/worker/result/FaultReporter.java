@@ -1,6 +1,5 @@
 package org.gridspace.worker.result;
 
-import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -13,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.session.ClientName;
+import org.gridspace.common.Texts;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.WorkerReportEntry;

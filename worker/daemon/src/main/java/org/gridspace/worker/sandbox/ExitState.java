@@ -1,6 +1,5 @@
 package org.gridspace.worker.sandbox;
 
-import org.gridspace.common.Texts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.Texts;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.ChildMain;
@@ -188,9 +188,8 @@ final class ExitState {
         String trace = known.trace() != null ? known.trace() : lastStack != null ? lastStack : tail.stack();
         known = new ExitReason(known.reason(), known.limit(), known.measured(), trace);
         List<String> lines = tail.lines();
-        String last = lines.isEmpty()
-                ? ""
-                : "; last output: " + Texts.cleaned(lines.get(lines.size() - 1), LINE_IN_MESSAGE);
+        String last =
+                lines.isEmpty() ? "" : "; last output: " + Texts.cleaned(lines.get(lines.size() - 1), LINE_IN_MESSAGE);
         return new SandboxProcessDiedException(
                 "the sandbox process " + known.reason() + last, known, code, lines, heartbeat.last(), ran);
     }

@@ -1,8 +1,8 @@
 package org.gridspace.worker.sandbox;
 
-import org.gridspace.common.Texts;
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.policy.Resource;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;

@@ -1,6 +1,5 @@
 package org.gridspace.worker.sandbox;
 
-import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
@@ -224,8 +224,7 @@ final class OutputTail implements Runnable {
                 crash = Texts.cleaned(text.replace('#', ' ').strip(), REASON);
             }
             if (crash != null && String.valueOf(lines.peekLast()).equals(FRAME_FOLLOWS)) {
-                crash += " in "
-                        + Texts.cleaned(text.replaceFirst("^#", "").strip(), REASON);
+                crash += " in " + Texts.cleaned(text.replaceFirst("^#", "").strip(), REASON);
             }
             reportLines++;
             if (text.equals("#")) {

@@ -1,11 +1,11 @@
 package org.gridspace.worker.sandbox;
 
-import org.gridspace.common.Texts;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import org.gridspace.common.Texts;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
 import org.gridspace.sandbox.runtime.protocol.Frame;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
@@ -41,8 +41,7 @@ final class StackRequests {
         if (receiver == null) {
             throw new BadFrameException("unexpected frame " + frame.type());
         }
-        String text =
-                Texts.cleanedLines(frame.text().replace("\t", "    "), SandboxProcessSettings.MAX_TRACE);
+        String text = Texts.cleanedLines(frame.text().replace("\t", "    "), SandboxProcessSettings.MAX_TRACE);
         receiver.accept(text);
         return text;
     }

@@ -1,6 +1,5 @@
 package org.gridspace.worker.slot;
 
-import org.gridspace.common.Texts;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -14,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.gridspace.common.Backoff;
+import org.gridspace.common.Texts;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.worker.input.WorkerFault;
 import org.gridspace.worker.job.FileDamageDetector;

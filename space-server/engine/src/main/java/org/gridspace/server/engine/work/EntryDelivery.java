@@ -1,6 +1,5 @@
 package org.gridspace.server.engine.work;
 
-import org.gridspace.wire.ClaimRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongConsumer;
@@ -23,6 +22,7 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
+import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Hands entries to a request: locks, takes or claims them, records that, and stores the reply for a retry. */
