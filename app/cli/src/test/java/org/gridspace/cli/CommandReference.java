@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.cli.command.ConsumeCommand;
 import org.gridspace.cli.command.NodeSettings;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -19,6 +20,11 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Renders picocli's model of the commands as the Markdown pages of the reference. */
 final class CommandReference {
     private static final Pattern DEFAULT = Pattern.compile("\\s*Default: (.*?)\\.(?=\\s+[A-Z]|$)");
+
+    /** Matches what the help repeats about the syntax of durations and sizes, which has its own page. */
+    private static final Pattern UNIT_SYNTAX =
+            Pattern.compile(", such as \\d+[a-z]+ or \\d+[a-z]+|; a bare number means bytes");
+
     private static final String GENERATED =
             "<!-- Generated from the help texts: ./gridspace test -Dupdate=true CommandReferenceTest -->\n";
 
@@ -46,6 +52,22 @@ final class CommandReference {
             new OptionGroup("Storage", List.of("StorageOptions")),
             new OptionGroup("Worker", List.of("WorkerOptions", "WorkerSharingOptions")));
 
+    /** The groups that most clients take, which a command's section names as one. */
+    private static final List<OptionGroup> CLIENT_GROUPS = GROUPS.subList(0, 6);
+
+    /** Arguments that many commands share. The first command's description of each is listed once. */
+    private static final List<String> COMMON_ARGUMENTS = List.of("SPACE", "CLASS", "CONDITION", "JOB");
+
+    /** Commands of whose description only the first paragraph is printed, because a guide covers the rest. */
+    private static final Map<String, String> GUIDES = Map.of(
+            "access", "[Security](../operations/security.md#control-access-to-a-space)",
+            "consume", "[Write a worker in any language](../guides/other-languages.md)",
+            "run", "[Run a program](../guides/running-programs.md)");
+
+    /** Options of whose description only the first sentence is printed, because a guide covers the rest. */
+    private static final Map<String, String> OPTION_GUIDES =
+            Map.of("--sandbox", "[Sandbox levels](../operations/sandbox.md#sandbox-levels)");
+
     /** Commands that test or demonstrate Gridspace, with links to the pages that describe them. */
     private static final Map<String, String> DESCRIBED_ELSEWHERE = Map.of(
             "demo", "[Examples](../../examples/README.md)",
@@ -53,7 +75,7 @@ final class CommandReference {
             "verify", "[Verification](../internals/verification.md)");
 
     /** The length from which a table row is replaced by a link if an earlier command has the same row. */
-    private static final int LONG_ROW = 120;
+    private static final int LONG_ROW = 80;
 
     private CommandReference() {}
 
@@ -61,32 +83,35 @@ final class CommandReference {
         var page = new StringBuilder(GENERATED + """
                 # Commands
 
-                This page lists every `gridspace` command with its options. `gridspace help COMMAND` prints the same
-                information. [Command-line conventions](command-line.md) describes the exit codes and the syntax of
-                durations and sizes. Every command also accepts `--help`. Options that several commands share are
-                listed once, under [Common options](#common-options).
+                This page lists every `gridspace` command with its options, which `gridspace COMMAND --help` prints too.
+                [Command-line conventions](command-line.md) describes the exit codes and the syntax of durations and sizes.
 
                 In a source checkout, the launcher has three more commands: `test` runs the [tests](../internals/testing.md),
                 `javadoc` builds the [API reference](api.md), and `manual` builds this manual as a site.
 
-                | Command | Purpose |
+                | Purpose | Commands |
                 |---|---|
                 """);
         List<CommandSpec> commands = subcommands(root.getCommandSpec()).toList();
-        for (CommandSpec command : commands) {
-            page.append("| %s | %s |\n"
-                    .formatted(link(command), cell(command.usageMessage().header()[0])));
+        for (GroupedCommandList.Group group : GroupedCommandList.GROUPS) {
+            String links = group.commands().stream()
+                    .map(name -> "[`%s`](#gridspace-%s)".formatted(name, name))
+                    .collect(Collectors.joining(", "));
+            page.append("| %s | %s |\n".formatted(group.heading(), links));
         }
-        page.append(commonOptions(commands));
+        List<String> commonRows = commonArguments(commands);
+        page.append("\n## Common arguments\n\nThese descriptions apply unless a command has its own.\n")
+                .append(table(commonRows))
+                .append(commonOptions(commands));
         Map<String, CommandSpec> printed = new HashMap<>();
         for (CommandSpec command : commands) {
             page.append("\n## " + command.qualifiedName() + "\n");
             String elsewhere = DESCRIBED_ELSEWHERE.get(command.name());
             page.append(
                     elsewhere == null
-                            ? introduction(command) + footer(command) + arguments(command, printed)
-                            : "\nSee %s. `gridspace help %s` lists the arguments and options.\n"
-                                    .formatted(elsewhere, command.name()));
+                            ? introduction(command) + footer(command) + arguments(command, commonRows, printed)
+                            : "\n%s See %s and `gridspace help %s`.\n"
+                                    .formatted(summary(command), elsewhere, command.name()));
         }
         return page.toString();
     }
@@ -95,7 +120,7 @@ final class CommandReference {
         return GENERATED + """
                 # Node settings
 
-                This page lists every setting of a node. In the settings file, write one `NAME = VALUE` per line. On the
+                In the settings file, write one `NAME = VALUE` per line. On the
                 command line, write `gridspace node --NAME VALUE`, with `true` or `false` for `yes` or `no`. The command
                 line takes precedence over the file.
                 [Run a node](../operations/node.md) says where the file is and when changes take effect.
@@ -134,8 +159,20 @@ final class CommandReference {
                 .flatMap(command -> Stream.concat(Stream.of(command), subcommands(command)));
     }
 
+    private static List<String> commonArguments(List<CommandSpec> commands) {
+        return COMMON_ARGUMENTS.stream()
+                .map(label -> commands.stream()
+                        .flatMap(command -> command.positionalParameters().stream())
+                        .filter(argument -> argument.paramLabel().equals(label))
+                        .map(argument -> row(label, argument))
+                        .findFirst()
+                        .orElseThrow())
+                .toList();
+    }
+
     private static String commonOptions(List<CommandSpec> commands) {
-        var section = new StringBuilder("\n## Common options\n\nEach command below names the groups that it takes.\n");
+        var section = new StringBuilder("\n## Common options\n\nEach command below names the groups that it takes.\n")
+                .append("\n### Client options\n\nThis group combines six others: " + links(CLIENT_GROUPS) + ".\n");
         List<String> nodeSettings = rows(NodeSettings.options().stream());
         for (OptionGroup group : GROUPS) {
             List<List<String>> variants = commands.stream()
@@ -162,12 +199,35 @@ final class CommandReference {
     }
 
     private static String introduction(CommandSpec command) {
-        var section = new StringBuilder();
-        for (String paragraph : command.usageMessage().description()) {
+        List<String> paragraphs = new ArrayList<>(List.of(command.usageMessage().description()));
+        String guide = GUIDES.get(command.name());
+        if (guide != null) {
+            paragraphs = List.of(paragraphs.get(0) + " See " + guide + ".");
+        } else if (command.parent().name().equals("queues")) { // their descriptions only add to their summaries
+            paragraphs.set(0, summary(command) + " " + paragraphs.get(0));
+        }
+        var section = new StringBuilder(synopsis(command));
+        for (String paragraph : paragraphs) {
             boolean isOutput = paragraph.startsWith("READY ");
             section.append(isOutput ? "\n    " + paragraph.strip() + "\n" : "\n" + markdown(paragraph) + "\n");
         }
         return section.toString();
+    }
+
+    private static String summary(CommandSpec command) {
+        return markdown(command.usageMessage().header()[0]);
+    }
+
+    /** Names the command's arguments in their order, if its table may leave some of them out. */
+    private static String synopsis(CommandSpec command) {
+        if (command.positionalParameters().stream().map(ArgSpec::paramLabel).noneMatch(COMMON_ARGUMENTS::contains)) {
+            return "";
+        }
+        return command.positionalParameters().stream()
+                .map(argument -> (argument.required() ? "%s" : "[%s]")
+                        .formatted(argument.paramLabel() + (argument.isMultiValue() ? "..." : "")))
+                .collect(Collectors.joining(
+                        " ", "\nArguments: `", command.name().equals(ConsumeCommand.NAME) ? " -- COMMAND`\n" : "`\n"));
     }
 
     /** Renders the command's footer, except for the list of examples, which only the help creates. */
@@ -185,9 +245,10 @@ final class CommandReference {
     }
 
     /** Renders the command's arguments. {@code printed} maps the rows so far to their first commands. */
-    private static String arguments(CommandSpec command, Map<String, CommandSpec> printed) {
+    private static String arguments(CommandSpec command, List<String> commonRows, Map<String, CommandSpec> printed) {
         List<String> rows = new ArrayList<>();
         command.positionalParameters().forEach(each -> rows.add(row(each.paramLabel(), each)));
+        rows.removeAll(commonRows);
         rows.addAll(rows(options(command).filter(option -> GROUPS.stream().noneMatch(g -> g.contains(option)))));
         rows.replaceAll(row -> {
             CommandSpec earlier = printed.putIfAbsent(row, command);
@@ -195,10 +256,10 @@ final class CommandReference {
                     ? row
                     : row.replaceFirst(" \\| .* \\| ", " | As for " + link(earlier) + ". | ");
         });
-        String groups = GROUPS.stream()
+        List<OptionGroup> taken = GROUPS.stream()
                 .filter(group -> options(command).anyMatch(group::contains))
-                .map(OptionGroup::link)
-                .collect(Collectors.joining(", "));
+                .toList();
+        String groups = taken.equals(CLIENT_GROUPS) ? "[client](#client-options)" : links(taken);
         return (rows.isEmpty() ? "" : table(rows))
                 + (groups.isEmpty() ? "" : "\nCommon options: " + groups + ".\n")
                 + (settingsOf(command).isEmpty()
@@ -227,6 +288,10 @@ final class CommandReference {
         return "\n| Argument or option | Description | Default |\n|---|---|---|\n" + String.join("", rows);
     }
 
+    private static String links(List<OptionGroup> groups) {
+        return groups.stream().map(OptionGroup::link).collect(Collectors.joining(", "));
+    }
+
     private static String link(CommandSpec command) {
         String name = command.qualifiedName();
         return "[`%s`](#%s)".formatted(name, name.replace(' ', '-'));
@@ -242,7 +307,12 @@ final class CommandReference {
     }
 
     private static String description(ArgSpec argument) {
-        return cell(DEFAULT.matcher(String.join(" ", argument.description())).replaceFirst(""));
+        String text = DEFAULT.matcher(String.join(" ", argument.description())).replaceFirst("");
+        String guide = argument instanceof OptionSpec option ? OPTION_GUIDES.get(option.longestName()) : null;
+        if (guide != null) {
+            text = text.substring(0, text.indexOf('.')) + ". See " + guide + ".";
+        }
+        return cell(UNIT_SYNTAX.matcher(text).replaceAll(""));
     }
 
     private static String cell(String text) {
