@@ -83,6 +83,7 @@ class ProductionIT {
     }
 
     @AfterEach
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the logs explain a failure
     void stopMachines() throws Exception {
         try (debian) {
             for (String name : machines.keySet()) {

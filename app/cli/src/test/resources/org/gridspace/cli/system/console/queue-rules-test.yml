@@ -40,8 +40,14 @@ tests:
       - { series: 'gridspace_class_events_total{space="shop",class="Dying",event="failed"}', values: '0+5x90' }
       - { series: 'gridspace_class_events_total{space="shop",class="Dying",event="died"}', values: '0+1x90' }
       - { series: 'gridspace_class_entries{space="shop",class="DiedUnseen",state="dead"}', values: '_x9 3x80' }
+      - { series: 'gridspace_space_replica_silence_seconds{space="shop"}', values: '0+60x90' }
+      - { series: 'gridspace_space_replica_silence_seconds{space="restarted"}', values: '0x25 60 120 180 0x60' }
     promql_expr_test:
-      - expr: count by (alertname, class) (ALERTS{alertstate="firing"})
+      - expr: count by (space) (ALERTS{alertname="GridspaceReplicaSilent",alertstate="firing"})
+        eval_time: 29m
+        exp_samples:
+          - { labels: '{space="shop"}', value: 1 }
+      - expr: count by (alertname, class) (ALERTS{alertstate="firing",alertname!="GridspaceReplicaSilent"})
         eval_time: 29m
         exp_samples:
           - { labels: '{alertname="GridspaceBacklogGrowing",class="Growing"}', value: 1 }
