@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.gridspace.common.DurationParser;
 import org.gridspace.disk.Os;
 
-/** The settings that {@code each} and {@code consume} share for the commands that they start. Stateless. */
+/** The settings that commands share for the processes that they start. Stateless. */
 final class ChildProcesses {
     /** Set by the launcher if it has replaced {@code LC_ALL}. */
     private static final String LOCALE = "gridspace.each.locale";
@@ -42,7 +42,10 @@ final class ChildProcesses {
         return locale == null ? Map.of() : Map.of("LC_ALL", locale);
     }
 
-    /** Saves the start of a helper for each command. Must be called before the first process starts. */
+    /**
+     * Starts processes without the JDK's helper program. That is faster, and the helper refuses a JVM that was started
+     * before Java was updated. Must be called before the first process starts.
+     */
     static void useVfork() {
         if (Os.isLinux() && Runtime.version().feature() <= LAST_JAVA_WITH_VFORK) {
             System.getProperties().putIfAbsent(LAUNCH_MECHANISM, "VFORK");
