@@ -54,7 +54,7 @@ final class DirtyMarker {
     /**
      * Records that the program has read an array from a field.
      *
-     * @param now the number of times that an array of the heap has become stale
+     * @param now the number of times that an array of the heap has become stale, read before this call
      */
     void exposed(ObjectNode node, int field, Object array, int now) {
         refresher.expose(array);
