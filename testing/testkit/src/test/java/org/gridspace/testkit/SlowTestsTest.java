@@ -1,5 +1,6 @@
 package org.gridspace.testkit;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -119,6 +120,14 @@ class SlowTestsTest {
     }
 
     @Test
+    void all_overAWeekAfterThePass_runsTheClassAgain() throws Exception {
+        runsIt("--all");
+        buildStart = Instant.now().plus(Duration.ofDays(8));
+
+        assertThat(runsIt("--all")).isTrue();
+    }
+
+    @Test
     void list_withAnUnknownArea_isRefused() throws Exception {
         write(SlowTests.FILE, NAME + " : consumer");
 
@@ -139,6 +148,9 @@ class SlowTestsTest {
         "client-lib/space-proxy/src/main/java/org/gridspace/client/ThreadConsumer.java, HostileCatalogueIT, false",
         "client-lib/space-proxy/src/main/java/org/gridspace/client/session/Session.java, HostileCatalogueIT, true",
         "client-lib/grid/src/main/java/org/gridspace/grid/consume/HandlerTasks.java, EachIT, false",
+        "app/cli/src/main/java/org/gridspace/console/each/StreamParts.java, EachIT, true",
+        "client-lib/grid/src/main/java/org/gridspace/junit/GridTest.java, NewProjectIT, true",
+        "README.md, WaysToStartIT, true",
         "docs/tutorial.md, TutorialIT, true",
         "docs/tutorial.md, BadWeekIT, false",
         "space-server/web-ui/web/package.json, WebLintersIT, true",

@@ -1,5 +1,6 @@
 package org.gridspace.testkit.queue;
 
+import java.time.Duration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,10 +15,15 @@ import org.gridspace.testkit.queue.TestClassResult.Outcome;
  * @param buildStart when the build has begun to read the sources
  */
 record PassRecords(Path folder, Map<TestClass, Inputs> inputs, Instant buildStart) {
-    /** Returns whether a class is slow, and has passed with its present inputs. */
+    /** The machine's programs are inputs too, but no list of them would be complete. */
+    private static final Duration VALIDITY = Duration.ofDays(7);
+
+    /** Returns whether a class is slow, and has recently passed with its present inputs. */
     boolean hasPassed(TestClass test) {
         Inputs present = inputs.get(test);
-        return present != null && Files.exists(folder.resolve(present.fingerprint()));
+        return present != null
+                && folder.resolve(present.fingerprint()).toFile().lastModified()
+                        > buildStart.minus(VALIDITY).toEpochMilli();
     }
 
     /** Records a pass only if no test was skipped, and if no input was edited after the build had begun. */

@@ -102,7 +102,7 @@ public final class SlowTests {
         List<SourceFile> all = slow.isEmpty() ? List.of() : readFiles();
         Map<TestClass, Inputs> inputs = new HashMap<>();
         for (TestClass test : all.isEmpty() ? List.<TestClass>of() : slow) {
-            var text = new StringBuilder(test.label() + Runtime.version() + options);
+            var text = new StringBuilder(test.label() + Runtime.version() + System.getProperty("os.version") + options);
             List<Path> files = new ArrayList<>();
             for (SourceFile file : all) {
                 if (isInput(file.name(), file.areas(), test)) {
