@@ -1,5 +1,5 @@
 #!/bin/bash
-# Stands in for systemctl, apt-get and scp on the simulated machines of ProductionIT, under the name by which it is called.
+# Stands in for systemctl, apt-get, scp and ssh on the simulated machines of ProductionIT, under the name by which it is called.
 set -eu
 
 # setting UNIT NAME: prints the values of a setting.
@@ -23,7 +23,9 @@ start() {
     for cache in $(setting "$1" CacheDirectory); do install -d -o "$(setting "$1" User)" "/var/cache/$cache"; done
     (as_service "$1" "$(setting "$1" ExecStartPre)")
     : > "/run/units/$1.log"
-    (as_service "$1" "$(setting "$1" ExecStart)") < /dev/null >> "/run/units/$1.log" 2>&1 &
+    output=/run/units/$1.log
+    [ "$(setting "$1" StandardOutput)" != null ] || output=/dev/null
+    (as_service "$1" "$(setting "$1" ExecStart)") < /dev/null >> "$output" 2>> "/run/units/$1.log" &
     echo $! > "/run/units/$1.pid"
     while [ "$(setting "$1" Type)" = notify ] && ! grep -q '^READY ' "/run/units/$1.log"; do
       is_active "$1"
@@ -49,6 +51,7 @@ case "${0##*/}" in
     set -- "${@/#root@//run/machines/}"
     exec cp "${@/:\///}"
     ;;
+  ssh) exec chroot "/run/machines/${1#root@}" "${@:2}" ;;
 esac
 
 unit=${*: -1}

@@ -44,7 +44,7 @@ class ProductionIT {
     private static final String SETUP = """
             mount -t tmpfs -o mode=755 none /srv
             mkdir -p /run/bin /run/units /run/machines /run/systemd/system /etc/prometheus /var/backups
-            for name in systemctl apt-get scp; do install '%s' /run/bin/$name; done
+            for name in systemctl apt-get scp ssh; do install '%s' /run/bin/$name; done
             # Unlike a container, the simulated machine lets a package start its service.
             rm -f /usr/sbin/policy-rc.d
             # PackagedGridIT could not remove its user while processes with the same ID run here.
@@ -136,10 +136,10 @@ class ProductionIT {
     }
 
     private void storeReplicas() throws Exception {
-        for (String node : NODES) {
+        for (String node : CONSUMERS) {
             append(node, SETTINGS, page.step(3).blockAfter(SETTINGS));
         }
-        append("attic", SETTINGS, page.step(3).blockAfter("`attic` only"));
+        append("attic", SETTINGS, page.step(3).blockAfter("On `attic`, add"));
         eventually(this::assertThreeReplicas);
     }
 
@@ -155,12 +155,15 @@ class ProductionIT {
     private String openConsole() throws Exception {
         List<Command> commands = page.step(5).commands();
         follow(commands.get(0));
-        eventually(() -> run("attic", "grep ^READY /run/units/gridspace-console.log"));
+        eventually(() -> run("attic", commands.get(1).line()));
+        assertThat(file("attic", "/run/units/gridspace-console.log")).content().doesNotContain("#k=");
         return followOn("attic", commands.get(1));
     }
 
     private void getAlerts() throws Exception {
+        run("prometheus", "getent passwd prometheus || adduser --quiet --system --uid 790 prometheus");
         follow(6);
+        run("prometheus", "setpriv --reuid prometheus --regid nogroup --clear-groups cat /etc/prometheus/*");
         String config = page.blockAfter(PROMETHEUS);
         Files.writeString(file("prometheus", PROMETHEUS), config);
 

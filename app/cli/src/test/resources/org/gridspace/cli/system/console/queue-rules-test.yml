@@ -42,12 +42,17 @@ tests:
       - { series: 'gridspace_class_entries{space="shop",class="DiedUnseen",state="dead"}', values: '_x9 3x80' }
       - { series: 'gridspace_space_replica_silence_seconds{space="shop"}', values: '0+60x90' }
       - { series: 'gridspace_space_replica_silence_seconds{space="restarted"}', values: '0x25 60 120 180 0x60' }
+      - { series: 'up{job="gridspace",instance="attic"}', values: '1x20 0x70' }
     promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="GridspaceNotScraped",alertstate="firing"})
+        eval_time: 29m
+        exp_samples:
+          - { labels: '{instance="attic"}', value: 1 }
       - expr: count by (space) (ALERTS{alertname="GridspaceReplicaSilent",alertstate="firing"})
         eval_time: 29m
         exp_samples:
           - { labels: '{space="shop"}', value: 1 }
-      - expr: count by (alertname, class) (ALERTS{alertstate="firing",alertname!="GridspaceReplicaSilent"})
+      - expr: count by (alertname, class) (ALERTS{alertstate="firing",alertname!~"Gridspace(ReplicaSilent|NotScraped)"})
         eval_time: 29m
         exp_samples:
           - { labels: '{alertname="GridspaceBacklogGrowing",class="Growing"}', value: 1 }
