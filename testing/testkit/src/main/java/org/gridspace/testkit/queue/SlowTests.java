@@ -18,9 +18,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Knows the inputs of the slow test classes, and computes their fingerprints. Immutable. */
-public final class SlowTests {
+final class SlowTests {
     /** The file that lists the classes and their inputs. It explains its own format. */
-    public static final String FILE = "testing/build/slow-tests.txt";
+    static final String FILE = "testing/build/slow-tests.txt";
 
     private static final String REST = "rest";
 
@@ -38,7 +38,7 @@ public final class SlowTests {
      *
      * @throws IllegalArgumentException if a line is malformed, or names an area that no earlier line defines
      */
-    public SlowTests(Path checkout) throws IOException {
+    SlowTests(Path checkout) throws IOException {
         this.checkout = checkout;
         areas.put(REST, new ArrayList<>());
         Path file = checkout.resolve(FILE);
@@ -66,12 +66,12 @@ public final class SlowTests {
     }
 
     /** Returns the simple names of the slow classes. */
-    public Set<String> names() {
+    Set<String> names() {
         return Set.copyOf(areasByClass.keySet());
     }
 
     /** Returns whether a file, given relative to the checkout, is an input of a slow class. */
-    public boolean isInput(String file, TestClass test) {
+    boolean isInput(String file, TestClass test) {
         return isInput(file, areasOf(file), test);
     }
 

@@ -1,9 +1,11 @@
-package org.gridspace.testkit;
+package org.gridspace.testkit.queue;
 
+import org.gridspace.testkit.SourceCheckout;
+import org.gridspace.testkit.queue.TestClassResult.Outcome;
+import org.junit.jupiter.params.provider.EnumSource;
 import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,9 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.gridspace.testkit.queue.SlowTests;
-import org.gridspace.testkit.queue.TestClass;
-import org.gridspace.testkit.queue.TestRun;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests when {@code gridspace test} leaves out a slow class, in a checkout that has only one class. */
 class SlowTestsTest {
-    private static final String PACKAGE = "space/src/test/java/org/gridspace/testkit/";
+    private static final String PACKAGE = "space/src/test/java/org/gridspace/testkit/queue/";
     private static final String NAME = "SlowTestsTest$SlowIT";
 
     @TempDir
@@ -37,9 +36,8 @@ class SlowTestsTest {
 
     static class SlowIT {
         @Test
-        void machine_isInOrder() {
-            assumeTrue(Files.notExists(Path.of("target/no-browser")));
-            assertThat(Path.of("target/bad-day")).doesNotExist();
+        void workingDirectory_always_isTheModule() {
+            assertThat(Path.of("target/test-jvm.args")).exists();
         }
     }
 
@@ -75,56 +73,72 @@ class SlowTestsTest {
         return hasRun;
     }
 
+    private boolean hasPassed(String... options) throws Exception {
+        return records(options).hasPassed(TestClass.findAll(checkout).get(0));
+    }
+
+    private void finishWith(Outcome outcome) throws Exception {
+        var tests = List.of(
+                new TestClassResult.Test("1", "first", Outcome.PASSED, ""),
+                new TestClassResult.Test("2", "second", outcome, ""));
+        records().update(TestClass.findAll(checkout).get(0), new TestClassResult(tests, Duration.ZERO, Duration.ZERO));
+    }
+
+    private PassRecords records(String... options) throws Exception {
+        return new PassRecords(
+                passes, new SlowTests(checkout).inputsOf(TestClass.findAll(checkout), List.of(options)), buildStart);
+    }
+
     @Test
-    void all_afterAPass_runsTheClassOnlyIfAnInputHasChanged() throws Exception {
+    void run_afterAPass_leavesTheClassOutExceptForAReleaseOrByName() throws Exception {
         assertThat(runsIt("--all")).isTrue();
+
+        assertThat(runsIt("--all")).isFalse();
+        assertThat(runsIt("--release")).isTrue();
+        assertThat(runsIt("--all", NAME)).isTrue();
+    }
+
+    @Test
+    void pass_afterAChange_countsOnlyIfTheInputsAreTheSame() throws Exception {
+        finishWith(Outcome.PASSED);
         write("README.md", "new");
         write("space/ConsumerCore.java", "new");
-        assertThat(runsIt("--all")).isFalse();
+        assertThat(hasPassed()).isTrue();
+        assertThat(hasPassed("-Dseed=7")).isFalse();
 
         for (String input : List.of("space/InNoArea.java", "web/page.ts", PACKAGE + "ConsumerRig.java")) {
             Path added = write(input, "new");
-            assertThat(runsIt("--all")).as(input).isTrue();
+            assertThat(hasPassed()).as(input).isFalse();
             Files.delete(added);
         }
-        assertThat(runsIt("--all")).isFalse();
+        assertThat(hasPassed()).isTrue();
         write("pom.xml", "<module>space</module>\n");
-        assertThat(runsIt("--all")).isTrue();
-    }
-
-    @Test
-    void passedClass_withReleaseOrByNameOrWithOtherProperties_runs() throws Exception {
-        runsIt("--all");
-
-        assertThat(runsIt("--release")).isTrue();
-        assertThat(runsIt("--all", NAME)).isTrue();
-        assertThat(runsIt("--all", "-Dseed=7")).isTrue();
+        assertThat(hasPassed()).isFalse();
     }
 
     @ParameterizedTest
-    @CsvSource({"bad-day", "no-browser"})
-    void all_afterTheClassHasFailedOrWasSkipped_runsItDespiteAnEarlierPass(String trouble) throws Exception {
-        runsIt("--all");
-        write("space/target/" + trouble, "");
-        runsIt("--release");
+    @EnumSource(names = {"FAILED", "SKIPPED"})
+    void pass_afterATestHasFailedOrWasSkipped_countsNoMore(Outcome outcome) throws Exception {
+        finishWith(Outcome.PASSED);
+        finishWith(outcome);
 
-        assertThat(runsIt("--all")).isTrue();
+        assertThat(hasPassed()).isFalse();
     }
 
     @Test
-    void all_afterAnInputWasEditedDuringTheBuild_runsTheClassAgain() throws Exception {
+    void pass_afterAnInputWasEditedDuringTheBuild_doesNotCount() throws Exception {
         buildStart = Instant.now().minusSeconds(3_600);
-        runsIt("--all");
+        finishWith(Outcome.PASSED);
 
-        assertThat(runsIt("--all")).isTrue();
+        assertThat(hasPassed()).isFalse();
     }
 
     @Test
-    void all_overAWeekAfterThePass_runsTheClassAgain() throws Exception {
-        runsIt("--all");
+    void pass_afterAWeek_countsNoMore() throws Exception {
+        finishWith(Outcome.PASSED);
         buildStart = Instant.now().plus(Duration.ofDays(8));
 
-        assertThat(runsIt("--all")).isTrue();
+        assertThat(hasPassed()).isFalse();
     }
 
     @Test
