@@ -1,9 +1,9 @@
 package org.gridspace.testkit.queue;
 
-import java.time.Duration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.gridspace.testkit.queue.SlowTests.Inputs;

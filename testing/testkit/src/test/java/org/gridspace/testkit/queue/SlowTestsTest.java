@@ -1,9 +1,5 @@
 package org.gridspace.testkit.queue;
 
-import org.gridspace.testkit.SourceCheckout;
-import org.gridspace.testkit.queue.TestClassResult.Outcome;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,13 +9,17 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.gridspace.testkit.SourceCheckout;
+import org.gridspace.testkit.queue.TestClassResult.Outcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests when {@code gridspace test} leaves out a slow class, in a checkout that has only one class. */
 class SlowTestsTest {
