@@ -89,7 +89,7 @@ final class KeptSpaces {
                     directory.toString(),
                     null,
                     "the directory stores the space " + ownName() + ", not " + name
-                            + "; each host needs its own data directory");
+                            + "; keep the stored name, or choose an empty data directory");
         }
         return new OwnSpace(id, port(OWN_PORT));
     }

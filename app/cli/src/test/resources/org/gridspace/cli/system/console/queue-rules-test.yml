@@ -43,6 +43,9 @@ tests:
       - { series: 'gridspace_space_replica_silence_seconds{space="shop"}', values: '0+60x90' }
       - { series: 'gridspace_space_replica_silence_seconds{space="restarted"}', values: '0x25 60 120 180 0x60' }
       - { series: 'up{job="gridspace",instance="attic"}', values: '1x20 0x70' }
+      - { series: 'gridspace_space_up{space="shop"}', values: '1x20 stale' }
+      - { series: 'gridspace_class_most_returns{space="shop",class="Stuck"}', values: '0+1x90' }
+      - { series: 'gridspace_class_most_returns{space="shop",class="Healthy"}', values: '2x90' }
     promql_expr_test:
       - expr: count by (instance) (ALERTS{alertname="GridspaceNotScraped",alertstate="firing"})
         eval_time: 29m
@@ -60,3 +63,13 @@ tests:
           - { labels: '{alertname="GridspaceConsumersFailing",class="Failing"}', value: 1 }
           - { labels: '{alertname="GridspaceEntriesDied",class="Dying"}', value: 1 }
           - { labels: '{alertname="GridspaceEntriesDied",class="DiedUnseen"}', value: 1 }
+          - { labels: '{alertname="GridspaceEntryKeepsReturning",class="Stuck"}', value: 1 }
+  - interval: 1m # unlike above, Prometheus reaches the console
+    input_series:
+      - { series: 'up{job="gridspace",instance="attic"}', values: '1x30' }
+      - { series: 'gridspace_space_up{space="shop"}', values: '1x20 0x10' }
+    promql_expr_test:
+      - expr: count by (alertname, space) (ALERTS{alertstate="firing"})
+        eval_time: 29m
+        exp_samples:
+          - { labels: '{alertname="GridspaceSpaceDown",space="shop"}', value: 1 }
