@@ -11,7 +11,8 @@ public final class SpaceNameTakenException extends Exception {
 
     SpaceNameTakenException(SpaceAddress holder) {
         super("The name " + holder.name() + " is taken by space " + holder.spaceId() + " at "
-                + HostPort.text(holder.host(), holder.port()) + "; choose another name, also for a host that is to store a replica of that space");
+                + HostPort.text(holder.host(), holder.port())
+                + "; choose another name, also for a host that is to store a replica of that space");
         this.holder = holder;
     }
 
