@@ -32,6 +32,7 @@ import org.gridspace.keys.Role;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
+import org.gridspace.server.host.StorageConfig;
 import org.gridspace.server.net.LocalReplica;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
@@ -298,13 +299,14 @@ final class NodeServices implements AutoCloseable {
     private void reconcileSpace(NodeConfig.@Nullable SpaceSettings hosting) {
         space.reconcile(hasRole(Role.HOST) ? hosting : null, () -> {
             NodeConfig.SpaceSettings settings = Objects.requireNonNull(hosting);
+            StorageConfig storage = settings.storage();
             SpaceHost started = SpaceHost.start(new SpaceHostConfig(
                     Objects.requireNonNullElse(settings.name(), name()),
                     network,
                     settings.port(),
                     0,
                     false,
-                    settings.storage()));
+                    storage == null ? null : storage.withProvisionalName(name())));
             started.awaitReplicas();
             return started;
         });

@@ -60,6 +60,11 @@ final class KeptSpaces {
     /** The ID and last client port of the host's own space. */
     record OwnSpace(UUID id, int port) {}
 
+    /** Tests the stored name of a space. */
+    interface NameTest {
+        boolean test(UUID space, String name) throws IOException;
+    }
+
     /** Reads the file from a data directory. */
     static KeptSpaces in(Path directory) throws IOException {
         var kept = new KeptSpaces(directory);
@@ -73,18 +78,18 @@ final class KeptSpaces {
     }
 
     /**
-     * Returns the host's own space, creating it if there is none.
+     * Returns the host's own space, creating it if there is none. The name may differ from the stored one if the space has
+     * never been served, if a program has served it last, or if the stored name is provisional; see {@link #rename}.
      *
      * @param destroyed tests whether the space with a given ID has been destroyed
      * @param isNew whether the directory contains no space data
      * @throws IOException if the directory belongs to another space, or its owner is not recorded
      */
-    synchronized OwnSpace own(String name, Predicate<UUID> destroyed, boolean isNew) throws IOException {
+    synchronized OwnSpace own(String name, Predicate<UUID> destroyed, boolean isNew, NameTest isProvisional)
+            throws IOException {
         UUID id = ownId(name, destroyed, isNew);
-        if (known.remove(PROGRAM_PORT) != null) {
-            name(name);
-            write();
-        } else if (!ownName().equals(name)) {
+        boolean isUnnamed = isNew && !known.containsKey(OWN_PORT) || known.containsKey(PROGRAM_PORT);
+        if (!ownName().equals(name) && !isUnnamed && !isProvisional.test(id, ownName())) {
             throw new FileSystemException(
                     directory.toString(),
                     null,
@@ -92,6 +97,14 @@ final class KeptSpaces {
                             + "; keep the stored name, or choose an empty data directory");
         }
         return new OwnSpace(id, port(OWN_PORT));
+    }
+
+    /** Stores the name that {@link #own} has accepted. Called once it is known that no other space has that name. */
+    synchronized void rename(String name) throws IOException {
+        if (known.remove(PROGRAM_PORT) != null || !ownName().equals(name)) {
+            name(name);
+            write();
+        }
     }
 
     /** Like {@link #own}, for a program. It serves the space under its own name, whichever name is stored. */

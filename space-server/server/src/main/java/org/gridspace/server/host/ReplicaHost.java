@@ -104,7 +104,17 @@ final class ReplicaHost implements AutoCloseable {
         boolean isNew = raft.spaces().isEmpty();
         return discovery == null
                 ? kept.ofProgram(name, raft::isDestroyed, isNew)
-                : kept.own(name, raft::isDestroyed, isNew);
+                : kept.own(name, raft::isDestroyed, isNew, this::isProvisional);
+    }
+
+    /** The other replicas of a space would keep the old name. */
+    private boolean isProvisional(UUID space, String name) throws IOException {
+        return name.equals(storage.provisionalName()) && !raft.isReplicated(space);
+    }
+
+    /** Stores the name of the host's own space. */
+    void rename(String name) throws IOException {
+        kept.rename(name);
     }
 
     /** Starts restoring the host's own space. Its log must be created with {@link #restoredLog}. */

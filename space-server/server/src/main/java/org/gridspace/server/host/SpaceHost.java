@@ -135,6 +135,9 @@ public final class SpaceHost implements AutoCloseable {
                                     discovery, List.of(replicas.raft().id())));
                 }
             }
+            if (replicas != null) {
+                replicas.rename(config.name());
+            }
             SpaceHost host = start(config, own, log(own.id(), replicas, seed), replicas, closeSteps);
             if (trackerUp && host.awaitRegistered(TRACKER_TIMEOUT)) {
                 StartupNameCheck.requireFirst(discovery, host.address);

@@ -12,9 +12,15 @@ import org.gridspace.server.replication.Durability;
  * @param replicas the number of replicas of the host's own space: 1, 3, 5 or 7
  * @param replaceAfter how long a replica's host may be unresponsive before it is replaced, if another host is available
  * @param acceptsLoss whether to start a space even if data is missing from the directory and no other host has it
+ * @param provisionalName a stored name that the host may replace while its space has one replica, or an empty string
  */
 public record StorageConfig(
-        Path directory, Durability durability, int replicas, Duration replaceAfter, boolean acceptsLoss) {
+        Path directory,
+        Durability durability,
+        int replicas,
+        Duration replaceAfter,
+        boolean acceptsLoss,
+        String provisionalName) {
     /** The default for {@code replaceAfter}: five minutes, which is longer than a machine takes to reboot. */
     public static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
 
@@ -32,9 +38,20 @@ public record StorageConfig(
         }
     }
 
+    /** Creates a configuration that refuses to rename a stored space. */
+    public StorageConfig(
+            Path directory, Durability durability, int replicas, Duration replaceAfter, boolean acceptsLoss) {
+        this(directory, durability, replicas, replaceAfter, acceptsLoss, "");
+    }
+
     /** Creates a configuration that refuses to start a space with missing data. */
     public StorageConfig(Path directory, Durability durability, int replicas, Duration replaceAfter) {
         this(directory, durability, replicas, replaceAfter, false);
+    }
+
+    /** Returns a copy with the given provisional name. */
+    public StorageConfig withProvisionalName(String name) {
+        return new StorageConfig(directory, durability, replicas, replaceAfter, acceptsLoss, name);
     }
 
     /** Returns whether the count is 1, 3, 5 or 7. */

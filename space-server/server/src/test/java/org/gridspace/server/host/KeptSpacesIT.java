@@ -21,7 +21,9 @@ class KeptSpacesIT {
     private Path directory;
 
     private UUID spaceAtLevel(int level) throws Exception {
-        UUID id = KeptSpaces.in(directory).own("render", any -> false, true).id();
+        UUID id = KeptSpaces.in(directory)
+                .own("render", any -> false, true, (space, name) -> false)
+                .id();
         KeptSpaces.in(directory).recordLevel(id, level);
         return id;
     }

@@ -15,7 +15,7 @@ class KeptSpacesTest {
     private Path directory;
 
     private KeptSpaces.OwnSpace own() throws Exception {
-        return KeptSpaces.in(directory).own("render", id -> false, true);
+        return KeptSpaces.in(directory).own("render", id -> false, true, (id, name) -> false);
     }
 
     @Test
@@ -26,7 +26,7 @@ class KeptSpacesTest {
         assertThat(kept.recordLevel(own.id(), 2)).isFalse();
         assertThat(KeptSpaces.in(directory).recordLevel(own.id(), 2)).isFalse();
         assertThat(own()).isEqualTo(own);
-        assertThatThrownBy(() -> KeptSpaces.in(directory).own("other", id -> false, true))
+        assertThatThrownBy(() -> KeptSpaces.in(directory).own("other", id -> false, false, (id, name) -> false))
                 .hasMessageContaining("the directory stores the space render, not other");
     }
 
