@@ -144,7 +144,7 @@ public sealed interface ClaimRequest extends Operation {
     }
 
     /**
-     * Limits, pauses or resumes the claims of a class name and its subclasses. Reply: {@link Reply.Done}.
+     * Limits, pauses or resumes the claims of a class name and its subclasses, or ends their waits for a retry. Reply: {@link Reply.Done}.
      *
      * @param claims for {@link Kind#LIMIT}, the claims per period, up to {@link #MAX_CLAIMS}; 0 removes the limit
      * @param periodMillis 1 to {@link #MAX_PERIOD_MILLIS}, if there are claims
@@ -158,7 +158,9 @@ public sealed interface ClaimRequest extends Operation {
         public enum Kind {
             LIMIT,
             PAUSE,
-            RESUME
+            RESUME,
+            /** Makes the entries that wait for a retry due. They keep their failed attempts. */
+            RETRY
         }
 
         /** Returns whether numbers of claims and of milliseconds are in range. */

@@ -19,12 +19,17 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code gridspace queues}, which lists queues, and whose subcommands change how their entries are claimed. */
 @Command(
         name = "queues",
-        header = "List, pause, resume or limit the queues of a space.",
+        header = "List, pause, resume, limit or retry the queues of a space.",
         description = {
             "Sample SPACE, or all registered spaces, for one second. Print any problems, each class as a queue, and the"
                     + " schedules. A pause or a limit binds all consumers of the class and its subclasses, and stays in the space."
         },
-        subcommands = {QueuesCommand.Pause.class, QueuesCommand.Resume.class, QueuesCommand.Limit.class})
+        subcommands = {
+            QueuesCommand.Pause.class,
+            QueuesCommand.Resume.class,
+            QueuesCommand.Limit.class,
+            QueuesCommand.Retry.class
+        })
 public final class QueuesCommand extends LookupCommand {
     @Parameters(
             index = "0",
@@ -120,6 +125,18 @@ public final class QueuesCommand extends LookupCommand {
             String state =
                     limit.claims() == 0 ? "not limited" : "limited to " + limit.claims() + " per " + limit.period();
             return apply(Throttle.Kind.LIMIT, limit.claims(), limit.periodMillis(), state);
+        }
+    }
+
+    /** Implements {@code gridspace queues retry}. */
+    @Command(
+            name = "retry",
+            header = "Retry failed entries at once.",
+            description = "Only entries that wait for their next attempt are affected, not postponed or dead ones.")
+    public static final class Retry extends Change {
+        @Override
+        public Integer call() throws Exception {
+            return apply(Throttle.Kind.RETRY, 0, 0, "retried now");
         }
     }
 }

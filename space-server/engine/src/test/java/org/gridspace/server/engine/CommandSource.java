@@ -281,7 +281,7 @@ final class CommandSource {
     private Command.OfSession ofConditions(Command.Origin origin, long claim, long after) {
         if (chance(12)) {
             String name = types.get(random.nextInt(types.size())).className();
-            var kind = ClaimRequest.Throttle.Kind.values()[pick(0, 0, 0, 1, 2, 2, 2)];
+            var kind = ClaimRequest.Throttle.Kind.values()[pick(0, 0, 0, 1, 2, 2, 2, 3, 3)];
             return origin.asks(
                     n -> new ClaimRequest.Throttle(n, name, kind, pick(0, 0, 0, 1, 2, 5), pick(0, 7, 100, 100, 400)));
         } else if (chance(20)) {

@@ -175,6 +175,27 @@ class EngineClaimTest extends EngineScenario {
         assertThat(completed).singleElement().asString().contains("nothing");
     }
 
+    @Test
+    void retryNow_endsOnlyTheDelaysAfterAFailure_andKeepsTheAttempts() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONDITIONS));
+        writeAfter(5_000, FOREVER, "later");
+        write(base, "a", "postponed");
+        release(claimOne(), Kind.POSTPONED, 5_000);
+        write(sub, "a", "failed", "c");
+        AttemptedEntry failed = claimOne();
+        release(failed, Kind.FAILED_WITH_DELAY, 5_000);
+
+        ask(n -> new ClaimRequest.Throttle(n, "Other", ClaimRequest.Throttle.Kind.RETRY, 0, 0));
+        assertThat(claim(9, 0)).isEmpty();
+        ask(n -> new ClaimRequest.Throttle(n, "Base", ClaimRequest.Throttle.Kind.RETRY, 0, 0));
+
+        assertThat(engine.nextDeadlineMillis()).isEqualTo(now);
+        assertThat(claim(9, 0)).singleElement().satisfies(again -> {
+            assertThat(again.entry().entryId()).isEqualTo(failed.entry().entryId());
+            assertThat(again.failedAttempts()).isOne();
+        });
+    }
+
     private Outcome ifExists(String value) {
         return apply(match(MatchKind.READ_IF_EXISTS, 0, FOREVER, 0, base, value, null));
     }

@@ -259,6 +259,13 @@ final class ReferenceClaims {
                 .longValueExact();
     }
 
+    void endRetryDelays(String className) {
+        absent.values().stream()
+                .filter(item ->
+                        item.isRetrying && space.templates.classNamesOf(item).contains(className))
+                .forEach(item -> item.due = space.now());
+    }
+
     void setAside(Item item, long due) {
         item.taker = null;
         item.due = due;

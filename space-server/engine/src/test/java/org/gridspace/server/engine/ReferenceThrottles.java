@@ -58,6 +58,7 @@ final class ReferenceThrottles {
         switch (request.kind()) {
             case PAUSE -> paused.add(request.className());
             case RESUME -> paused.remove(request.className());
+            case RETRY -> space.claims.endRetryDelays(request.className());
             case LIMIT -> buckets.compute(request.className(), (name, old) -> changed(old, request));
         }
         return kept(client, request, new Outcome.Done());

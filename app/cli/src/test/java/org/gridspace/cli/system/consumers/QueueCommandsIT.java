@@ -13,6 +13,7 @@ import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.Counts;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;
+import org.gridspace.client.Retry;
 import org.gridspace.client.Schedule;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.TypedTransaction;
@@ -85,6 +86,16 @@ class QueueCommandsIT extends ShopWithCommands {
         assertThat(space.count(WORK).ready()).isOne();
         inShop("queues limit", work, "none");
         await().atMost(LONG).until(() -> space.count(WORK).total() == 0);
+    }
+
+    @Test
+    void retry_ofAnEntryWithALongDelay_makesItReady() throws Exception {
+        space.write(new Work(1, ""), TypedSpace.FOREVER);
+        space.claim(WORK, Retry.DEFAULT, LONG).orElseThrow().retryIn(Duration.ofDays(1), "bad release");
+
+        assertThat(inShop("queues retry", Work.class.getName()).out()).contains("is retried now");
+
+        assertThat(space.take(WORK, LONG)).contains(new Work(1, ""));
     }
 
     @Test

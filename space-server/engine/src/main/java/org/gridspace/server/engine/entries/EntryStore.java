@@ -204,6 +204,17 @@ public final class EntryStore {
         });
     }
 
+    /** Makes the entries of a class name and its subclasses that wait for a retry due at the given time. */
+    public void endRetryDelays(String className, long nowMillis) {
+        for (long id : attempts.retrying().toLongArray()) {
+            if (typeOf(id).type().levels().stream()
+                    .anyMatch(level -> level.className().equals(className))) {
+                AttemptTable.Row row = attempts.get(id);
+                attempts.put(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), nowMillis));
+            }
+        }
+    }
+
     /** Removes an entry permanently, whichever set it is in. */
     public void remove(long id) {
         removeFromSet(id);

@@ -154,6 +154,9 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             return needsConditions();
         } else if (!ClaimRequest.Throttle.isValid(request.claims(), request.periodMillis())) {
             return refused(Refusal.BAD_REQUEST, "the number of claims or the period of a limit is out of range");
+        } else if (request.kind() == ClaimRequest.Throttle.Kind.RETRY) {
+            store.endRetryDelays(request.className(), state.context().nowMillis());
+            return new Outcome.Done();
         }
         return store.throttles().apply(request, state.context().nowMillis())
                 ? new Outcome.Done()
