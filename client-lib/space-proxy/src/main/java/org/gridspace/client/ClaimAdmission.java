@@ -179,6 +179,7 @@ final class ClaimAdmission<T> {
                                     + " time; check this program and its machine"
                             : "claims entries again");
         }
+        consumer.source.reportAside(hasToldAside);
         return report;
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.session.ClientName;
 import org.gridspace.client.session.Session;
 import org.gridspace.common.Backoff;
 import org.gridspace.failure.GridException;
@@ -116,6 +117,15 @@ final class ClaimSource<T> {
 
     void close() {
         CLAIMING.remove(consumer);
+        reportAside(false);
+    }
+
+    /** Tells those who inspect the space whether the consumer has stepped aside. */
+    void reportAside(boolean isAside) {
+        Session session = current;
+        if (session != null) {
+            ClientName.reportAside(session, consumer, isAside);
+        }
     }
 
     /** Returns the session of the latest claims, or null before the first. */

@@ -128,7 +128,9 @@ public final class ReplicasCommand extends BaseCommand {
         for (FollowerStatus follower : replicaSet.followers()) {
             HostPeer peer = follower.peer();
             String silent = follower.silentMillis() / 1_000 + " s";
-            table.add(hosts.name(peer), peer.address(), role(follower), silent, peer.id());
+            String role = follower.silentMillis() >= FollowerStatus.SILENT_MILLIS ? "not responding" : role(follower);
+            String name = hosts.name(peer);
+            table.add(name.isEmpty() ? "(unknown)" : name, peer.address(), role, silent, peer.id());
         }
         table.print(out());
         out().println(level(replicaSet, hosts));

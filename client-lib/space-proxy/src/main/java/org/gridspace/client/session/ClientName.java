@@ -7,14 +7,15 @@ import org.gridspace.wire.WireLimits;
 /**
  * Builds the name under which this program is shown to people who inspect a space. The name consists of the program
  * name, the process ID and the host name, for example {@code Squares 4711 myhost}. The program name is the system
- * property {@value #PROPERTY}, or else the name of the main class or jar. An optional fourth word reports the number of
- * failing listeners, because the space itself knows nothing about listeners.
+ * property {@value #PROPERTY}, or else the name of the main class or jar. Optional further words report that a consumer has
+ * stepped aside, and the number of failing listeners, because the space itself knows neither.
  */
 public final class ClientName {
     private static final int INTRODUCED_SINCE = 2;
     private static final String PROPERTY = "gridspace.name";
-    private static final int MAX_CHARS = WireLimits.CLIENT_NAME / 2;
+    private static final int MAX_PART_CHARS = WireLimits.CLIENT_NAME / 2 - 24; // leaves room for the other words
     private static final String FAILING = " listeners-fail=";
+    private static final String ASIDE = " consumer=aside";
     private static final int MAX_FAILING = 99;
 
     /** The name that all sessions of this process use. */
@@ -27,7 +28,9 @@ public final class ClientName {
         if (!session.isScoped && session.environment.isReal() && session.version() >= INTRODUCED_SINCE) {
             int failing = session.events().failing();
             String own = session.program.isEmpty() ? OF_THIS_PROGRAM : of(session.program, machine());
-            String name = own + (failing == 0 ? "" : FAILING + Math.min(MAX_FAILING, failing));
+            String name = own
+                    + (session.consumersAside.isEmpty() ? "" : ASIDE)
+                    + (failing == 0 ? "" : FAILING + Math.min(MAX_FAILING, failing));
             session.submit(number -> new Request.Introduce(number, name), 0, ReplySink.NONE);
         }
     }
@@ -40,6 +43,15 @@ public final class ClientName {
         }
     }
 
+    /** Reports whether a consumer that claims in the session has stepped aside. */
+    public static void reportAside(Session session, Object consumer, boolean isAside) {
+        synchronized (session.consumersAside) { // so that the latest name is sent last
+            if (isAside ? session.consumersAside.add(consumer) : session.consumersAside.remove(consumer)) {
+                introduce(session);
+            }
+        }
+    }
+
     /**
      * The parts of a name that a client has sent.
      *
@@ -47,18 +59,21 @@ public final class ClientName {
      * @param process the process ID; may be empty
      * @param machine the host name; may be empty
      * @param failingListeners the number of the client's listeners that are failing
+     * @param isAside whether one of its consumers has stepped aside
      */
-    public record Parsed(String program, String process, String machine, int failingListeners) {
+    public record Parsed(String program, String process, String machine, int failingListeners, boolean isAside) {
         /** Splits a client name into its parts. */
         public static Parsed parse(String name) {
             int failing = name.lastIndexOf(FAILING);
-            String[] words = (failing < 0 ? name : name.substring(0, failing)).split(" ", 3);
+            String start = failing < 0 ? name : name.substring(0, failing);
+            String[] words = start.replace(ASIDE, "").split(" ", 3);
             String count = failing < 0 ? "0" : name.substring(failing + FAILING.length());
             return new Parsed(
                     words[0],
                     words.length > 1 ? words[1] : "",
                     words.length > 2 ? words[2] : "",
-                    count.matches("[0-9]{1,2}") ? Integer.parseInt(count) : 0);
+                    count.matches("[0-9]{1,2}") ? Integer.parseInt(count) : 0,
+                    start.endsWith(ASIDE));
         }
     }
 
@@ -97,6 +112,6 @@ public final class ClientName {
     }
 
     private static String truncate(String name) {
-        return name.length() <= MAX_CHARS - 16 ? name : name.substring(0, MAX_CHARS - 16);
+        return name.substring(0, Math.min(name.length(), MAX_PART_CHARS));
     }
 }

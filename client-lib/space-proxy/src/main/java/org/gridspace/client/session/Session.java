@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.rmi.ConnectException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -38,6 +40,7 @@ public final class Session {
     final boolean isScoped;
 
     volatile String program = ""; // see ClientName.introduceAs
+    final Set<Object> consumersAside = ConcurrentHashMap.newKeySet(); // see ClientName.reportAside
 
     final RegistrationHandover handover;
     final SessionLease lease;

@@ -179,10 +179,10 @@ final class JobExplainer {
         return new JobVerdict(
                 JobVerdict.MASTER_GONE,
                 BAD,
-                "The master is gone: the program " + master.description() + ", is no longer connected to the space.",
-                evidence + (job.isOpen() ? " Nobody collects the results of the others." : ""),
+                "The program " + master.description() + ", is no longer connected to the space.",
+                evidence,
                 job.isOpen()
-                        ? "If the program has died, start it again, and cancel this job to free the workers at once."
+                        ? "If the program has died, start it again. A consumer's entries return by themselves; cancel any other job to free the workers at once."
                         : "Start the program again.");
     }
 

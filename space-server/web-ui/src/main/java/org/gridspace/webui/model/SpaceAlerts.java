@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
+import org.gridspace.server.replication.peers.FollowerStatus;
 import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.diagnosis.SpaceMemory;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 
 /** Builds the alerts that describe the current problems of a space. Replicas with the same problem share one alert. */
 final class SpaceAlerts {
-    private static final long SILENT_MILLIS = 5_000;
     private static final long LONG_WAIT_MILLIS = 5_000;
     private static final double ALMOST_FULL_RATIO = 0.9;
     private static final long DISK_FULL_BYTES = 1 << 20;
@@ -49,6 +49,7 @@ final class SpaceAlerts {
         addFollowersDisks(space, hosts, alerts);
         addHeap(space, figures, alerts);
         clients.forEach(client -> addListeners(client, figures.nowMillis(), alerts));
+        clients.forEach(client -> addAside(client, figures.nowMillis(), alerts));
         alerts.addAll(orphans(transactions));
         waits.stream()
                 .filter(line -> line.level().equals(WaitDiagnosis.BAD))
@@ -114,6 +115,16 @@ final class SpaceAlerts {
         return count == 0 ? List.of() : List.of(new SpaceOverview.Doubt(summary, "", "waits"));
     }
 
+    private static void addAside(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {
+        if (client.connected() && ClientName.Parsed.parse(client.name()).isAside()) {
+            alerts.add(new SpaceOverview.Alert(
+                    WaitDiagnosis.WARN,
+                    "A consumer of " + HoldingClient.of(client, now).description() + ", has stepped aside.",
+                    "It keeps failing while another program succeeds. See its log, and correct or roll back the program.",
+                    ""));
+        }
+    }
+
     private static void addListeners(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {
         int failing = ClientName.Parsed.parse(client.name()).failingListeners();
         if (failing > 0 && client.connected()) {
@@ -158,7 +169,7 @@ final class SpaceAlerts {
 
     private static void addHosts(List<SpaceOverview.Host> hosts, List<SpaceOverview.Alert> alerts) {
         List<SpaceOverview.Host> silent = hosts.stream()
-                .filter(host -> host.silentMillis() >= SILENT_MILLIS)
+                .filter(host -> host.silentMillis() >= FollowerStatus.SILENT_MILLIS)
                 .toList();
         if (silent.isEmpty()) {
             return;

@@ -7,10 +7,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.insight.Answer;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.server.net.ConnectionLimits;
@@ -25,6 +30,8 @@ class SpacePollerTest {
     public static class Bell implements Entry {
         private static final long serialVersionUID = 1L;
     }
+
+    record Order(int number) {}
 
     private static SpaceServer shop() throws IOException {
         return SpaceServer.start(
@@ -90,6 +97,33 @@ class SpacePollerTest {
         assertThat(SpaceAlerts.of("shop", figures, List.of(), List.of(line), List.of(), List.of()))
                 .extracting(SpaceOverview.Alert::more)
                 .containsExactly("billing is waiting for a match and has no timeout.");
+    }
+
+    @Test
+    void consumerThatStepsAside_isAnAlertUntilItIsClosed() throws Exception {
+        Query<Order> orders = Query.of(Order.class);
+        try (SpaceServer server = shop();
+                var sight = new SpacePoller("shop", new ServedSpace(server))) {
+            SpaceAddress address = server.address();
+            TypedSpace space = new RemoteSpace(address).typed();
+            // Another address gives a session of its own, as another program has.
+            var other = new SpaceAddress("localhost", address.port(), address.spaceId(), address.name());
+            Callable<Boolean> isReported = () -> sight.refresh().alerts().stream()
+                    .anyMatch(alert -> alert.says().endsWith("has stepped aside."));
+            EntryConsumer healthy = space.consume(orders, 1, order -> List.of());
+            EntryConsumer broken = new RemoteSpace(other).typed().consume(orders, 1, order -> {
+                throw new IllegalStateException("bad release");
+            });
+            try (healthy) {
+                try (broken) {
+                    await().atMost(Duration.ofMinutes(1)).until(() -> {
+                        space.writeAll(List.of(new Order(1), new Order(2), new Order(3)), TypedSpace.FOREVER);
+                        return isReported.call();
+                    });
+                }
+                await().until(isReported, reported -> !reported);
+            }
+        }
     }
 
     @Test

@@ -258,7 +258,7 @@ class JobsIT {
         }
         await().atMost(PATIENCE)
                 .until(() -> job("jobs").at("/verdict/cause").asText().equals("master-gone"));
-        assertThat(gridspace("stats").out().get(1)).startsWith("Job “sleeps”: The master is gone");
+        assertThat(gridspace("stats").out().get(1)).matches("Job “sleeps”: The program .* is no longer connected .*");
 
         grid.workers().get(0).process().destroyForcibly().waitFor();
         await().atMost(PATIENCE).until(() -> {

@@ -76,6 +76,13 @@ class ReplicasIT {
         }
     }
 
+    private String table() throws Exception {
+        try (Launched asked = Launched.gridspace("replicas", "trio", "--tracker", grid.tracker())) {
+            asked.awaitExit(Duration.ofSeconds(150));
+            return String.join("\n", asked.out());
+        }
+    }
+
     /** Returns the registered proxy, through which the space can be administered. */
     private RemoteSpace find() throws Exception {
         var template = new ServiceTemplate(null, new Class<?>[] {JavaSpace05.class}, new Entry[] {new Name("trio")});
@@ -98,6 +105,10 @@ class ReplicasIT {
         startTrio();
         String id = spaceId();
         hosts.get("third").kill();
+        Awaitility.await()
+                .atMost(KeptGrid.SOON)
+                .untilAsserted(
+                        () -> assertThat(table()).containsOnlyOnce("follows").containsOnlyOnce("not responding"));
         ((DestroyAdmin) find().getAdmin()).destroy();
 
         assertThat(hosts.get("trio").awaitExit(Duration.ofSeconds(20))).isZero();

@@ -40,6 +40,8 @@ tests:
       - { series: 'gridspace_class_events_total{space="shop",class="Dying",event="failed"}', values: '0+5x90' }
       - { series: 'gridspace_class_events_total{space="shop",class="Dying",event="died"}', values: '0+1x90' }
       - { series: 'gridspace_class_entries{space="shop",class="DiedUnseen",state="dead"}', values: '_x9 3x80' }
+      - { series: 'gridspace_class_consumers{space="shop",class="OneLost"}', values: '2x15 1x75' }
+      - { series: 'gridspace_class_consumers{space="shop",class="Redeployed"}', values: '2x5 3 3 2x15 1 1 2x60' }
       - { series: 'gridspace_space_replica_silence_seconds{space="shop"}', values: '0+60x90' }
       - { series: 'gridspace_space_replica_silence_seconds{space="restarted"}', values: '0x25 60 120 180 0x60' }
       - { series: 'up{job="gridspace",instance="attic"}', values: '1x20 0x70' }
@@ -61,6 +63,7 @@ tests:
           - { labels: '{alertname="GridspaceBacklogGrowing",class="Growing"}', value: 1 }
           - { labels: '{alertname="GridspaceEntriesWaiting",class="Abandoned"}', value: 1 }
           - { labels: '{alertname="GridspaceConsumersFailing",class="Failing"}', value: 1 }
+          - { labels: '{alertname="GridspaceConsumerMissing",class="OneLost"}', value: 1 }
           - { labels: '{alertname="GridspaceEntriesDied",class="Dying"}', value: 1 }
           - { labels: '{alertname="GridspaceEntriesDied",class="DiedUnseen"}', value: 1 }
           - { labels: '{alertname="GridspaceEntryKeepsReturning",class="Stuck"}', value: 1 }

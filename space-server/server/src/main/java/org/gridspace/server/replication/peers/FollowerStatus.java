@@ -8,4 +8,7 @@ package org.gridspace.server.replication.peers;
  * @param silentMillis the time since its last response
  * @param level the highest feature level that it supports, or 0 if unknown
  */
-public record FollowerStatus(HostPeer peer, boolean votes, long silentMillis, int level) {}
+public record FollowerStatus(HostPeer peer, boolean votes, long silentMillis, int level) {
+    /** The time without a response after which a follower is shown as not responding. */
+    public static final long SILENT_MILLIS = 5_000;
+}
