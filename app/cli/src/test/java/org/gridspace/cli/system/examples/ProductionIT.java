@@ -36,6 +36,7 @@ class ProductionIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final List<String> NODES = List.of("attic", "elm", "oak");
     private static final List<String> CONSUMERS = List.of("elm", "oak");
+    private static final List<String> ROLES = List.of("leads", "follows", "follows");
     private static final String SETTINGS = "/etc/gridspace/node.conf";
     private static final String UNIT = "/etc/systemd/system/shipping.service";
     private static final String PROMETHEUS = "/etc/prometheus/prometheus.yml";
@@ -109,6 +110,7 @@ class ProductionIT {
         follow(7);
         upgrade();
         restore();
+        replaceFirstMachine();
 
         assertThat(followed).containsExactlyElementsOf(page.commands()).hasSizeLessThanOrEqualTo(12);
     }
@@ -197,7 +199,7 @@ class ProductionIT {
 
     /** The machine that has created the space leads it, and also has the only tracker. */
     private void loseLeader() throws Exception {
-        assertThat(replicas().get(0).get("address").asText()).startsWith("10.0.0.1:");
+        assertThat(replicas("attic", "shop").get(0).get("address").asText()).startsWith("10.0.0.1:");
         run("attic", "systemctl kill gridspace");
         order("elm", "A-6");
         assertShipped("elm", "A-6");
@@ -239,14 +241,45 @@ class ProductionIT {
                 .doesNotContain("A-7");
     }
 
-    private JsonNode replicas() throws Exception {
+    /** Follows the section to which the page links, on the machine 10.0.0.5. */
+    private void replaceFirstMachine() throws Exception {
+        String spare = "prometheus";
+        eventually(() ->
+                assertThat(replicas("attic", "shop-2").findValuesAsText("role")).isEqualTo(ROLES));
+        String lost = replicas("attic", "shop-2").findValuesAsText("address").stream()
+                .filter(address -> address.startsWith("10.0.0.1:"))
+                .findFirst()
+                .orElseThrow();
+        run(spare, "cd /run/machines/attic; cp -a var/lib/gridspace/keys /var/backups; cp srv/*.* /srv");
+        run("attic", "systemctl kill gridspace-console; systemctl kill gridspace");
+
+        run(spare, "apt-get install /srv/gridspace_VERSION_all.deb && systemctl stop gridspace");
+        run(spare, "cp -a /var/backups/keys ~gridspace && chown -R gridspace: ~gridspace/keys");
+        append(spare, SETTINGS, "host = 10.0.0.5\n" + page.step(3).blockAfter(SETTINGS));
+        for (String node : CONSUMERS) {
+            append(node, SETTINGS, "\ntracker = 10.0.0.5\n");
+        }
+        run(spare, "systemctl start gridspace");
+        eventually(() -> assertThat(replicas(spare, "shop-2").findValuesAsText("address"))
+                .contains(lost));
+        run(spare, "gridspace replicas shop-2 --replace " + lost);
+        run(spare, page.step(5).commands().get(0).line());
+
+        assertThat(replicas(spare, "shop-2").findValuesAsText("address"))
+                .hasSize(3)
+                .anyMatch(address -> address.startsWith("10.0.0.5:"));
+        assertThat(run(spare, "gridspace read shop-2 Shipment --all")).contains("A-5", "A-6");
+        eventually(() -> assertThat(run(spare, "gridspace console --link")).contains("https://10.0.0.5:8470"));
+    }
+
+    private JsonNode replicas(String machine, String space) throws Exception {
         return new ObjectMapper()
-                .readTree(run("attic", "gridspace replicas shop --json"))
+                .readTree(run(machine, "gridspace replicas " + space + " --json"))
                 .get("replicas");
     }
 
     private void assertThreeReplicas() throws Exception {
-        assertThat(replicas().findValuesAsText("role")).containsExactly("leads", "follows", "follows");
+        assertThat(replicas("attic", "shop").findValuesAsText("role")).isEqualTo(ROLES);
     }
 
     private void order(String machine, String id) throws Exception {
