@@ -1,5 +1,6 @@
 package org.gridspace.testkit.queue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +22,19 @@ record PassRecords(Path folder, Map<TestClass, Inputs> inputs, Instant buildStar
     /** Returns whether a class is slow, and has recently passed with its present inputs. */
     boolean hasPassed(TestClass test) {
         Inputs present = inputs.get(test);
-        return present != null
-                && folder.resolve(present.fingerprint()).toFile().lastModified()
-                        > buildStart.minus(VALIDITY).toEpochMilli();
+        return present != null && isValid(folder.resolve(present.fingerprint()).toFile());
+    }
+
+    private boolean isValid(File marker) {
+        return marker.lastModified() > buildStart.minus(VALIDITY).toEpochMilli();
+    }
+
+    /** Deletes the records that no longer count. */
+    void deleteExpired() throws IOException {
+        File[] expired = folder.toFile().listFiles(marker -> marker.length() == 0 && !isValid(marker));
+        for (File marker : expired == null ? new File[0] : expired) {
+            Files.deleteIfExists(marker.toPath());
+        }
     }
 
     /** Records a pass only if no test was skipped, and if no input was edited after the build had begun. */

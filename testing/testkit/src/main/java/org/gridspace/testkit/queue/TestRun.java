@@ -125,6 +125,7 @@ public final class TestRun {
                 .toList();
         var passes = new PassRecords(
                 setting.passes(), new SlowTests(checkout).inputsOf(classes, options), setting.buildStart());
+        passes.deleteExpired();
         List<TestClass> unchanged = classes.stream()
                 .filter(test -> !release && !names.contains(test.simpleName()) && passes.hasPassed(test))
                 .toList();

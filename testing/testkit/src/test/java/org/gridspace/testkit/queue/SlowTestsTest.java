@@ -134,11 +134,15 @@ class SlowTestsTest {
     }
 
     @Test
-    void pass_afterAWeek_countsNoMore() throws Exception {
+    void pass_afterAWeek_countsNoMoreAndIsDeleted() throws Exception {
         finishWith(Outcome.PASSED);
+        records().deleteExpired();
+        assertThat(hasPassed()).isTrue();
         buildStart = Instant.now().plus(Duration.ofDays(8));
 
         assertThat(hasPassed()).isFalse();
+        records().deleteExpired();
+        assertThat(passes).isEmptyDirectory();
     }
 
     @Test
