@@ -108,9 +108,15 @@ final class NatsQueueWorkload extends QueueWorkload {
             FetchConsumer items = consumer.fetchMessages(count);
             List<CompletableFuture<Void>> handled = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                Message item = Objects.requireNonNull(items.nextMessage(), "timed out waiting for an item");
-                handled.add(CompletableFuture.completedFuture(item)
-                        .thenComposeAsync(each -> handle(each, pipelined), handlers));
+                Message item = items.nextMessage();
+                while (item == null
+                        && System.nanoTime() - start < TIMEOUT.toNanos()) { // a change of leader ends a fetch
+                    items = consumer.fetchMessages(count - i);
+                    item = items.nextMessage();
+                }
+                handled.add(
+                        CompletableFuture.completedFuture(Objects.requireNonNull(item, "timed out waiting for an item"))
+                                .thenComposeAsync(each -> handle(each, pipelined), handlers));
             }
             await(handled);
             while (consumer.getConsumerInfo().getNumAckPending() > 0) {
