@@ -129,7 +129,8 @@ final class QueueAlerts {
                         "The class " + state.name() + " is paused, and "
                                 + count(state.ready(), "entry is", "entries are") + " ready.",
                         "No consumer gets an entry until you resume the class, in the console or with “gridspace queues"
-                                + " resume " + argument(space) + " " + argument(state.pausedClass()) + "”.",
+                                + " resume " + Texts.shellWord(space) + " " + Texts.shellWord(state.pausedClass())
+                                + "”.",
                         entriesOf(state));
     }
 
@@ -247,7 +248,7 @@ final class QueueAlerts {
                         Kind.DEAD,
                         "The class " + state.name() + " has " + count(dead, "dead entry.", "dead entries."),
                         reason + ". No program receives a dead entry until you retry it, in the console or with"
-                                + " “gridspace dead " + argument(space) + " --retry”.",
+                                + " “gridspace dead " + Texts.shellWord(space) + " --retry”.",
                         Alert.DEAD_PAGE + state.className());
     }
 
@@ -286,11 +287,6 @@ final class QueueAlerts {
 
     private static String entriesOf(ClassState state) {
         return "entries/" + state.className();
-    }
-
-    /** Quotes a word for a POSIX shell, which would otherwise expand the dollar sign of a nested class. */
-    private static String argument(String word) {
-        return word.matches("[\\w.-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     private static String quoted(String text) {
