@@ -28,10 +28,13 @@ public final class ClientName {
         if (!session.isScoped && session.environment.isReal() && session.version() >= INTRODUCED_SINCE) {
             int failing = session.events().failing();
             String own = session.program.isEmpty() ? OF_THIS_PROGRAM : of(session.program, machine());
-            String name = own
-                    + (session.consumersAside.isEmpty() ? "" : ASIDE)
-                    + (failing == 0 ? "" : FAILING + Math.min(MAX_FAILING, failing));
-            session.submit(number -> new Request.Introduce(number, name), 0, ReplySink.NONE);
+            String listeners = failing == 0 ? "" : FAILING + Math.min(MAX_FAILING, failing);
+            // The consumers are read under the session's lock, so the last request has their latest state.
+            session.submit(
+                    number -> new Request.Introduce(
+                            number, own + (session.consumersAside.isEmpty() ? "" : ASIDE) + listeners),
+                    0,
+                    ReplySink.NONE);
         }
     }
 
@@ -45,10 +48,8 @@ public final class ClientName {
 
     /** Reports whether a consumer that claims in the session has stepped aside. */
     public static void reportAside(Session session, Object consumer, boolean isAside) {
-        synchronized (session.consumersAside) { // so that the latest name is sent last
-            if (isAside ? session.consumersAside.add(consumer) : session.consumersAside.remove(consumer)) {
-                introduce(session);
-            }
+        if (isAside ? session.consumersAside.add(consumer) : session.consumersAside.remove(consumer)) {
+            introduce(session);
         }
     }
 

@@ -1,6 +1,8 @@
 package org.gridspace.server.host;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * process that holds the directory's lock. Thread-safe.
  */
 final class KeptSpaces {
+    private static final Logger LOG = System.getLogger(KeptSpaces.class.getName());
     private static final String FILE = "spaces";
     private static final String OWN_ID = "own.id";
     private static final String OWN_NAME = "own.name";
@@ -99,9 +102,10 @@ final class KeptSpaces {
         return new OwnSpace(id, port(OWN_PORT));
     }
 
-    /** Stores the name that {@link #own} has accepted. Called once it is known that no other space has that name. */
+    /** Stores the name that {@link #own} has accepted. Called after the search for another space of that name. */
     synchronized void rename(String name) throws IOException {
         if (known.remove(PROGRAM_PORT) != null || !ownName().equals(name)) {
+            LOG.log(Level.INFO, "the space " + ownName() + " in " + directory + " is now served as " + name);
             name(name);
             write();
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
@@ -81,6 +82,8 @@ class StoredNameTest {
                 await().atMost(PATIENCE).until(() -> first.otherReplicaHosts().size() == 2);
             }
 
+            assertThatThrownBy(() -> serve("shop")).hasMessageContaining("stores the space elm, not shop");
+            Files.move(folder.resolve("data/groups"), folder.resolve("lost"));
             assertThatThrownBy(() -> serve("shop")).hasMessageContaining("stores the space elm, not shop");
             assertThat(second.localReplicas())
                     .hasSameSizeAs(third.localReplicas())

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.gridspace.common.Texts;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.QueueFigures;
@@ -166,6 +165,6 @@ final class QueueInspector {
     }
 
     private static String shortened(String reason) {
-        return Texts.shortened(reason, MAX_REASON_CHARS);
+        return reason.length() <= MAX_REASON_CHARS ? reason : reason.substring(0, MAX_REASON_CHARS) + "…";
     }
 }
