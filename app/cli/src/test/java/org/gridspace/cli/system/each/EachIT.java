@@ -139,7 +139,8 @@ class EachIT {
                 .start();
         shell.getOutputStream().close();
         try {
-            assertThat(shell.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            // A script starts up to seven programs, each of which can take 20 seconds on a busy machine.
+            assertThat(shell.waitFor(5, TimeUnit.MINUTES)).as("has ended").isTrue();
         } finally {
             shell.descendants().forEach(ProcessHandle::destroyForcibly);
         }
