@@ -89,23 +89,24 @@ public final class ClassPathPublisher {
     @GuardedBy("this")
     private ClassPath classPathOf(ClassLoader loader, Class<?> task) {
         if (!isLocal && ClassPathContent.isSelfContained(task)) {
-            return upload(loader, ClassPathContent.placesOf(loader, task), OwnFileCriteria.UNKNOWN);
+            // Such tasks need no withheld file, and workers keep a jar for their successors only if it has none.
+            return upload(loader, ClassPathContent.placesOf(loader, task), OwnFileCriteria.UNKNOWN, false);
         }
         return byProgram
                 .computeIfAbsent(loader, unused -> new HashMap<>())
                 .computeIfAbsent(
                         isLocal ? OwnFileCriteria.UNKNOWN : OwnFileCriteria.of(task),
-                        program -> upload(loader, ClassPathResolver.of(loader), program));
+                        program -> upload(loader, ClassPathResolver.of(loader), program, true));
     }
 
     @GuardedBy("this")
-    private ClassPath upload(ClassLoader loader, List<URL> places, OwnFileCriteria program) {
+    private ClassPath upload(ClassLoader loader, List<URL> places, OwnFileCriteria program, boolean sendsWithheld) {
         ObjectGraph.requireSupported();
         var loaded = new LoadedClassPath(loader);
         var classPath = new ClassPath(ProgramJvm.files(loader));
         for (URL place : places) {
             try {
-                classPath.add(place, program, loaded);
+                classPath.add(place, program, loaded, sendsWithheld);
             } catch (IOException e) {
                 throw new IllegalArgumentException(
                         "the program's class path (" + place + ") cannot be read: " + e
@@ -148,7 +149,7 @@ public final class ClassPathPublisher {
             return List.of(openParts, trusted.toString(), unsent.toString());
         }
 
-        void add(URL place, OwnFileCriteria program, LoadedClassPath loaded) throws IOException {
+        void add(URL place, OwnFileCriteria program, LoadedClassPath loaded, boolean sendsWithheld) throws IOException {
             Path file = ClassPathResolver.file(place);
             if (file != null && !Files.isReadable(file) && loaded.replacedJar(file) == null) {
                 return; // the JVM also skips unreadable entries
@@ -168,11 +169,11 @@ public final class ClassPathPublisher {
             UploadedClassPathEntry entry =
                     isLocal ? uploader.uploadWhole(place, loaded) : uploader.uploadSplit(place, program, loaded);
             entries.add(new ClassPathEntry(entry.open().toString(), name));
-            if (key != null && entry.encrypted() != null) {
+            if (sendsWithheld && key != null && entry.encrypted() != null) {
                 entries.add(sealed(entry.encrypted(), key));
             }
             openParts.add(entry.open());
-            trusted.append(entry.trusted());
+            (sendsWithheld ? trusted : unsent).append(entry.trusted());
             unsent.append(entry.unsent());
         }
 
