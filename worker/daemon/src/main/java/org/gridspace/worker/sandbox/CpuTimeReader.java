@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads the CPU time of a process and its descendants from {@code /proc}. Unless tasks may start programs, the descendants
- * are looked up only once. Thread-safe.
+ * are looked up only once after the process has {@linkplain #started started}. Thread-safe.
  */
 final class CpuTimeReader {
     private static final String RUNNABLE = ") R";
@@ -38,6 +38,11 @@ final class CpuTimeReader {
     CpuTimeReader(ProcessHandle outermost, boolean hasPrograms) {
         this.hasPrograms = hasPrograms;
         this.outermost = outermost;
+    }
+
+    /** Reports that the JVM is running. An earlier measurement may have seen only the programs that launch it. */
+    synchronized void started() {
+        processes = List.of();
     }
 
     /** Returns the process and its descendants. */

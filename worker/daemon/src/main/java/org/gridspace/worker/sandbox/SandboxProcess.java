@@ -77,6 +77,7 @@ public final class SandboxProcess implements TaskRunner {
                 SandboxCall.request(START_TIMEOUT, "was not ready"),
                 SMALL_FRAME,
                 FrameType.READY);
+        cpuTime.started();
     }
 
     /** Has the kernel limit the memory of a process that is ready. */

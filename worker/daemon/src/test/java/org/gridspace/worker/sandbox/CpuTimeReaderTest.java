@@ -22,6 +22,24 @@ class CpuTimeReaderTest {
         }
     }
 
+    @Test
+    void nanos_measuredBeforeTheLauncherHadAChild_countsTheChildOnceStarted() throws IOException {
+        Process launcher = new ProcessBuilder("sh", "-c", "read line; while :; do :; done & wait").start();
+        try {
+            var reader = new CpuTimeReader(launcher.toHandle(), false);
+            assertThat(reader.processes()).hasSize(1);
+            launcher.getOutputStream().close();
+            await().until(() -> launcher.children().findAny().isPresent());
+
+            reader.started();
+
+            await().until(() -> reader.nanos() > nanosOf(launcher));
+        } finally {
+            launcher.descendants().forEach(ProcessHandle::destroyForcibly);
+            launcher.destroyForcibly();
+        }
+    }
+
     private static long nanosOf(Process process) {
         return process.info().totalCpuDuration().orElseThrow().toNanos();
     }
