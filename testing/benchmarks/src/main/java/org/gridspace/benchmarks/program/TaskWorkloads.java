@@ -109,10 +109,11 @@ public final class TaskWorkloads {
         return count / measured(count, () -> time(system, count, count, tasks, results));
     }
 
+    /** The time limit starts after the first burst, which alone can exceed it in a system that is still cold. */
     private double bestBurst(int count) throws InterruptedException, ExecutionException {
-        double best = 0;
+        double best = burst(count);
         long start = System.nanoTime();
-        for (int i = 0; i < MAX_BURSTS && secondsSince(start) < BURST_SECONDS; i++) {
+        for (int i = 1; i < MAX_BURSTS && secondsSince(start) < BURST_SECONDS; i++) {
             best = Math.max(best, burst(count));
         }
         return best;

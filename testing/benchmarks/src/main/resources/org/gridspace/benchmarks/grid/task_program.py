@@ -145,7 +145,8 @@ def burst(grid, count):
 
 
 def best_burst(grid, count):
-    start, rates = time.monotonic(), []
+    rates = burst(grid, count)
+    start = time.monotonic()
     while len(rates) < MAX_BURSTS and seconds_since(start) < BURST_SECONDS:
         rates += burst(grid, count)
     return [max(rates)]
