@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.OwnFolders;
-import org.gridspace.server.replication.disk.StorageCheck;
+import org.gridspace.server.replication.disk.HostDirectory;
 
 /** Checks that a program can keep its space in a folder, and closes the folder to other users. Stateless. */
 final class ProgramDataFolder {
@@ -82,9 +82,7 @@ final class ProgramDataFolder {
 
     private static boolean isReplicated(Path folder) throws IOException {
         for (UUID space : KeptSpaces.in(folder).names().keySet()) {
-            if (StorageCheck.voters(folder.resolve("groups").resolve(space.toString()))
-                            .size()
-                    > 1) {
+            if (HostDirectory.isReplicated(folder, space)) {
                 return true;
             }
         }

@@ -1,5 +1,6 @@
 package org.gridspace.server.host;
 
+import org.gridspace.server.replication.disk.HostDirectory;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -109,7 +110,7 @@ final class ReplicaHost implements AutoCloseable {
 
     /** The other replicas of a space would keep the old name. */
     private boolean isProvisional(UUID space, String name) throws IOException {
-        return name.equals(storage.provisionalName()) && !raft.isReplicated(space);
+        return name.equals(storage.provisionalName()) && !HostDirectory.isReplicated(storage.directory(), space);
     }
 
     /** Stores the name of the host's own space. */

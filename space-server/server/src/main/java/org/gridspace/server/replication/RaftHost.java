@@ -277,12 +277,6 @@ public final class RaftHost implements AutoCloseable, HostServices {
         }
     }
 
-    /** Returns whether a stored space has replicas on other hosts. The space need not be open. */
-    public boolean isReplicated(UUID space) throws IOException {
-        return StorageCheck.voters(directory.group(space)).size() > 1
-                || directory.members(space).size() > 1;
-    }
-
     /** Returns the addresses of the space's other replica hosts, as recorded in the Raft configuration. */
     public List<String> others(UUID space) throws IOException {
         return group(space).others().stream().map(HostPeer::address).toList();

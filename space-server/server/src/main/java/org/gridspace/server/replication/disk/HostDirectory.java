@@ -49,6 +49,7 @@ public final class HostDirectory implements AutoCloseable {
     private static final Logger LOG = System.getLogger(HostDirectory.class.getName());
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     private static final String DESTROYED = "destroyed";
+    private static final String GROUPS = "groups";
     private static final String MEMBERS = "members";
     private static final String DOUBTFUL = "doubtful";
     private static final int MAX_DELETE_ATTEMPTS = 100;
@@ -237,7 +238,7 @@ public final class HostDirectory implements AutoCloseable {
 
     /** Returns the directory that contains the Raft groups. */
     public Path groups() {
-        return directory.resolve("groups");
+        return directory.resolve(GROUPS);
     }
 
     /** Returns the directory of a space's Raft group. */
@@ -270,6 +271,16 @@ public final class HostDirectory implements AutoCloseable {
 
     /** Returns the last recorded members of a space, or an empty list if it has never been stored here. */
     public List<HostPeer> members(UUID space) throws IOException {
+        return membersIn(directory, space);
+    }
+
+    /** Returns whether a space in a directory has replicas on other hosts. The directory need not be open. */
+    public static boolean isReplicated(Path directory, UUID space) throws IOException {
+        Path group = directory.resolve(GROUPS).resolve(space.toString());
+        return StorageCheck.voters(group).size() > 1 || membersIn(directory, space).size() > 1;
+    }
+
+    private static List<HostPeer> membersIn(Path directory, UUID space) throws IOException {
         Path file = directory.resolve(MEMBERS).resolve(space.toString());
         Properties known;
         try {
