@@ -180,6 +180,16 @@ public record EntryType(List<Level> levels) implements Serializable {
                 && levels.subList(0, other.levels.size()).equals(other.levels);
     }
 
+    /** Returns whether this type is a version of the named class or of one of its subclasses. */
+    public boolean isOrExtends(String className) {
+        for (int i = 0; i < levels.size(); i++) {
+            if (levels.get(i).className().equals(className)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Returns whether this type and {@code other} have the same class and superclass names. Their fields may differ.
      */

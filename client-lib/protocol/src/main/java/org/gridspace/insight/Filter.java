@@ -29,8 +29,7 @@ public record Filter(String className, List<Test> tests) {
 
     /** Returns whether a type is a version of the filter's class or of a subclass. */
     public boolean covers(EntryType type) {
-        return className.equals(ALL.className)
-                || type.levels().stream().anyMatch(level -> level.className().equals(className));
+        return className.equals(ALL.className) || type.isOrExtends(className);
     }
 
     /**

@@ -207,8 +207,7 @@ public final class EntryStore {
     /** Makes the entries of a class name and its subclasses that wait for a retry due at the given time. */
     public void endRetryDelays(String className, long nowMillis) {
         for (long id : attempts.retrying().toLongArray()) {
-            if (typeOf(id).type().levels().stream()
-                    .anyMatch(level -> level.className().equals(className))) {
+            if (typeOf(id).type().isOrExtends(className)) {
                 AttemptTable.Row row = attempts.get(id);
                 attempts.put(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), nowMillis));
             }

@@ -81,19 +81,21 @@ public final class ThrottleTable {
                 rows.values().stream().mapToLong(Row::nextTokenMillis).min().orElse(SpaceTime.NEVER);
     }
 
+    /** Pauses or resumes a class, which keeps its limit. Returns false if there are too many rows. */
+    public boolean setPaused(String className, boolean isPaused) {
+        Row old = rows.getOrDefault(className, Row.NONE);
+        hasOpened = true;
+        return put(className, new Row(isPaused, old.claims(), old.periodMillis(), old.credit(), old.atMillis()));
+    }
+
     /**
-     * Applies a valid request. A changed limit keeps the whole tokens that are left, so that no declaration grants a burst.
+     * Sets a valid limit. A changed limit keeps the whole tokens that are left, so that no declaration grants a burst.
      * Returns false if there are too many rows.
      */
-    public boolean apply(ClaimRequest.Throttle request, long nowMillis) {
+    public boolean limit(ClaimRequest.Throttle request, long nowMillis) {
         Row old = rows.getOrDefault(request.className(), Row.NONE);
         hasOpened = true;
-        if (request.kind() != ClaimRequest.Throttle.Kind.LIMIT) {
-            boolean isPaused = request.kind() == ClaimRequest.Throttle.Kind.PAUSE;
-            return put(
-                    request.className(),
-                    new Row(isPaused, old.claims(), old.periodMillis(), old.credit(), old.atMillis()));
-        } else if (request.claims() == old.claims() && request.periodMillis() == old.periodMillis()) {
+        if (request.claims() == old.claims() && request.periodMillis() == old.periodMillis()) {
             return true;
         }
         long period = request.claims() == 0 ? 0 : request.periodMillis();

@@ -154,11 +154,18 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             return needsConditions();
         } else if (!ClaimRequest.Throttle.isValid(request.claims(), request.periodMillis())) {
             return refused(Refusal.BAD_REQUEST, "the number of claims or the period of a limit is out of range");
-        } else if (request.kind() == ClaimRequest.Throttle.Kind.RETRY) {
-            store.endRetryDelays(request.className(), state.context().nowMillis());
-            return new Outcome.Done();
         }
-        return store.throttles().apply(request, state.context().nowMillis())
+        long now = state.context().nowMillis();
+        boolean fits = switch (request.kind()) {
+            case PAUSE -> store.throttles().setPaused(request.className(), true);
+            case RESUME -> store.throttles().setPaused(request.className(), false);
+            case LIMIT -> store.throttles().limit(request, now);
+            case RETRY -> {
+                store.endRetryDelays(request.className(), now);
+                yield true;
+            }
+        };
+        return fits
                 ? new Outcome.Done()
                 : refused(Refusal.LIMIT, "too many classes are paused or limited");
     }
