@@ -115,8 +115,12 @@ final class SpaceAlerts {
         return count == 0 ? List.of() : List.of(new SpaceOverview.Doubt(summary, "", "waits"));
     }
 
+    static boolean isAside(Answer.Client client) {
+        return client.connected() && ClientName.Parsed.parse(client.name()).isAside();
+    }
+
     private static void addAside(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {
-        if (client.connected() && ClientName.Parsed.parse(client.name()).isAside()) {
+        if (isAside(client)) {
             alerts.add(new SpaceOverview.Alert(
                     WaitDiagnosis.WARN,
                     "A consumer of " + HoldingClient.of(client, now).description() + ", has stepped aside.",

@@ -152,6 +152,11 @@ public final class SpacePoller implements AutoCloseable {
         return Optional.ofNullable(reading);
     }
 
+    /** Returns the number of sessions in which a consumer had stepped aside at the last poll. */
+    public long sessionsAside() {
+        return names.all().stream().filter(SpaceAlerts::isAside).count();
+    }
+
     /** Returns the operation rates of the last hour. */
     public List<?> history() {
         return history.points();

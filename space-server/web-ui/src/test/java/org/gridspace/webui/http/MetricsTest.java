@@ -134,6 +134,7 @@ class MetricsTest {
                             .contains(
                                     "text/plain; version=0.0.4",
                                     "\ngridspace_space_up{" + LABEL + "} 1.0\n",
+                                    "\ngridspace_space_sessions_aside{" + LABEL + "} 0.0\n",
                                     "\ngridspace_space_entries{" + LABEL + "} 3.0\n",
                                     "\ngridspace_tasks{" + LABEL + ",state=\"waiting\"} 0.0\n")
                             .doesNotContain("gridspace_space_disk", "gridspace_space_replica"));

@@ -120,8 +120,10 @@ class SpacePollerTest {
                         space.writeAll(List.of(new Order(1), new Order(2), new Order(3)), TypedSpace.FOREVER);
                         return isReported.call();
                     });
+                    assertThat(sight.sessionsAside()).isOne();
                 }
                 await().until(isReported, reported -> !reported);
+                assertThat(sight.sessionsAside()).isZero();
             }
         }
     }
