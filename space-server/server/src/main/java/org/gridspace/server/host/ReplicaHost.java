@@ -1,6 +1,5 @@
 package org.gridspace.server.host;
 
-import org.gridspace.server.replication.disk.HostDirectory;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -33,6 +32,7 @@ import org.gridspace.server.replication.RaftHost;
 import org.gridspace.server.replication.RaftHostConfig;
 import org.gridspace.server.replication.ReplicaInvitationHandler;
 import org.gridspace.server.replication.disk.CommandFormat;
+import org.gridspace.server.replication.disk.HostDirectory;
 import org.gridspace.server.replication.disk.SnapshotEngineLoader;
 import org.gridspace.server.replication.log.RatisLog;
 import org.gridspace.server.replication.log.ReplicaContext;

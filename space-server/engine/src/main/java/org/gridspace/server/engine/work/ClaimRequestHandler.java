@@ -165,9 +165,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                 yield true;
             }
         };
-        return fits
-                ? new Outcome.Done()
-                : refused(Refusal.LIMIT, "too many classes are paused or limited");
+        return fits ? new Outcome.Done() : refused(Refusal.LIMIT, "too many classes are paused or limited");
     }
 
     @Override

@@ -277,7 +277,8 @@ public final class HostDirectory implements AutoCloseable {
     /** Returns whether a space in a directory has replicas on other hosts. The directory need not be open. */
     public static boolean isReplicated(Path directory, UUID space) throws IOException {
         Path group = directory.resolve(GROUPS).resolve(space.toString());
-        return StorageCheck.voters(group).size() > 1 || membersIn(directory, space).size() > 1;
+        return StorageCheck.voters(group).size() > 1
+                || membersIn(directory, space).size() > 1;
     }
 
     private static List<HostPeer> membersIn(Path directory, UUID space) throws IOException {
