@@ -19,13 +19,16 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that links in the documentation, and page names in sources and packaging files, refer to something that exists. */
+/** Checks the documentation's length and tense, and that its links and the page names in other files lead somewhere. */
 class DocumentationTest {
     private static final Path ROOT = SourceCheckout.root();
     private static final Set<String> MADE_BY_TOOLS = Set.of("target", "node_modules", ".git");
     private static final List<String> SOURCE_ENDINGS =
             List.of(".java", ".policy", "pom.xml", ".sh", "gridspace", "gridspace.cmd");
     private static final Pattern NAMED_PAGE = Pattern.compile("\\bdocs/[\\w/-]+(\\.md)?");
+    private static final Pattern WORD = Pattern.compile("\\S+");
+    private static final Pattern HISTORY = Pattern.compile(
+            "(?i)\\b(formerly|originally|used to be|we (tried|added|changed)|was (renamed|rewritten|introduced))\\b");
 
     @Test
     void links_onEveryPage_leadSomewhere() throws IOException {
@@ -48,10 +51,7 @@ class DocumentationTest {
                 page.links().map(page::target).forEach(next::add);
             }
         }
-        assertThat(pages())
-                .filteredOn(file -> file.startsWith(ROOT.resolve("docs")))
-                .isNotEmpty()
-                .isSubsetOf(reached);
+        assertThat(pagesUnderDocs()).isNotEmpty().isSubsetOf(reached);
     }
 
     @Test
@@ -78,6 +78,40 @@ class DocumentationTest {
         assertThat(Pattern.compile("\\w+IT\\b").matcher(index).results().map(MatchResult::group))
                 .as("the classes in testing/README.md")
                 .containsExactlyInAnyOrderElementsOf(classes);
+    }
+
+    @Test
+    void pages_together_stayShort() throws IOException {
+        int manual = 0;
+        int all = 0;
+        for (Path page : pagesUnderDocs()) {
+            int words = words(page);
+            all += words;
+            manual += page.startsWith(ROOT.resolve("docs/internals")) ? 0 : words;
+        }
+
+        assertThat(words(ROOT.resolve("README.md"))).as("words in the README").isBetween(1, 1_165);
+        assertThat(manual).as("words in the manual for users").isBetween(1, 68_000);
+        assertThat(all).as("words under docs").isLessThan(126_000);
+    }
+
+    @Test
+    void pages_underDocs_tellNoHistory() throws IOException {
+        for (Path page : pagesUnderDocs()) {
+            assertThat(HISTORY.matcher(Files.readString(page)).results().map(MatchResult::group))
+                    .as("%s", page)
+                    .isEmpty();
+        }
+    }
+
+    private static int words(Path page) throws IOException {
+        return (int) WORD.matcher(Files.readString(page)).results().count();
+    }
+
+    private static List<Path> pagesUnderDocs() throws IOException {
+        return pages().stream()
+                .filter(file -> file.startsWith(ROOT.resolve("docs")))
+                .toList();
     }
 
     private static boolean isSourceOrPackaging(Path file) {

@@ -2,6 +2,7 @@ package org.gridspace.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -194,6 +195,27 @@ class EngineClaimTest extends EngineScenario {
             assertThat(again.entry().entryId()).isEqualTo(failed.entry().entryId());
             assertThat(again.failedAttempts()).isOne();
         });
+    }
+
+    @Test
+    void retryNow_withALargeBacklog_offersEveryEntryInOrder() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONDITIONS));
+        var failed = new ArrayList<Long>();
+        for (int i = 0; i < 3 * RequestLimits.CLAIMED_ENTRIES; i++) {
+            write(sub, "a", "b", "c");
+            AttemptedEntry claim = claimOne();
+            release(claim, Kind.FAILED_WITH_DELAY, 1_000_000 - i % 1_000);
+            failed.add(claim.entry().entryId());
+        }
+
+        ask(n -> new ClaimRequest.Throttle(n, "Base", ClaimRequest.Throttle.Kind.RETRY, 0, 0));
+
+        assertThat(Stream.generate(() -> claim(RequestLimits.CLAIMED_ENTRIES, 0))
+                        .takeWhile(batch -> !batch.isEmpty())
+                        .flatMap(List::stream)
+                        .map(again -> again.entry().entryId())
+                        .toList())
+                .isEqualTo(failed);
     }
 
     private Outcome ifExists(String value) {

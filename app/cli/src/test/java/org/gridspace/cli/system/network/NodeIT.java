@@ -139,6 +139,22 @@ class NodeIT {
         assertThat(order("status").get("problems")).contains("heap is not in effect");
     }
 
+    @Test
+    void space_namedAfterItWasStored_replacesTheAutomaticName() throws Exception {
+        String stored = "work = no\ndata = kept\n";
+        set(stored);
+        start("node").awaitReady();
+        await().atMost(Launched.LONGEST).until(() -> order("status").containsKey("space"));
+        assertThat(order("status")).doesNotContainEntry("space", "shop");
+
+        set(stored + "space = shop\n");
+
+        await().atMost(Launched.LONGEST)
+                .untilAsserted(() -> assertThat(order("status"))
+                        .containsEntry("space", "shop")
+                        .doesNotContainKey("problems"));
+    }
+
     /** Returns the lines of {@code gridspace doctor} about the disks. */
     private List<String> diskFindings(String tracker) throws Exception {
         Launched doctor = start("doctor --timeout 1s --tracker " + tracker);
