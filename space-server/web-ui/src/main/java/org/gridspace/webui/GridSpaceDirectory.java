@@ -126,6 +126,17 @@ public final class GridSpaceDirectory implements SpaceDirectory {
         }
     }
 
+    @Override
+    public int missingReplicas(String name) {
+        return listed.members().stream()
+                .map(FoundMember::info)
+                .filter(info ->
+                        info.kind().equals(MemberInfo.SPACE) && info.name().equals(name))
+                .mapToInt(KnownHosts::missingReplicas)
+                .max()
+                .orElse(0);
+    }
+
     /** Returns the disk usage of each host, by host ID. */
     private static Map<String, HostDiskSpace> disks(List<FoundMember> members) {
         return members.stream()

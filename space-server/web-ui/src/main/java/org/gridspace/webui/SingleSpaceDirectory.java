@@ -46,6 +46,11 @@ public final class SingleSpaceDirectory implements SpaceDirectory {
     }
 
     @Override
+    public int missingReplicas(String name) {
+        return grid.missingReplicas(name);
+    }
+
+    @Override
     public List<GridWorker> workers() {
         return grid.workers();
     }

@@ -50,6 +50,16 @@ public record KnownHosts(Map<HostPeer, String> names) {
                 .anyMatch(info -> info.id().equals(space) && NameConflictResolver.isInMemory(info));
     }
 
+    /** Returns how many replicas a space lacks according to its registration, compared with the requested number. */
+    public static int missingReplicas(MemberInfo space) {
+        return Math.max(0, count(space, ReplicaReconciler.WANTED) - count(space, "replicas"));
+    }
+
+    private static int count(MemberInfo space, String attribute) {
+        String text = space.attributes().getOrDefault(attribute, "");
+        return text.matches("[1-9]\\d?") ? Integer.parseInt(text) : 1;
+    }
+
     /** Validates two addresses, because members can advertise arbitrary text. */
     private static boolean areValidAddresses(String address, String clients) {
         try {

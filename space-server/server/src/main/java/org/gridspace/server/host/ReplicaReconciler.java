@@ -133,9 +133,7 @@ final class ReplicaReconciler implements AutoCloseable {
         }
         for (FoundMember found : discovery.members(MemberQuery.SPACES.with(WANTED))) {
             MemberInfo space = found.info();
-            String replicas = space.attributes().getOrDefault("replicas", "1");
-            if (!space.id().equals(own.spaceId())
-                    && !replicas.equals(space.attributes().get(WANTED))) {
+            if (!space.id().equals(own.spaceId()) && KnownHosts.missingReplicas(space) > 0) {
                 askToRecruit(space, deadline);
             }
         }

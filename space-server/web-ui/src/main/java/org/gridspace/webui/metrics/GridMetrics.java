@@ -41,6 +41,7 @@ public final class GridMetrics {
             scrape.set(Metric.SPACE_UP, space.awayMillis() == 0 ? 1 : 0, name);
             if (space.awayMillis() == 0) {
                 monitor.poller(name).reading().ifPresent(reading -> SpaceMetrics.report(scrape, name, reading));
+                scrape.set(Metric.SPACE_MISSING_REPLICAS, monitor.poller(name).missingReplicas(), name);
                 scrape.set(Metric.SPACE_SESSIONS_ASIDE, monitor.poller(name).sessionsAside(), name);
                 monitor.overview(name).ifPresent(overview -> {
                     reportHosts(scrape, name, overview.hosts());

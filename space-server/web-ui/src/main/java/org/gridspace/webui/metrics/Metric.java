@@ -18,6 +18,7 @@ public enum Metric {
     SPACE_UP("Whether the space answers the console.", "space"),
     SPACE_REPLICAS("Hosts that store the space.", "space"),
     SPACE_REPLICA_SILENCE_SECONDS("Longest time since a replica answered the leader.", "space"),
+    SPACE_MISSING_REPLICAS("Requested replicas for which the space has no host.", "space"),
     SPACE_SESSIONS_ASIDE("Sessions in which a consumer has stepped aside.", "space"),
     SPACE_LEADER("Whether this process leads the space, rather than only storing a replica.", "space"),
 

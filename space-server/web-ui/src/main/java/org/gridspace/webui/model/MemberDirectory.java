@@ -30,6 +30,11 @@ public interface MemberDirectory extends AutoCloseable {
         return List.of();
     }
 
+    /** Returns how many of its requested replicas a space lacks. A replica that does not respond is not missing. */
+    default int missingReplicas(String name) {
+        return 0;
+    }
+
     /**
      * Returns the command-line options that a command needs to find the same grid, such as
      * {@code --tracker 127.0.0.1:4160}. May be empty.

@@ -171,6 +171,16 @@ final class SpaceAlerts {
                 first.entry() == 0 ? "" : "entries/#" + first.entry());
     }
 
+    static List<SpaceOverview.Alert> ofMissingReplicas(String space, int missing) {
+        var alert = new SpaceOverview.Alert(
+                WaitDiagnosis.WARN,
+                "The space " + space + " lacks " + missing + " of its requested replicas.",
+                "It tolerates fewer host failures than intended. Replicas are added two at a time,"
+                        + " on hosts that have a data directory and use the same tracker.",
+                "");
+        return missing == 0 ? List.of() : List.of(alert);
+    }
+
     private static void addHosts(List<SpaceOverview.Host> hosts, List<SpaceOverview.Alert> alerts) {
         List<SpaceOverview.Host> silent = hosts.stream()
                 .filter(host -> host.silentMillis() >= FollowerStatus.SILENT_MILLIS)

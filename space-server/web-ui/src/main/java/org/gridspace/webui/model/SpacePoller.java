@@ -63,6 +63,8 @@ public final class SpacePoller implements AutoCloseable {
     /** The milliseconds by which space time is ahead of the local clock. */
     private volatile long aheadMillis;
 
+    private volatile int missingReplicas;
+
     private volatile @Nullable SpaceClient client;
     private volatile OperationCounter.@Nullable Reading reading;
     private volatile @Nullable SpaceOverview overview;
@@ -155,6 +157,11 @@ public final class SpacePoller implements AutoCloseable {
     /** Returns the number of sessions in which a consumer had stepped aside at the last poll. */
     public long sessionsAside() {
         return names.all().stream().filter(SpaceAlerts::isAside).count();
+    }
+
+    /** Returns how many of its requested replicas the space lacked at the last poll. */
+    public int missingReplicas() {
+        return missingReplicas;
     }
 
     /** Returns the operation rates of the last hour. */
@@ -329,6 +336,7 @@ public final class SpacePoller implements AutoCloseable {
         SpaceJobs found = inspector.read(space, figures, System.currentTimeMillis());
         if (round % 5 == 0) {
             hosts = spaceDirectory.hosts(name);
+            missingReplicas = spaceDirectory.missingReplicas(name);
             transactions = figures.transactions() == 0
                     ? List.of()
                     : new TransactionInspector(space, names, figures.nowMillis()).notable();
@@ -346,6 +354,7 @@ public final class SpacePoller implements AutoCloseable {
             history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
         }
         var problems = new ArrayList<>(SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all()));
+        problems.addAll(SpaceAlerts.ofMissingReplicas(name, missingReplicas));
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
         QueueMonitor.Result queued = queues.update(space, figures, types);
         problems.addAll(queued.only(SpaceOverview.Alert.class));

@@ -177,6 +177,7 @@ class ProductionIT {
                 .contains(
                         "gridspace_space_up{space=\"shop\"} 1.0",
                         "gridspace_space_replicas{space=\"shop\"} 3.0",
+                        "gridspace_space_missing_replicas{space=\"shop\"} 0.0",
                         "gridspace_class_entries{class=\"Shipment\",space=\"shop\",state=\"ready\"} 1.0"));
     }
 

@@ -73,9 +73,12 @@ tests:
       - { series: 'gridspace_space_up{space="shop"}', values: '1x20 0x10' }
       - { series: 'gridspace_space_sessions_aside{space="mail"}', values: '0x15 1x15' }
       - { series: 'gridspace_space_sessions_aside{space="recovered"}', values: '0x15 1 1 0x12' }
+      - { series: 'gridspace_space_missing_replicas{space="mail"}', values: '2x30' }
+      - { series: 'gridspace_space_missing_replicas{space="recovered"}', values: '2x5 0x25' }
     promql_expr_test:
       - expr: count by (alertname, space) (ALERTS{alertstate="firing"})
         eval_time: 29m
         exp_samples:
           - { labels: '{alertname="GridspaceSpaceDown",space="shop"}', value: 1 }
           - { labels: '{alertname="GridspaceConsumerAside",space="mail"}', value: 1 }
+          - { labels: '{alertname="GridspaceReplicasMissing",space="mail"}', value: 1 }
