@@ -22,6 +22,14 @@ public final class JvmArguments {
     public static final String LOCAL_PROPERTY = "gridspace.sandbox.local-option.";
 
     /**
+     * The options that prevent a false {@code OutOfMemoryError}. Before Java 25, an allocation fails after it has waited
+     * three times for native code such as an {@code Inflater}, even if the heap is nearly empty (JDK-8192647). Java 25
+     * does not know the second option. The launcher script has the same ones.
+     */
+    public static final List<String> ALLOCATION_RETRIES =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:GCLockerRetryAllocationCount=100");
+
+    /**
      * The options that a job may ask for. None names a file or a class, changes a limit or a permission, or has room
      * for a credential.
      */

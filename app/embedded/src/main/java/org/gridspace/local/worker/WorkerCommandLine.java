@@ -45,9 +45,11 @@ public final class WorkerCommandLine {
     private static final int MAX_HEAP_MEBIBYTES = 16 << 10;
 
     /** The JVM options of a worker on any machine. */
-    public static final List<String> JVM_OPTIONS = Stream.concat(
-                    Stream.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:MetaspaceSize=64m"),
-                    JitOptions.WORKER.stream())
+    public static final List<String> JVM_OPTIONS = Stream.of(
+                    List.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:MetaspaceSize=64m"),
+                    JitOptions.WORKER, // which also make Java 25 ignore the next ones
+                    JvmArguments.ALLOCATION_RETRIES)
+            .flatMap(List::stream)
             .toList();
 
     private WorkerCommandLine() {}

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.gridspace.common.JvmArguments;
 import org.gridspace.disk.Os;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.worker.JitOptions;
@@ -80,6 +81,8 @@ class LauncherTest {
         assertThat(started).startsWith("Java " + version + ":");
         assertThat(started.contains(UNSAFE)).isEqualTo(version >= 24);
         assertThat(started.contains("--enable-final-field-mutation")).isEqualTo(version >= 26);
+        assertThat(started.contains(String.join(" ", JvmArguments.ALLOCATION_RETRIES)))
+                .isEqualTo(version < 25);
     }
 
     /** Java 17.0.10 and 21.0.2 reject an experimental option even with {@code IgnoreUnrecognizedVMOptions}. */

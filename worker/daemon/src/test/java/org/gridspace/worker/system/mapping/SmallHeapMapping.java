@@ -3,6 +3,7 @@ package org.gridspace.worker.system.mapping;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -32,10 +33,16 @@ final class SmallHeapMapping {
     public static void main(String[] args) throws Exception {
         try (TestGrid testGrid = TestGrid.start()) {
             testGrid.startWorkers(1, Path.of(args[0]), JVM_OPTIONS.toArray(String[]::new));
+            Future<?> watch = testGrid.workers().get(0).onExit().thenAccept(worker -> {
+                System.out.println("the worker has exited with the code " + worker.exitValue());
+                Runtime.getRuntime().halt(1); // the mapping would wait for another worker
+            });
             try (Grid grid = testGrid.connect();
                     GridExecutor pool = grid.executor("many")) {
                 System.out.println(countEqualResults(pool) + " equal results");
                 System.out.println(sumOfLengths(pool) + " characters");
+            } finally {
+                watch.cancel(false);
             }
         }
     }
