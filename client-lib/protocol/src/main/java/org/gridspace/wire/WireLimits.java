@@ -11,7 +11,7 @@ public final class WireLimits {
     /** The version that a master or worker must support in order to use jobs. */
     public static final int OLDEST_VERSION_FOR_JOBS = 5;
     /** The newest supported protocol version. A space uses the version of its feature level with all clients. */
-    public static final int VERSION = 7;
+    public static final int VERSION = 8;
     /** Maximum size of a frame in bytes, excluding its length field: 16 MiB. */
     public static final int FRAME_BYTES = 16 << 20;
     /** Maximum size of a frame on a connection that has no session yet, in bytes. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PreviousRelease {
     /** The git commit of the previous release. Update it with each new release. */
-    public static final String COMMIT = "96e9383a39c333510e39489936d162cea4dc84ed";
+    public static final String COMMIT = "65908c02614409fb42452f8f4b4aeb59fdf23a4a";
 
     private static final Path DIST = Path.of("app", "cli", "target", "dist");
     private static final int SHOWN_LINES = 25;

@@ -57,7 +57,7 @@ public final class FeatureLevel {
     public static final int CONDITIONS = 7;
 
     /** The newest level that this release supports. */
-    public static final int NEWEST = 7;
+    public static final int NEWEST = 8;
 
     private FeatureLevel() {}
 }
