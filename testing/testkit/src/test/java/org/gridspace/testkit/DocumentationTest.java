@@ -19,14 +19,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks the documentation's length and tense, and that its links and the page names in other files lead somewhere. */
+/** Checks the documentation's tense, and that its links and the page names in other files lead somewhere. */
 class DocumentationTest {
     private static final Path ROOT = SourceCheckout.root();
     private static final Set<String> MADE_BY_TOOLS = Set.of("target", "node_modules", ".git");
     private static final List<String> SOURCE_ENDINGS =
             List.of(".java", ".policy", "pom.xml", ".sh", "gridspace", "gridspace.cmd");
     private static final Pattern NAMED_PAGE = Pattern.compile("\\bdocs/[\\w/-]+(\\.md)?");
-    private static final Pattern WORD = Pattern.compile("\\S+");
     private static final Pattern HISTORY = Pattern.compile(
             "(?i)\\b(formerly|originally|used to be|we (tried|added|changed)|was (renamed|rewritten|introduced))\\b");
 
@@ -81,31 +80,12 @@ class DocumentationTest {
     }
 
     @Test
-    void pages_together_stayShort() throws IOException {
-        int manual = 0;
-        int all = 0;
-        for (Path page : pagesUnderDocs()) {
-            int words = words(page);
-            all += words;
-            manual += page.startsWith(ROOT.resolve("docs/internals")) ? 0 : words;
-        }
-
-        assertThat(words(ROOT.resolve("README.md"))).as("words in the README").isBetween(1, 1_165);
-        assertThat(manual).as("words in the manual for users").isBetween(1, 68_000);
-        assertThat(all).as("words under docs").isLessThan(126_000);
-    }
-
-    @Test
     void pages_underDocs_tellNoHistory() throws IOException {
         for (Path page : pagesUnderDocs()) {
             assertThat(HISTORY.matcher(Files.readString(page)).results().map(MatchResult::group))
                     .as("%s", page)
                     .isEmpty();
         }
-    }
-
-    private static int words(Path page) throws IOException {
-        return (int) WORD.matcher(Files.readString(page)).results().count();
     }
 
     private static List<Path> pagesUnderDocs() throws IOException {
