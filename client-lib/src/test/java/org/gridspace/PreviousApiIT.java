@@ -84,7 +84,8 @@ class PreviousApiIT {
                 .extracting(JApiClass::getFullyQualifiedName)
                 .contains("org.gridspace.task.sync.GridMap", "org.gridspace.task.heap.SharedMemory")
                 .hasSizeGreaterThan(150);
-        assertThat(releasedTypes()).contains("org.gridspace.client.Claim", "org.gridspace.client.EntryConsumer");
+        assertThat(releasedTypes())
+                .contains("org.gridspace.client.Claim", "org.gridspace.client.Write", "org.gridspace.client.Schedule");
         List<JApiClass> broken = incompatible(compared);
         assertThat(broken).withFailMessage(() -> report(broken)).isEmpty();
     }

@@ -36,6 +36,12 @@ public final class Goods {
     /** An entry that is claimed, delayed or dead. */
     public record Order(String name) {}
 
+    /** An entry that is claimed in groups. */
+    public record Parcel(String customer, int number) {}
+
+    /** An entry that a schedule writes. */
+    public record Report(Instant due) {}
+
     /** An entry with a kind and a number. */
     public static class Item implements Entry {
         private static final long serialVersionUID = 1L;

@@ -20,7 +20,10 @@ class PreviousCommandLineIT {
         try (URLClassLoader release = PreviousRelease.classes()) {
             Set<String> previous = words(release.loadClass("org.gridspace.cli.GridspaceCommand"));
             assertThat(previous)
-                    .contains("gridspace space --data", "gridspace verify processes --faults", "gridspace consume");
+                    .contains(
+                            "gridspace space --data",
+                            "gridspace verify processes --faults",
+                            "gridspace consume --one-at-a-time");
             assertThat(words(GridspaceCommand.class)).containsAll(previous);
         }
     }

@@ -62,6 +62,9 @@ public final class StoredSpaceMaker {
         if (has(TypedSpace.class, "claim")) {
             StoredClaims.create(grid.typedSpace()); // first, so that a snapshot contains them
         }
+        if (has(TypedSpace.class, "schedule")) {
+            StoredQueues.create(grid.typedSpace());
+        }
         fill(grid);
         if (has(Grid.class, "handle")) {
             run(Sharing.class.getName(), tracker + "/stored").waitFor(); // the first release lacks sharing and backups

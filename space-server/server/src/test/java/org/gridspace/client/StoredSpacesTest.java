@@ -87,7 +87,9 @@ class StoredSpacesTest {
                 "31b1f00d-log",
                 "31b1f00d-snapshot",
                 "96e9383a-log",
-                "96e9383a-snapshot"
+                "96e9383a-snapshot",
+                "65908c02-log",
+                "65908c02-snapshot"
             })
     void directoryOfAKilledHost_opensWhole_alsoAfterTheNextHostWasKilled(String name) throws Exception {
         unpack(name);
@@ -108,12 +110,20 @@ class StoredSpacesTest {
             }
             requireInUse(space, !name.startsWith(FIRST_RELEASE));
             requireGoods(space);
+            if (hasQueues(name)) {
+                StoredQueues.require(space);
+            }
             space.client().close();
         }
     }
 
     private static boolean hasClaims(String name) {
         return WITHOUT_CLAIMS.stream().noneMatch(name::startsWith);
+    }
+
+    /** Returns whether the release supports feature level 7. */
+    private static boolean hasQueues(String name) {
+        return hasClaims(name) && !name.startsWith("96e9383a");
     }
 
     private static boolean hasRisen(Path data) throws IOException {
@@ -134,7 +144,9 @@ class StoredSpacesTest {
         "31b1f00d-snapshot, data",
         "31b1f00d-log, backup",
         "96e9383a-snapshot, data",
-        "96e9383a-log, backup"
+        "96e9383a-log, backup",
+        "65908c02-snapshot, data",
+        "65908c02-log, backup"
     })
     void anotherSpace_beginsWithWhatAnEarlierReleaseHasLeft(String name, String source) throws Exception {
         unpack(name);
@@ -146,6 +158,9 @@ class StoredSpacesTest {
             if (hasClaims(name)) {
                 StoredClaims.requireReturnedClaim(space);
                 StoredClaims.requireEntries(space);
+            }
+            if (hasQueues(name)) {
+                StoredQueues.require(space);
             }
             space.client().close();
         }

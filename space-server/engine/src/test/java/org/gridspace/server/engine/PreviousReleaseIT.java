@@ -36,10 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(1_800) // the first test that needs the previous release has to build it
 class PreviousReleaseIT {
     private static final long FIRST_SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
-    private static final int RUNS = 30;
+    private static final int RUNS = 36;
     private static final int CLAIM_RUNS = 12;
     private static final int STEPS = 3_000;
-    private static final int HEAP_RUNS = 50;
+    private static final int HEAP_RUNS = 60;
     private static final int BETWEEN_IMAGES = 500;
     private static final EngineLimits TIGHT = new EngineLimits(50, 3, 5, 6, 4, 3, 1_300, 12, 400, 4, 300, 3, 300);
 
@@ -56,7 +56,7 @@ class PreviousReleaseIT {
     }
 
     /** The highest feature level that the previous release supports. */
-    private static final int ITS_LEVEL = 6;
+    private static final int ITS_LEVEL = 7;
 
     /** A current and a previous engine that receive the same commands. */
     private final class Pair {
@@ -113,11 +113,12 @@ class PreviousReleaseIT {
         }
     }
 
-    @Test
-    void claims_areThoseOfThePreviousRelease() {
+    @ParameterizedTest
+    @ValueSource(ints = {6, ITS_LEVEL})
+    void claims_areThoseOfThePreviousRelease(int level) {
         int releases = 0;
         for (int run = RUNS; run < RUNS + CLAIM_RUNS; run++) {
-            releases += compareRandomCommands(run, ITS_LEVEL, 0).releases;
+            releases += compareRandomCommands(run, level, 0).releases;
         }
         assertThat(releases).as("claims that were released").isGreaterThan(200);
     }
@@ -207,7 +208,7 @@ class PreviousReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, ITS_LEVEL})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, ITS_LEVEL})
     void everythingThatAnImageCanHold_isTheSame(int level) {
         var pair = new Pair("rich state", 7, EngineLimits.DEFAULT);
         long now = 1_000;
@@ -227,6 +228,8 @@ class PreviousReleaseIT {
                 pair.apply(command, now++);
             }
         }
+        pair.compareImages();
+        pair.apply(new ServiceCommand.RaiseLevel(ITS_LEVEL), now);
         pair.compareImages();
     }
 }

@@ -32,32 +32,33 @@ class KeptSpacesIT {
         try (URLClassLoader release = PreviousRelease.classes()) {
             Class<?> type = release.loadClass(KeptSpaces.class.getName());
             Method in = type.getDeclaredMethod("in", Path.class);
-            Method own = type.getDeclaredMethod("own", String.class, Predicate.class, boolean.class);
+            Class<?> nameTest = release.loadClass(KeptSpaces.NameTest.class.getName());
+            Method own = type.getDeclaredMethod("own", String.class, Predicate.class, boolean.class, nameTest);
             in.setAccessible(true);
             own.setAccessible(true);
             Predicate<UUID> never = any -> false;
-            return own.invoke(in.invoke(null, directory), "render", never, false)
+            return own.invoke(in.invoke(null, directory), "render", never, false, null) // the name is unchanged
                     .toString();
         }
     }
 
     @Test
     void previousRelease_inADirectoryAtItsNewestLevel_findsTheSpace() throws Exception {
-        UUID id = spaceAtLevel(6);
+        UUID id = spaceAtLevel(7);
 
         assertThat(openWithPreviousRelease()).contains(id.toString());
     }
 
     @Test
     void previousRelease_inADirectoryWhoseSpaceHasRisen_saysWhatItNeeds() throws Exception {
-        UUID id = spaceAtLevel(7);
+        UUID id = spaceAtLevel(8);
         String before = Files.readString(directory.resolve("spaces"));
 
         assertThatThrownBy(this::openWithPreviousRelease)
                 .isInstanceOf(InvocationTargetException.class)
                 .cause()
-                .hasMessage(directory + ": space " + id + " in this directory requires feature level 7, but this"
-                        + " release of Gridspace supports levels 1 to 6. Nothing was changed; use a newer release");
+                .hasMessage(directory + ": space " + id + " in this directory requires feature level 8, but this"
+                        + " release of Gridspace supports levels 1 to 7. Nothing was changed; use a newer release");
         assertThat(directory.resolve("spaces")).hasContent(before);
     }
 }

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.cli.system.consumers.QueueProgram.ORDERS;
 import static org.gridspace.cli.system.consumers.QueueProgram.PAGES;
@@ -18,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.cli.system.consumers.QueueProgram.Finished;
 import org.gridspace.cli.system.consumers.QueueProgram.Order;
@@ -31,8 +29,8 @@ import org.gridspace.client.Schedule;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.Write;
 import org.gridspace.failure.GridException;
-import org.gridspace.failure.RequestDenied;
 import org.gridspace.keys.Role;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.testkit.PreviousRelease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -112,7 +110,7 @@ class QueueFailoverIT extends SecuredShop {
 
     @Test
     @Timeout(1_800) // may have to build the previous release first
-    void hostOfThePreviousRelease_refusesTheNewCallsUntilItIsUpgraded() throws Exception {
+    void hostOfThePreviousRelease_whenUpgraded_keepsKeysGroupsPausesAndSchedules() throws Exception {
         join("shop", Role.HOST, "admin");
         String line = "space shop --host 127.0.0.1 --data " + folder.resolve("shop-data");
         Launched old = Launched.gridspaceOn(
@@ -122,28 +120,27 @@ class QueueFailoverIT extends SecuredShop {
         all.add(old);
         old.awaitReady();
         TypedSpace space = connect();
+        Query<Order> byCustomer = ORDERS.oneAtATime("customer");
         space.write(new Order(1, 1), TypedSpace.FOREVER);
-        List<ThrowingCallable> calls = List.of(
-                () -> space.write(Write.of(new Order(2, 1)).once("A-2", DAY)),
-                () -> space.count(ORDERS),
-                () -> space.remove(PAGES),
-                () -> space.limit(Order.class, 9, DAY),
-                () -> space.pause(Page.class),
-                () -> space.claim(PAGES.oneAtATime("book"), Retry.DEFAULT, Duration.ZERO),
-                () -> space.schedule("daily", Schedule.every(DAY), Tick::new).close(),
-                () -> space.unschedule("daily"));
+        space.write(Write.of(new Order(2, 1)).once("A-2", DAY));
+        space.claim(byCustomer, Retry.DEFAULT, LONG).orElseThrow().retryIn(DAY, "busy");
+        space.write(new Page(1, 1), TypedSpace.FOREVER);
+        space.pause(Page.class);
+        space.schedule("daily", Schedule.every(DAY), Tick::new).close();
 
-        assertThat(calls)
-                .allSatisfy(call -> assertThatThrownBy(call)
-                        .isInstanceOf(RequestDenied.class)
-                        .hasMessageContaining("upgrade all its hosts"));
         old.signal("TERM");
         old.awaitExit(LONG);
         start("shop", line).awaitReady();
 
-        for (ThrowingCallable call : calls) {
-            await().atMost(LONG).ignoreExceptionsInstanceOf(GridException.class).untilAsserted(call::call);
-        }
-        assertThat(space.contents(ORDERS)).containsExactly(new Order(1, 1), new Order(2, 1));
+        await().atMost(LONG)
+                .ignoreExceptionsInstanceOf(GridException.class)
+                .until(() -> space.count(ORDERS).total() == 2
+                        && space.standard().client().version() == FeatureLevel.NEWEST);
+        assertThat(space.write(Write.of(new Order(2, 1)).once("A-2", DAY))).isFalse();
+        assertThat(space.claim(byCustomer, Retry.DEFAULT, Duration.ZERO)).isEmpty();
+        assertThat(space.claim(PAGES, Retry.DEFAULT, Duration.ZERO)).isEmpty();
+        assertThat(space.contents(ORDERS)).containsExactly(new Order(2, 1));
+        assertThat(space.remove(PAGES)).isOne();
+        assertThat(space.unschedule("daily")).isTrue();
     }
 }
