@@ -17,6 +17,7 @@ import java.util.function.Function;
 import org.gridspace.server.bytes.MalformedBytesException;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
@@ -301,9 +302,11 @@ class EngineImageTest {
     @Test
     void anotherVersion_isRefusedByName() {
         byte[] bytes = Images.of(new SpaceEngine(1));
-        bytes[8] = 8;
+        bytes[8] = FeatureLevel.NEWEST + 1;
         assertThatThrownBy(() -> restore(bytes))
-                .hasMessage("unsupported format version 8; this release reads versions 1 to 7 (at byte 9)");
+                .hasMessage(
+                        "unsupported format version %d; this release reads versions 1 to %d (at byte 9)",
+                        FeatureLevel.NEWEST + 1, FeatureLevel.NEWEST);
         bytes[0] = 0;
         assertThatThrownBy(() -> restore(bytes))
                 .hasMessage("unrecognized format: the magic number is wrong (at byte 0)");

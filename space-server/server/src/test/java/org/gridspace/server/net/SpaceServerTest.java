@@ -344,7 +344,7 @@ class SpaceServerTest {
     void unknownVersion_isToldTheServersAndClosed() throws Exception {
         try (var client = new RawClient(start(ConnectionLimits.standard()).address())) {
             var preface = new WireWriter(64);
-            new ClientPreface(WireLimits.VERSION + 1, 9, WireLimits.FRAME_BYTES).write(preface);
+            new ClientPreface(WireLimits.VERSION + 1, WireLimits.VERSION + 2, WireLimits.FRAME_BYTES).write(preface);
             client.sendBytes(preface.toByteArray());
             assertThat(client.readPreface().version()).isZero();
             assertThat(client.isClosedByServer()).isTrue();
