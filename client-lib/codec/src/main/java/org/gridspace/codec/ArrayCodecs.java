@@ -166,7 +166,7 @@ final class ArrayCodecs {
         Class<?> component = in.namedClass().type();
         var elements = new ArrayList<Object>();
         while (in.more()) {
-            elements.add(in.value());
+            elements.add(in.value(in.target().elementIn(component)));
         }
         in.leave();
         if (component.isPrimitive()) {

@@ -105,7 +105,7 @@ final class CollectionCodecs {
             in.enter();
             var elements = new ArrayList<@Nullable Object>();
             while (in.more()) {
-                elements.add(in.readForUsage(ObjectUsage.HASHED, true));
+                elements.add(in.readForUsage(ObjectUsage.HASHED, true, in.elementType()));
             }
             in.leave();
             return maker.apply(elements);
@@ -128,7 +128,7 @@ final class CollectionCodecs {
             in.enter();
             SortedSet<Object> set = maker.apply(readComparator(in));
             while (in.more()) {
-                set.add(in.readForUsage(ObjectUsage.HASHED, false));
+                set.add(in.readForUsage(ObjectUsage.HASHED, false, in.elementType()));
             }
             in.leave();
             return set;
@@ -137,7 +137,7 @@ final class CollectionCodecs {
 
     @SuppressWarnings("unchecked")
     static @Nullable Comparator<Object> readComparator(ValueReader in) throws UnreadableValue {
-        Object comparator = in.readForUsage(ObjectUsage.CALLED, false);
+        Object comparator = in.readForUsage(ObjectUsage.CALLED, false, TargetType.ANY);
         if (comparator != null && !(comparator instanceof Comparator)) {
             throw UnreadableValue.malformed("invalid comparator");
         }
@@ -155,7 +155,7 @@ final class CollectionCodecs {
         in.enter();
         var elements = new ArrayList<@Nullable Object>();
         while (in.more()) {
-            elements.add(hashed ? in.readForUsage(ObjectUsage.HASHED, false) : in.value());
+            elements.add(in.readForUsage(hashed ? ObjectUsage.HASHED : ObjectUsage.HELD, false, in.elementType()));
         }
         in.leave();
         return elements;
@@ -194,7 +194,7 @@ final class CollectionCodecs {
         Class type = in.namedEnum();
         EnumSet set = EnumSet.noneOf(type);
         while (in.more()) {
-            set.add(Enum.valueOf(type, in.text()));
+            set.add(in.elementType().convert(Enum.valueOf(type, in.text())));
         }
         return set;
     }

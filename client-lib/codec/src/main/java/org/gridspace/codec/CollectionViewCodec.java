@@ -71,7 +71,7 @@ final class CollectionViewCodec {
     private static Object read(ValueReader in) throws UnreadableValue {
         in.enter();
         int kind = in.readByteUnsigned();
-        Object backing = in.value();
+        Object backing = in.value(in.target().ofBacking());
         in.leave();
         if (kind >= VIEWS.size() || backing == null) {
             throw UnreadableValue.malformed("invalid collection view");

@@ -35,6 +35,7 @@ final class EntryClassMetadata {
 
     private final EntryType type;
     private final Field[] fields;
+    private final TargetType[] targets;
     private final Constructor<?> constructor;
     private final Set<Class<?>> declaredTypes;
     private final List<String> unstoredData;
@@ -72,6 +73,7 @@ final class EntryClassMetadata {
         all.forEach(PrivilegedReflection::makeAccessible);
         type = new EntryType(levels);
         fields = all.toArray(Field[]::new);
+        targets = TargetType.of(fields, TargetType.ANY);
         declaredTypes = DeclaredTypes.of(entryClass, all);
         unstoredData = all.stream().allMatch(field -> field.getName().equals("job") && field.getType() == UUID.class)
                 ? unstoredFields(hierarchy, all)
@@ -193,6 +195,10 @@ final class EntryClassMetadata {
         return fields[index].getType();
     }
 
+    TargetType target(int index) {
+        return targets[index];
+    }
+
     /** Returns the default value of a field: null, or 0 or false for a primitive field. */
     @Nullable
     Object initialValue(int index) {
@@ -212,11 +218,7 @@ final class EntryClassMetadata {
         }
     }
 
-    /**
-     * Sets a field of an entry.
-     *
-     * @throws IllegalArgumentException if the value does not match the type of the field
-     */
+    /** Sets a field of an entry to a value of its type. */
     void set(Entry entry, int index, @Nullable Object value) {
         try {
             fields[index].set(entry, value);
@@ -225,20 +227,11 @@ final class EntryClassMetadata {
         }
     }
 
-    /**
-     * Creates a record from the given values, which are in field order.
-     *
-     * @throws IllegalArgumentException if a value does not match the type of its component, or is null for a primitive
-     *     component
-     */
+    /** Creates a record from the given values, which are in field order and have the types of their components. */
     Object record(@Nullable Object[] values) throws InvocationTargetException {
         int[] places = Objects.requireNonNull(parameters);
         @Nullable Object[] arguments = new @Nullable Object[places.length];
         for (int i = 0; i < places.length; i++) {
-            if (values[i] == null && fields[i].getType().isPrimitive()) {
-                throw new IllegalArgumentException("field '" + fields[i].getName() + "' of " + type.className()
-                        + " is null but has the primitive type " + fields[i].getType() + "; use its wrapper class");
-            }
             arguments[places[i]] = values[i];
         }
         try {

@@ -44,12 +44,42 @@ final class EntryClassRegistry {
      * The information needed to decode an entry.
      *
      * @param plan the local class of the entry
+     * @param written the version of the class that wrote the entry
      * @param common the mapping from the written fields to the fields of the local class, or null if they are identical
      */
-    record DecodingPlan(EntryClassMetadata plan, @Nullable FieldMapping common) {
-        /** Converts the written fields to the field layout of the local class. */
-        byte[] fields(byte[] written) {
-            return common == null ? written : common.translate(written);
+    record DecodingPlan(
+            EntryClassMetadata plan,
+            EntryType written,
+            @Nullable FieldMapping common) {
+        /**
+         * Reads the value of a local field from fields that have the layout of the local class.
+         *
+         * @param start the offset of the value, or -1 if it is null
+         */
+        @Nullable
+        Object read(ValueReader in, int field, int start, int end) throws UnreadableValue {
+            if (start < 0 && common != null && (common.sourceIndex(field) < 0 || OpenClass.isOpen(written))) {
+                return plan.initialValue(field); // the entry lacks the field, or its JSON lacks the key
+            }
+            try {
+                return start < 0 ? plan.target(field).convert(null) : in.readField(start, end, plan.target(field));
+            } catch (UnreadableValue e) {
+                throw withChangedType(field, e);
+            }
+        }
+
+        private UnreadableValue withChangedType(int field, UnreadableValue problem) {
+            if (common == null || common.sourceIndex(field) < 0) {
+                return problem;
+            }
+            String before = written.fields().get(common.sourceIndex(field)).typeName();
+            return before.equals(plan.fieldType(field).getName())
+                    ? problem
+                    : new UnreadableValue(
+                            "the type of '" + plan.fieldName(field) + "' has changed from "
+                                    + EntryType.sourceName(before) + " to "
+                                    + plan.fieldType(field).getTypeName() + ": " + problem.getMessage(),
+                            problem.reported());
         }
     }
 
@@ -77,19 +107,19 @@ final class EntryClassRegistry {
         CachedLookup cached = cache.get(type);
         EntryClassMetadata plan = cached == null ? null : cached.plan.get();
         if (cached != null && plan != null) {
-            return new DecodingPlan(plan, cached.common);
+            return new DecodingPlan(plan, type, cached.common);
         }
         plan = search(type, loader);
-        FieldMapping common = plan.type().equals(type) ? null : FieldMapping.of(type, plan.type());
+        FieldMapping common = plan.type().equals(type) ? null : FieldMapping.byName(type, plan.type());
         if (common != null) {
             warnAboutDroppedFields(type, plan.type());
         }
         cache.put(type, new CachedLookup(new WeakReference<>(plan), common));
-        return new DecodingPlan(plan, common);
+        return new DecodingPlan(plan, type, common);
     }
 
     private void warnAboutDroppedFields(EntryType written, EntryType here) {
-        FieldMapping kept = FieldMapping.of(here, written);
+        FieldMapping kept = FieldMapping.byName(here, written);
         var lost = new ArrayList<String>();
         List<EntryType.Field> fields = written.fields();
         for (int i = 0; i < fields.size(); i++) {

@@ -7,6 +7,7 @@ import java.util.List;
 import net.jini.core.entry.Entry;
 import net.jini.core.entry.UnusableEntryException;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.jspecify.annotations.Nullable;
@@ -235,7 +236,8 @@ public final class EntryCodec {
      * <p>If the entry was written by a version of the class with different fields, only the fields common to both
      * versions are read. Fields that exist only in the local class are set to {@code null}, even if the constructor
      * initializes them, which is consistent with template matching. Fields that exist only in the written entry are
-     * dropped.
+     * dropped. A number whose field has changed its type is converted if the result is exactly equal. Any other value
+     * that does not have the declared type cannot be decoded.
      *
      * @throws IllegalArgumentException if {@code packed} is {@link PackedEntry#ANY}, which does not represent an entry
      * @throws UnusableEntryException if the class is not found, has different superclasses or cannot be instantiated;
@@ -248,12 +250,12 @@ public final class EntryCodec {
             throw new IllegalArgumentException(
                     "cannot create an entry object from the null template, which has no class and no fields");
         }
-        EntryClassRegistry.DecodingPlan reading = planFor(packed);
+        EntryClassRegistry.DecodingPlan reading = classes.find(packed.type());
         if (reading.plan().isRecord()) {
             throw new UnusableEntryException(
                     new UnreadableValue(reading.plan().entryClass().getName() + " is a record, not an Entry"));
         }
-        return unpackEntry(reading.plan(), reading.fields(packed.fields()));
+        return unpackEntry(reading, fieldsFor(reading, packed));
     }
 
     /**
@@ -270,23 +272,30 @@ public final class EntryCodec {
             throw new IllegalArgumentException(
                     "cannot create an entry object from the null template, which has no class and no fields");
         }
-        EntryClassRegistry.DecodingPlan reading = planFor(packed);
-        byte[] fields = reading.fields(packed.fields());
-        return reading.plan().isRecord()
-                ? unpackRecord(reading.plan(), fields, reading.common() != null)
-                : unpackEntry(reading.plan(), fields);
-    }
-
-    private EntryClassRegistry.DecodingPlan planFor(PackedEntry packed) throws UnusableEntryException {
         EntryClassRegistry.DecodingPlan reading = classes.find(packed.type());
-        if (reading.common() != null && OpenClass.isOpen(packed.type()) && OpenClass.hidesValues(packed)) {
-            warnings.fieldsDropped(packed.type().className(), List.of(OpenClass.OTHER.name()));
-        }
-        return reading;
+        byte[] fields = fieldsFor(reading, packed);
+        return reading.plan().isRecord() ? unpackRecord(reading, fields) : unpackEntry(reading, fields);
     }
 
-    private Object unpackRecord(EntryClassMetadata plan, byte[] bytes, boolean mayLackFields)
+    /** Returns the entry's values in the field layout of the local class. */
+    private byte[] fieldsFor(EntryClassRegistry.DecodingPlan reading, PackedEntry packed)
             throws UnusableEntryException {
+        FieldMapping common = reading.common();
+        if (common == null) {
+            return packed.fields();
+        }
+        byte[] fields = common.translate(packed.fields());
+        try {
+            return OpenClass.isOpen(packed.type())
+                    ? OpenClass.withExactValues(packed, reading.plan().type(), fields, warnings)
+                    : fields;
+        } catch (IllegalArgumentException e) {
+            throw new UnusableEntryException(e);
+        }
+    }
+
+    private Object unpackRecord(EntryClassRegistry.DecodingPlan reading, byte[] bytes) throws UnusableEntryException {
+        EntryClassMetadata plan = reading.plan();
         var in = new ValueReader(bytes, resolverFor(plan));
         @Nullable Object[] values = new @Nullable Object[plan.fieldCount()];
         int at = 0;
@@ -294,7 +303,7 @@ public final class EntryCodec {
             for (int i = 0; i < values.length; i++) {
                 int start = PackedFields.valueStart(bytes, at);
                 at = PackedFields.next(bytes, at);
-                values[i] = start < 0 ? (mayLackFields ? plan.initialValue(i) : null) : in.readField(start, at);
+                values[i] = reading.read(in, i, start, at);
             }
             return plan.record(values);
         } catch (UnreadableValue e) {
@@ -306,20 +315,22 @@ public final class EntryCodec {
         }
     }
 
-    private Entry unpackEntry(EntryClassMetadata plan, byte[] fields) throws UnusableEntryException {
+    private Entry unpackEntry(EntryClassRegistry.DecodingPlan reading, byte[] fields) throws UnusableEntryException {
         Entry entry;
         try {
-            entry = plan.create();
+            entry = reading.plan().create();
         } catch (InvocationTargetException e) {
             throw new UnusableEntryException(e.getCause() == null ? e : e.getCause());
         } catch (LinkageError e) {
             throw new UnusableEntryException(e);
         }
-        fill(entry, plan, fields);
+        fill(entry, reading, fields);
         return entry;
     }
 
-    private void fill(Entry entry, EntryClassMetadata plan, byte[] bytes) throws UnusableEntryException {
+    private void fill(Entry entry, EntryClassRegistry.DecodingPlan reading, byte[] bytes)
+            throws UnusableEntryException {
+        EntryClassMetadata plan = reading.plan();
         var unusable = new ArrayList<String>(0);
         var failures = new ArrayList<Throwable>(0);
         var in = new ValueReader(bytes, resolverFor(plan));
@@ -328,14 +339,11 @@ public final class EntryCodec {
             int start = PackedFields.valueStart(bytes, at);
             at = PackedFields.next(bytes, at);
             try {
-                plan.set(entry, i, start < 0 ? null : in.readField(start, at));
-            } catch (UnreadableValue | IllegalArgumentException e) {
+                plan.set(entry, i, reading.read(in, i, start, at));
+            } catch (UnreadableValue e) {
                 plan.set(entry, i, null); // the constructor may have initialized the field
                 unusable.add(plan.fieldName(i));
-                failures.add(
-                        e instanceof UnreadableValue unreadable
-                                ? unreadable.reported()
-                                : new UnreadableValue("the value does not match the declared type of the field", e));
+                failures.add(e.reported());
             }
         }
         if (!unusable.isEmpty()) {

@@ -2,7 +2,6 @@ package org.gridspace.codec;
 
 import java.io.IOException;
 import java.io.Serializable;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -26,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  * written and read only if the entry class {@linkplain DeclaredTypes declares} it.
  *
  * <p>A value that another version of the class has written is read by the names of its fields. A missing field is null,
- * 0 or false, and a field that the local class lacks is dropped.
+ * 0 or false, and a field that the local class lacks is dropped. A value of another type is
+ * {@linkplain TargetType#convert converted} exactly, or refused.
  */
 final class FieldByFieldCodec implements ValueEncoder {
     private final Class<?> type;
     private final Constructor<?> constructor;
     private final Field[] fields;
+    private final TargetType[] targets;
     private final List<String> names;
     private final byte[] shape;
     private final boolean isPassive;
@@ -46,6 +47,7 @@ final class FieldByFieldCodec implements ValueEncoder {
         this.type = type;
         this.constructor = constructor;
         this.fields = fields;
+        this.targets = TargetType.of(fields, TargetType.ANY);
         this.parameters = parameters;
         this.finals = parameters == null ? FinalFieldInstantiator.ifNeeded(type, fields) : null;
         this.names = Arrays.stream(fields).map(Field::getName).toList();
@@ -180,10 +182,11 @@ final class FieldByFieldCodec implements ValueEncoder {
     /** Reads the values of the stored fields, and returns them in the order of the local ones. */
     private @Nullable Object[] readFields(ValueReader in, List<String> stored) throws UnreadableValue {
         ObjectUsage use = usageOfFields(in.classes());
+        TargetType[] types = in.target().hasArgumentsFor(type) ? TargetType.of(fields, in.target()) : targets;
         @Nullable Object[] values = new @Nullable Object[fields.length];
         if (stored.equals(names)) {
             for (int i = 0; i < values.length; i++) {
-                values[i] = in.readForUsage(use, false);
+                values[i] = in.readForUsage(use, false, types[i]);
             }
             return values;
         }
@@ -199,7 +202,7 @@ final class FieldByFieldCodec implements ValueEncoder {
                 in.skipValue();
                 dropped.add(name);
             } else {
-                values[index] = in.readForUsage(use, false);
+                values[index] = in.readForUsage(use, false, types[index]);
             }
         }
         in.classes().warnings().fieldsDropped(type.getName(), dropped);
@@ -228,14 +231,9 @@ final class FieldByFieldCodec implements ValueEncoder {
                 return finals.make(value, values);
             }
             for (int i = 0; i < fields.length; i++) {
-                if (values[i] == null && fields[i].getType().isPrimitive()) {
-                    throw UnreadableValue.malformed("null in a primitive field");
-                }
                 fields[i].set(value, values[i]);
             }
             return value;
-        } catch (UnreadableValue e) {
-            throw e;
         } catch (IOException | ReflectiveOperationException e) {
             throw new UnreadableValue(e.toString(), e);
         }
@@ -247,26 +245,7 @@ final class FieldByFieldCodec implements ValueEncoder {
         for (int i = 0; i < places.length; i++) {
             arguments[places[i]] = values[i];
         }
-        try {
-            return create(arguments);
-        } catch (IllegalArgumentException e) {
-            for (int i = 0; i < places.length; i++) {
-                Class<?> declared = fields[i].getType();
-                Object found = arguments[places[i]];
-                if (found == null
-                        ? declared.isPrimitive()
-                        : !MethodType.methodType(declared).wrap().returnType().isInstance(found)) {
-                    throw new UnreadableValue(
-                            "the component " + fields[i].getName() + " of " + type.getName() + " is of type "
-                                    + declared.getTypeName() + ", but the stored value is "
-                                    + (found == null
-                                            ? "null"
-                                            : "a " + found.getClass().getName()),
-                            e);
-                }
-            }
-            throw e;
-        }
+        return create(arguments);
     }
 
     private Object create(@Nullable Object... arguments) throws UnreadableValue {

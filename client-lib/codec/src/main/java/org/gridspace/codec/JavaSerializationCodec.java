@@ -11,12 +11,11 @@ import java.io.ObjectInputValidation;
 import java.io.ObjectStreamClass;
 import java.io.ObjectStreamField;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.HashMap;
 import org.gridspace.codec.rmi.RemoteObjectInvocationHandler;
+import org.gridspace.entry.EntryType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,22 +143,42 @@ final class JavaSerializationCodec {
             Class<?> lazyStubClass = RemoteObjectInvocationHandler.replacementFor(described.getName());
             Class<?> type = lazyStubClass == null ? guard.classes.named(described.getName()) : lazyStubClass;
             if (described.getFields().length > 0 && lazyStubClass == null && !PrivilegedReflection.isJdkClass(type)) {
-                warnAboutDroppedFields(described, type);
+                compareFields(described, type);
             }
             return type; // the filter checks the class next
         }
 
-        private void warnAboutDroppedFields(ObjectStreamClass stored, Class<?> local) {
-            Set<String> names = Stream.of(PrivilegedReflection.declaredFields(local))
-                    .map(Field::getName)
-                    .collect(Collectors.toSet());
-            if (!names.contains("serialPersistentFields")) {
-                List<String> dropped = Stream.of(stored.getFields())
-                        .map(ObjectStreamField::getName)
-                        .filter(name -> !names.contains(name))
-                        .toList();
-                guard.classes.warnings().fieldsDropped(local.getName(), dropped);
+        /** Warns of dropped fields, and names both types of a primitive field that Java serialization would refuse. */
+        private void compareFields(ObjectStreamClass stored, Class<?> local) throws UnreadableValue {
+            var fields = new HashMap<String, Field>();
+            for (Field field : PrivilegedReflection.declaredFields(local)) {
+                fields.put(field.getName(), field);
             }
+            if (fields.containsKey("serialPersistentFields")) {
+                return;
+            }
+            var dropped = new ArrayList<String>();
+            for (ObjectStreamField before : stored.getFields()) {
+                Field now = fields.get(before.getName());
+                if (now == null) {
+                    dropped.add(before.getName());
+                } else if ((now.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+                        && (before.isPrimitive() || now.getType().isPrimitive())
+                        && before.getType() != now.getType()) {
+                    throw new UnreadableValue("the type of the field '" + now.getName() + "' of " + local.getName()
+                            + " has changed from " + typeName(before) + " to "
+                            + now.getType().getTypeName()
+                            + ", and a value that is stored with Java serialization is not converted");
+                }
+            }
+            guard.classes.warnings().fieldsDropped(local.getName(), dropped);
+        }
+
+        private static String typeName(ObjectStreamField field) {
+            return field.isPrimitive()
+                    ? field.getType().getName()
+                    : EntryType.sourceName(
+                            field.getTypeString().replace('/', '.').replaceAll("^L|;$", ""));
         }
 
         @Override

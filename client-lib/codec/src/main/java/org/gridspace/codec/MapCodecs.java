@@ -82,7 +82,7 @@ final class MapCodecs {
             in.enter();
             SortedMap<Object, Object> map = maker.apply(CollectionCodecs.readComparator(in));
             while (in.more()) {
-                map.put(in.readForUsage(ObjectUsage.HASHED, false), in.value());
+                readEntry(in, false, map);
             }
             in.leave();
             return map;
@@ -101,14 +101,16 @@ final class MapCodecs {
         in.enter();
         var map = new LinkedHashMap<@Nullable Object, @Nullable Object>();
         while (in.more()) {
-            if (scoped) {
-                map.put(in.readForUsage(ObjectUsage.HASHED, true), in.scoped());
-            } else {
-                map.put(in.readForUsage(ObjectUsage.HASHED, false), in.value());
-            }
+            readEntry(in, scoped, map);
         }
         in.leave();
         return map;
+    }
+
+    private static void readEntry(ValueReader in, boolean scoped, Map<Object, Object> map) throws UnreadableValue {
+        map.put(
+                in.readForUsage(ObjectUsage.HASHED, scoped, in.elementType()),
+                in.readForUsage(ObjectUsage.HELD, scoped, in.target().argument(1)));
     }
 
     private static Map<?, ?> singletonMap(Map<Object, Object> entries) {
@@ -142,8 +144,8 @@ final class MapCodecs {
         Class type = in.namedEnum();
         var map = new EnumMap(type);
         while (in.more()) {
-            Object mapped = in.value();
-            map.put(Enum.valueOf(type, in.text()), mapped);
+            Object mapped = in.value(in.target().argument(1));
+            map.put(in.elementType().convert(Enum.valueOf(type, in.text())), mapped);
         }
         in.leave();
         return map;

@@ -175,21 +175,43 @@ public final class OpenClass {
         return object;
     }
 
-    /** Returns whether an entry of an open class has a value that none of its fields shows to a program. */
-    static boolean hidesValues(PackedEntry entry) {
+    /**
+     * Gives the fields of a program's class the values that the entry's own fields do not represent exactly, so that the
+     * program gets neither 0 nor a rounded number in their place. Only a {@code double} keeps the nearest number.
+     *
+     * @param translated the entry's fields in the layout of the program's class
+     * @param warnings learns of the values that remain hidden from the program
+     * @throws IllegalArgumentException if a value is malformed
+     */
+    static byte[] withExactValues(PackedEntry entry, EntryType local, byte[] translated, CodecWarnings warnings) {
         List<EntryType.Field> fields = entry.type().fields();
-        byte[] @Nullable [] values = PackedFields.unpack(entry.fields(), fields.size());
-        try {
-            Map<String, @Nullable Object> other = other(fields, values);
-            for (int i = 0; i < values.length; i++) {
-                if (values[i] != null) {
-                    other.remove(fields.get(i).name());
-                }
-            }
-            return other.values().stream().anyMatch(Objects::nonNull);
-        } catch (IllegalArgumentException e) {
-            return true;
+        byte[] @Nullable [] stored = PackedFields.unpack(entry.fields(), fields.size());
+        Map<String, @Nullable Object> hidden = other(fields, stored);
+        hidden.values().removeIf(Objects::isNull);
+        if (hidden.isEmpty()) {
+            return translated;
         }
+        Map<String, @Nullable Object> object = unpack(entry);
+        List<EntryType.Field> wanted = local.fields();
+        byte[] @Nullable [] values = PackedFields.unpack(translated, wanted.size());
+        for (int i = 0; i < values.length; i++) {
+            String name = wanted.get(i).name();
+            byte[] shown = values[i];
+            boolean isDouble = List.of("double", DOUBLE).contains(wanted.get(i).typeName());
+            Object exact = hidden.remove(name) == null ? null : object.get(name);
+            if (exact != null && !(isDouble && shown != null && shown.length > 0 && shown[0] == TypeTag.DOUBLE)) {
+                values[i] = JsonValues.encode(new ValuePath(name), out -> out.putValue(exact));
+            }
+        }
+        for (int i = 0; i < stored.length; i++) {
+            if (stored[i] != null) {
+                hidden.remove(fields.get(i).name());
+            }
+        }
+        if (!hidden.isEmpty()) {
+            warnings.fieldsDropped(local.className(), List.of(OTHER.name()));
+        }
+        return PackedFields.pack(values);
     }
 
     private static Map<String, @Nullable Object> other(List<EntryType.Field> fields, byte[] @Nullable [] values) {

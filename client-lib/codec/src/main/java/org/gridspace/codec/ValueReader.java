@@ -23,6 +23,7 @@ final class ValueReader extends Input {
     private final ClassResolver classes;
     private int depth;
     private ObjectUsage use = ObjectUsage.HELD;
+    private TargetType target = TargetType.ANY;
 
     private ScopedNames names = new ScopedNames();
 
@@ -36,14 +37,14 @@ final class ValueReader extends Input {
     }
 
     /** Reads the value that occupies exactly the bytes from {@code start} to {@code end}. */
-    Object readField(int start, int end) throws UnreadableValue {
+    Object readField(int start, int end, TargetType type) throws UnreadableValue {
         position = start;
         limit = end;
         depth = 0;
         use = ObjectUsage.HELD;
         names.clear();
         try {
-            Object value = value();
+            Object value = value(type);
             if (value == null || position != end) {
                 throw UnreadableValue.malformed("a field must contain exactly one value");
             }
@@ -58,10 +59,10 @@ final class ValueReader extends Input {
 
     /** Reads a value that will be hashed, compared or called, and not just stored. */
     @Nullable
-    Object readForUsage(ObjectUsage here, boolean scoped) throws UnreadableValue {
+    Object readForUsage(ObjectUsage here, boolean scoped, TargetType type) throws UnreadableValue {
         ObjectUsage outer = use;
         use = outer.with(here);
-        Object value = scoped ? scoped() : value();
+        Object value = scoped ? scoped(type) : value(type);
         use = outer;
         return value;
     }
@@ -73,19 +74,33 @@ final class ValueReader extends Input {
 
     /** Reads a value in a new class name scope. */
     @Nullable
-    Object scoped() throws UnreadableValue {
+    Object scoped(TargetType type) throws UnreadableValue {
         ScopedNames outer = names;
         names = new ScopedNames();
-        Object value = value();
+        Object value = value(type);
         names = outer;
         return value;
     }
 
-    /** Reads a value, which may be {@code null}. */
+    /** Reads a value, which may be {@code null}, and converts it to the given type. */
     @Nullable
-    Object value() throws UnreadableValue {
+    Object value(TargetType type) throws UnreadableValue {
         int tag = readByteUnsigned();
-        return tag == TypeTag.NULL ? null : CodecRegistry.decoder(tag).read(this);
+        TargetType outer = target;
+        target = type;
+        Object value = tag == TypeTag.NULL ? null : CodecRegistry.decoder(tag).read(this);
+        target = outer;
+        return type.convert(value);
+    }
+
+    /** Returns the type that the value that is being read must have. */
+    TargetType target() {
+        return target;
+    }
+
+    /** Returns the type of the elements, or of a map's keys, in the value that is being read. */
+    TargetType elementType() {
+        return target.argument(0);
     }
 
     /** Returns whether another element follows. If not, consumes the end marker. */

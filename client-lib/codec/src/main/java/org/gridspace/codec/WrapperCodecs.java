@@ -25,17 +25,19 @@ final class WrapperCodecs {
                 TypeTag.OPTIONAL_INT,
                 OptionalInt.class,
                 (ValueWriter out, OptionalInt value) -> out.putValue(value.isPresent() ? value.getAsInt() : null),
-                in -> in.value() instanceof Integer held ? OptionalInt.of(held) : OptionalInt.empty());
+                in -> in.value(TargetType.ANY) instanceof Integer held ? OptionalInt.of(held) : OptionalInt.empty());
         registry.add(
                 TypeTag.OPTIONAL_LONG,
                 OptionalLong.class,
                 (ValueWriter out, OptionalLong value) -> out.putValue(value.isPresent() ? value.getAsLong() : null),
-                in -> in.value() instanceof Long held ? OptionalLong.of(held) : OptionalLong.empty());
+                in -> in.value(TargetType.ANY) instanceof Long held ? OptionalLong.of(held) : OptionalLong.empty());
         registry.add(
                 TypeTag.OPTIONAL_DOUBLE,
                 OptionalDouble.class,
                 (ValueWriter out, OptionalDouble value) -> out.putValue(value.isPresent() ? value.getAsDouble() : null),
-                in -> in.value() instanceof Double held ? OptionalDouble.of(held) : OptionalDouble.empty());
+                in -> in.value(TargetType.ANY) instanceof Double held
+                        ? OptionalDouble.of(held)
+                        : OptionalDouble.empty());
         registry.add(
                 TypeTag.ATOMIC_BOOLEAN,
                 AtomicBoolean.class,
@@ -75,7 +77,7 @@ final class WrapperCodecs {
 
     private static @Nullable Object readHeld(ValueReader in) throws UnreadableValue {
         in.enter();
-        Object held = in.value();
+        Object held = in.value(in.elementType());
         in.leave();
         return held;
     }

@@ -2,9 +2,13 @@ package org.gridspace.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import net.jini.core.entry.Entry;
 import net.jini.core.entry.UnusableEntryException;
 import org.gridspace.entry.EntryType;
@@ -24,9 +28,12 @@ class ClassVersionsTest {
         public Order() {}
     }
 
+    record Measured(double weight, long serial) {}
+
     record Part(String name, int count, boolean spare, Long weight) {}
 
-    private final EntryCodec codec = new EntryCodec();
+    private final List<String> warnings = new ArrayList<>();
+    private final EntryCodec codec = new EntryCodec(new CodecWarnings(warnings::add));
 
     private PackedEntry written(Class<?> type, List<EntryType.Field> fields, Object... values) {
         byte[][] encoded = new byte[values.length][];
@@ -62,11 +69,79 @@ class ClassVersionsTest {
     }
 
     @Test
-    void unpack_fieldOfAnotherType_isAnotherField() throws Exception {
+    void unpack_numberOfAnotherType_isConvertedWithoutAWarning() throws Exception {
         var fields = List.of(field("customer", String.class), field("id", Long.class));
         Order order = (Order) codec.unpack(written(Order.class, fields, "ada", 7L));
-        assertThat(order.customer).isEqualTo("ada");
-        assertThat(order.id).isNull();
+        assertThat(order.id).isEqualTo(7);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void unpack_numberThatDoesNotFit_isAnUnusableFieldOfAPartialEntry() {
+        var fields = List.of(field("customer", String.class), field("id", Long.class));
+        assertThatThrownBy(() -> codec.unpack(written(Order.class, fields, "ada", 1L << 40)))
+                .isInstanceOfSatisfying(UnusableEntryException.class, problem -> {
+                    assertThat(problem.unusableFields).containsExactly("id");
+                    assertThat(((Order) problem.partialEntry).customer).isEqualTo("ada");
+                });
+    }
+
+    @Test
+    void unpackObject_nullWhoseFieldHasBecomePrimitive_isUnusable() {
+        assertThat(reasonFor(List.of(field("count", Integer.class)), (Object) null))
+                .contains("'count'", "from java.lang.Integer to int", "null");
+    }
+
+    @Test
+    void unpackObject_numberWithAHugeExponent_isUnusable() {
+        assertThat(reasonFor(List.of(field("weight", BigDecimal.class)), new BigDecimal("1e2000000000")))
+                .contains("'weight'", "BigDecimal", "Long");
+    }
+
+    @Test
+    void unpackObject_jsonThatItsFieldsDoNotHold_givesTheExactValues() throws Exception {
+        PackedEntry later =
+                json(Map.of("weight", "1", "serial", "0.5"), Map.of("weight", "1.5", "serial", "9007199254740993"));
+
+        assertThat(codec.unpackObject(later)).isEqualTo(new Measured(1.5, 9007199254740993L));
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void unpackObject_jsonWithoutAKeyOrWithManyDigits_givesZeroOrTheNearestDouble() throws Exception {
+        PackedEntry later = json(Map.of("weight", "0.5", "serial", "1"), Map.of("weight", "0.10000000000000001"));
+
+        assertThat(codec.unpackObject(later)).isEqualTo(new Measured(0.1, 0));
+    }
+
+    @Test
+    void unpackObject_lateFractionInJsonForALong_isUnusable() {
+        assertThatThrownBy(() -> codec.unpackObject(json(Map.of("serial", "1"), Map.of("serial", "1.5"))))
+                .isInstanceOfSatisfying(
+                        UnusableEntryException.class,
+                        problem -> assertThat(problem.nestedExceptions[0])
+                                .hasMessageContainingAll("'serial'", "long", "double"));
+    }
+
+    /** Packs the numbers of a later line of plain JSON, whose first line has given the fields their types. */
+    private PackedEntry json(Map<String, String> first, Map<String, String> later) {
+        return OpenClass.of(codec.typeOf(Measured.class).className(), List.of())
+                .widenedFor(List.of(numerals(first)))
+                .pack(numerals(later), (key, type) -> {});
+    }
+
+    private static Map<String, Object> numerals(Map<String, String> texts) {
+        var numerals = new HashMap<String, Object>();
+        texts.forEach((key, text) -> numerals.put(key, new JsonValues.Numeral(text)));
+        return numerals;
+    }
+
+    private String reasonFor(List<EntryType.Field> fields, Object... values) {
+        codec.typeOf(Part.class);
+        return catchThrowableOfType(
+                        UnusableEntryException.class, () -> codec.unpackObject(written(Part.class, fields, values)))
+                .nestedExceptions[0]
+                .getMessage();
     }
 
     @Test

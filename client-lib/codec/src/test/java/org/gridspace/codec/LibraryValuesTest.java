@@ -225,7 +225,7 @@ class LibraryValuesTest {
 
         assertThatThrownBy(() -> {
                     byte[] value = PackedFields.unpack(packed.fields(), 1)[0];
-                    new ValueReader(value, resolver).readField(0, value.length);
+                    new ValueReader(value, resolver).readField(0, value.length, TargetType.ANY);
                 })
                 .hasMessageContaining("'-Dgridspace.allow=lib.**'");
     }

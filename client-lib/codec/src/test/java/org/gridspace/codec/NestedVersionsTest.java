@@ -126,6 +126,18 @@ class NestedVersionsTest {
         assertThatThrownBy(() -> readAs(new Item3("a", 1L << 40), "Item3", "Item1"))
                 .isInstanceOfSatisfying(
                         UnusableEntryException.class,
-                        problem -> assertThat(problem.nestedExceptions[0]).hasMessageContaining("component count"));
+                        problem -> assertThat(problem.nestedExceptions[0]).hasMessageContaining("component 'count'"));
+    }
+
+    @Test
+    void component_whoseTypeHasChangedInsideJavaSerialization_isNamedWithBothTypes() {
+        var stack = new Stack<Object>();
+        stack.add(new Item1("a", 1));
+
+        assertThatThrownBy(() -> readAs(stack, "Item1", "Item3"))
+                .isInstanceOfSatisfying(
+                        UnusableEntryException.class,
+                        problem -> assertThat(problem.nestedExceptions[0])
+                                .hasMessageContainingAll("'count'", "from int to long"));
     }
 }

@@ -2,6 +2,7 @@ package org.gridspace.entry;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /**
  * Maps the fields of one version of an entry class (the source) to those of another version (the target). Two fields
@@ -23,6 +24,19 @@ public final class FieldMapping {
      * @throws IllegalArgumentException if the types are not versions of the same class
      */
     public static FieldMapping of(EntryType from, EntryType to) {
+        return of(from, to, FieldMapping::isSameType);
+    }
+
+    /**
+     * Creates a mapping in which fields correspond whatever their types are, for a reader that checks each value.
+     *
+     * @throws IllegalArgumentException if the types are not versions of the same class
+     */
+    public static FieldMapping byName(EntryType from, EntryType to) {
+        return of(from, to, (one, other) -> true);
+    }
+
+    private static FieldMapping of(EntryType from, EntryType to, BiPredicate<String, String> typesCorrespond) {
         if (!from.isVersionOf(to)) {
             throw new IllegalArgumentException(from.className() + " and " + to.className() + " are different classes");
         }
@@ -37,7 +51,9 @@ public final class FieldMapping {
                         && sourceFields.get(next).name().compareTo(wanted.name()) < 0) {
                     next++;
                 }
-                boolean has = next < sourceFields.size() && isSame(sourceFields.get(next), wanted);
+                boolean has = next < sourceFields.size()
+                        && sourceFields.get(next).name().equals(wanted.name())
+                        && typesCorrespond.test(sourceFields.get(next).typeName(), wanted.typeName());
                 sources[field++] = has ? (short) (before + next) : NONE;
             }
             before += sourceFields.size();
@@ -71,10 +87,8 @@ public final class FieldMapping {
         return Arrays.copyOf(translated, end);
     }
 
-    private static boolean isSame(EntryType.Field one, EntryType.Field other) {
-        return one.name().equals(other.name())
-                && (one.typeName().equals(other.typeName())
-                        || wrapper(one.typeName()).equals(wrapper(other.typeName())));
+    private static boolean isSameType(String one, String other) {
+        return wrapper(one).equals(wrapper(other));
     }
 
     private static String wrapper(String typeName) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the operation was a take, the entry has been removed from the space nevertheless. The cause is usually an
  * {@link org.gridspace.client.UnreadEntry}, which names the field or class and contains the entry so that it can be
- * written back. {@link #happened()} returns {@code YES}, and {@link #isRetrySafe()} returns false.
+ * written back. If further entries of a batch are unusable, each has a {@linkplain #getSuppressed suppressed} exception
+ * of this class. {@link #happened()} returns {@code YES}, and {@link #isRetrySafe()} returns false.
  */
 @PublicApi
 public final class EntryUnusable extends GridException {

@@ -148,7 +148,7 @@ final class EntryAssembler {
                             ? className + " cannot get a field for the key '" + Texts.cleaned(key, 100) + "'"
                             : "field '" + key + "' of " + className + " has the type " + fieldType
                                     + ", which a value does not fit")
-                    + ". The value is kept and returns in JSON, but conditions and Java programs do not see it"
+                    + ". The value is kept and returns in JSON, but conditions do not see it, and a Java class must declare a type that holds it"
                     + ("long".equals(fieldType)
                             ? ". For fractions, use a new class, and give the field's first value one, as in 1.0"
                             : ""));
