@@ -13,6 +13,7 @@ import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
+import org.gridspace.server.engine.command.IndexMemory;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.command.InspectionTask;
 import org.gridspace.server.engine.command.Outcome;
@@ -126,6 +127,7 @@ public final class SpaceEngine {
         lockHandler.processPendingChanges();
         matcher.serveClaims();
         matcher.processRemovals();
+        state.store().trimIndexes();
         return outcome;
     }
 
@@ -169,6 +171,11 @@ public final class SpaceEngine {
      */
     public void keepHistory(LongSupplier limitBytes, LongFunction<String> clientNames) {
         state.history().start(limitBytes, clientNames);
+    }
+
+    /** Makes the engine ask before it spends memory on indexes, which changes no outcome. */
+    public void limitIndexes(IndexMemory memory) {
+        state.store().limitIndexes(memory);
     }
 
     /**

@@ -113,7 +113,7 @@ public final class SpaceUsage {
         return sessions.get(id) != null;
     }
 
-    /** Returns the memory used by the indexes that were built for queries, in bytes. Scans all types. */
+    /** Returns the memory used by the indexes that were built for queries, in bytes. */
     public long indexBytes() {
         return store.indexBytes();
     }

@@ -13,6 +13,7 @@ import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
+import org.gridspace.server.engine.command.IndexMemory;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.TransactionEffect;
@@ -56,6 +57,29 @@ class EngineModelTest {
         for (int i = 0; i < RUNS; i++) {
             long seed = FIRST_SEED + 1_000 + i;
             run(new Run(seed, i % 3 == 2 ? TIGHT : EngineLimits.DEFAULT, new FieldHash(i), 70));
+        }
+    }
+
+    /** The host refuses memory at random, so indexes stay incomplete, and are dropped within commands and between them. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5, 50})
+    void commands_atRandomWhileMemoryIsShort_haveTheOutcomesOfTheReference(int refusesOneIn) {
+        for (int i = 0; i < 2; i++) {
+            long seed = FIRST_SEED + 2_000 + 2 * refusesOneIn + i;
+            var random = new Random(seed);
+            var run = new Run(seed, EngineLimits.DEFAULT, new FieldHash(i), 70 * i);
+            run.engine.limitIndexes(new IndexMemory() {
+                @Override
+                public boolean mayBuild(long moreBytes) {
+                    return random.nextInt(refusesOneIn) > 0;
+                }
+
+                @Override
+                public boolean mayKeep(long moreBytes) {
+                    return mayBuild(moreBytes);
+                }
+            });
+            run(run);
         }
     }
 

@@ -26,6 +26,19 @@ record EntryInvariants(SpaceState state) {
         entries();
         entrySets();
         attempts();
+        indexBytes();
+    }
+
+    private void indexBytes() {
+        long bytes = store().groups().bytes();
+        for (TypeNode type : state.types().nodes()) {
+            for (int part = 0; part < sets().size(); part++) {
+                TypePartition its = type.partition(part);
+                bytes += its.indexes().stream().mapToLong(FieldHashIndex::bytes).sum();
+                bytes += its.ordered().stream().mapToLong(OrderedIndex::bytes).sum();
+            }
+        }
+        require(bytes == store().indexBytes(), "%d bytes of indexes, %d counted", bytes, store().indexBytes());
     }
 
     private void entries() {

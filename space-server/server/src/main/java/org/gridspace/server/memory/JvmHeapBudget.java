@@ -22,6 +22,8 @@ public final class JvmHeapBudget {
     private static final double RESERVE_THRESHOLD = 0.90;
     /** Fraction of the heap that must also accommodate the growth of tables. */
     private static final double GROWTH_THRESHOLD = 0.95;
+    /** Like {@link #GROWTH_THRESHOLD}, for existing indexes. It is higher, so that they stay when the space becomes full. */
+    private static final double INDEX_GROWTH_THRESHOLD = 0.98;
     /**
      * The heap is measured again after a change of 1/STEPS of its capacity, even if as much was taken as was written.
      */
@@ -84,6 +86,12 @@ public final class JvmHeapBudget {
     /** Like {@link #hasCapacity}, but may also use a reserve that no write can use up. */
     public boolean hasReserve(long kept, long growth, LongSupplier tables, long more) {
         return fitsBelow(RESERVE_THRESHOLD, kept, growth, tables, more);
+    }
+
+    /** Like {@link #hasReserve}, but never counts on the memory that tables may need. */
+    public boolean hasRoomForIndexes(long kept, long growth, LongSupplier tables, long more) {
+        double limit = Math.min(capacity * RESERVE_THRESHOLD, capacity * INDEX_GROWTH_THRESHOLD - growth);
+        return fitsBelow(WRITE_THRESHOLD + (limit - bound(growth)) / capacity, kept, growth, tables, more);
     }
 
     private boolean fitsBelow(double threshold, long kept, long growth, LongSupplier tables, long more) {

@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.IndexMemory;
 import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.wire.ClaimRequest.Release;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ final class MemoryAdmissionControl {
     private static final Logger LOG = System.getLogger(MemoryAdmissionControl.class.getName());
     /** Additional bytes per entry that are needed when tables double or a new index is created. */
     private static final int GROWTH_BYTES = 48;
+    /** Memory that the indexes of a space may always use, in addition to {@link #GROWTH_BYTES} for each entry. */
+    private static final int MIN_INDEX_BYTES = 512 << 10;
     /** Number of copies of an entry in flight: in the request, in the log's batch and in the log's cache. */
     private static final int COPIES = 3;
 
@@ -144,6 +147,36 @@ final class MemoryAdmissionControl {
         }
     }
 
+    /**
+     * Returns the limit for the indexes of a space. They may always use the memory that is reserved for them. Beyond that, a
+     * new index is admitted like a write, and existing ones stay until other data needs their memory.
+     */
+    IndexMemory indexMemory(SpaceUsage space) {
+        return new IndexMemory() {
+            @Override
+            public boolean mayBuild(long moreBytes) {
+                long excess = excessIndexBytes(space, moreBytes + MIN_INDEX_BYTES / 2); // estimates may be a little low
+                return excess == 0 || hasCapacity(space, excess - excessIndexBytes(space, 0), false);
+            }
+
+            @Override
+            public boolean mayKeep(long moreBytes) {
+                long excess = excessIndexBytes(space, moreBytes);
+                return excess == 0
+                        || heapBudget.hasRoomForIndexes(
+                                keptBytes(space),
+                                growthBytes(space),
+                                space::indexBytes,
+                                excess - excessIndexBytes(space, 0));
+            }
+        };
+    }
+
+    /** Returns by how much the indexes would exceed their reserve if they grew by {@code more} bytes. */
+    private static long excessIndexBytes(SpaceUsage space, long more) {
+        return Math.max(0, space.indexBytes() + more - growthBytes(space) - MIN_INDEX_BYTES);
+    }
+
     private boolean hasCapacity(SpaceUsage space, long more, boolean follows) {
         return heapBudget.hasCapacity(keptBytes(space), growthBytes(space), space::indexBytes, more, follows);
     }
@@ -155,6 +188,7 @@ final class MemoryAdmissionControl {
     private long keptBytes(SpaceUsage space) {
         return space.fieldBytes()
                 + space.attemptBytes()
+                + excessIndexBytes(space, 0)
                 + (long) space.entries() * MemoryEstimator.ENTRY_BYTES
                 + COPIES * inFlightBytes;
     }

@@ -118,6 +118,7 @@ public final class SpaceService {
         this.engineFactory = engineFactory;
         this.engine = engineFactory.empty();
         this.usage = new SpaceUsage(engine);
+        engine.limitIndexes(admission.indexMemory(usage));
         this.clocks = clocks;
         this.deadlines = new DeadlineTimer(
                 clocks.apply(engine.nowMillis()),
@@ -460,6 +461,7 @@ public final class SpaceService {
             engine = restored;
             permits.update(engine.access());
             usage = new SpaceUsage(engine);
+            engine.limitIndexes(admission.indexMemory(usage));
             inspections.begin(engine);
         }
 

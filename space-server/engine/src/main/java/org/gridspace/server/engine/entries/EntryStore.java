@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
+import org.gridspace.server.engine.command.IndexMemory;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
@@ -35,7 +36,8 @@ public final class EntryStore {
     private final ReturnedEntries returns = new ReturnedEntries();
     private final Long2ObjectOpenHashMap<EntryLock> locks = new Long2ObjectOpenHashMap<>();
     private final AddedEntryFeed arrivals = new AddedEntryFeed();
-    private final GroupTable groups = new GroupTable(this);
+    private final IndexBudget budget = new IndexBudget();
+    private final GroupTable groups = new GroupTable(this, budget);
     private final ThrottleTable throttles = new ThrottleTable();
     private final DeadlineQueue deadlines = new DeadlineQueue(table);
     private final List<WatcherIndex<?>> watches = new ArrayList<>(2);
@@ -45,22 +47,33 @@ public final class EntryStore {
     public EntryStore(TypeTree types, FieldHash hash) {
         this.types = types;
         this.hash = hash;
-        this.visible = new IndexedEntrySet(0, table, types, hash, arrivals, groups);
-        this.held = new IndexedEntrySet(1, table, types, hash, arrivals, groups);
-        this.delayed = new IndexedEntrySet(2, table, types, hash, arrivals, groups);
-        this.dead = new IndexedEntrySet(3, table, types, hash, arrivals, groups);
+        this.visible = new IndexedEntrySet(0, table, types, hash, arrivals, groups, budget);
+        this.held = new IndexedEntrySet(1, table, types, hash, arrivals, groups, budget);
+        this.delayed = new IndexedEntrySet(2, table, types, hash, arrivals, groups, budget);
+        this.dead = new IndexedEntrySet(3, table, types, hash, arrivals, groups, budget);
         this.sets = List.of(visible, held, delayed, dead);
     }
 
     /** Returns the memory used by the indexes that were built for queries, in bytes. */
     public long indexBytes() {
-        long bytes = groups.bytes();
-        for (TypeNode type : types.nodes()) {
-            for (int i = 0; i < sets.size(); i++) {
-                bytes += type.partition(i).indexBytes();
-            }
+        return budget.bytes();
+    }
+
+    /** Sets who decides whether there is memory for indexes. */
+    public void limitIndexes(IndexMemory memory) {
+        budget.limitBy(memory);
+    }
+
+    /**
+     * Drops all indexes if their memory is needed for other data, and the idle ones if queries have long had to scan. Call it
+     * between commands, when no cursor is in use.
+     */
+    public void trimIndexes() {
+        boolean isShort = budget.bytes() > 0 && !budget.mayKeep(0);
+        if (isShort || budget.endsPeriod(table.size())) {
+            sets.forEach(set -> set.dropIndexes(!isShort));
+            groups.dropIndexes(!isShort);
         }
-        return bytes;
     }
 
     public EntryTable table() {

@@ -46,6 +46,11 @@ public class FieldHash {
         return lastHash;
     }
 
+    /** Returns the hash of one encoded value. */
+    public long ofValue(byte[] value) {
+        return bytes(value, 0, value.length, key);
+    }
+
     /** Returns a keyed hash of two numbers. */
     public final long of(long number, long salt) {
         return mix(mix(key ^ number ^ K0, salt ^ K1) ^ salt, K1);

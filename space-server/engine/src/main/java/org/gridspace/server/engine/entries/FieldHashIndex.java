@@ -18,6 +18,7 @@ public final class FieldHashIndex {
     private final FieldHash hash;
     private final LongHashTable table = new LongHashTable();
     private final IntKeyedObjectTable<IdQueue> queues = new IntKeyedObjectTable<>();
+    private long queueBytes;
     private long coveredUpTo;
     private boolean complete;
     private long lastUsed;
@@ -66,9 +67,14 @@ public final class FieldHashIndex {
         complete = true;
     }
 
-    /** Returns the memory used by the hash table, in bytes, not counting the queues. */
-    long bytes() {
-        return table.bytes();
+    /** Returns the memory that the index uses, in bytes. */
+    public long bytes() {
+        return IndexBudget.EMPTY_INDEX_BYTES + table.bytes() + queueBytes;
+    }
+
+    /** Returns the memory that the hash table may gain at once with this many more entries, in bytes. */
+    long growthBytes(int entries) {
+        return table.growthBytes(entries);
     }
 
     /** Returns whether the index is too large to stay in the CPU cache. */
@@ -97,8 +103,12 @@ public final class FieldHashIndex {
             queue.add(Math.min(head, id));
             queue.add(Math.max(head, id));
             table.put(key, -1 - queues.add(queue));
+            queueBytes += queue.bytes();
         } else {
-            queue(head).add(id);
+            IdQueue queue = queue(head);
+            queueBytes -= queue.bytes();
+            queue.add(id);
+            queueBytes += queue.bytes();
         }
     }
 
@@ -113,10 +123,13 @@ public final class FieldHashIndex {
             return;
         }
         IdQueue queue = queue(head);
+        queueBytes -= queue.bytes();
         queue.remove(id, present);
         if (queue.isEmpty()) {
             table.remove(key);
             queues.release((int) (-1 - head));
+        } else {
+            queueBytes += queue.bytes();
         }
     }
 

@@ -1,172 +1,235 @@
 package org.gridspace.server.engine.entries;
 
-import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
-import it.unimi.dsi.fastutil.longs.LongBidirectionalIterator;
-import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import org.gridspace.entry.EnumValues;
-import org.gridspace.entry.PackedFields;
-import org.gridspace.vocabulary.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Divides the matches of a template into groups by the value of a field, and knows which entry each group offers. A group
  * offers its first ready entry, unless one of its entries is unfinished: taken, dead, or waiting after a claim. Entries are
  * ordered by their {@linkplain GroupTable#placeOf places}. The index is derived from the store's sets.
+ *
+ * <p>The index contains all unfinished and all edited entries. It covers the other ready entries only up to an ID, and is
+ * extended when a claim finds no offer among them. A backlog that no claim has passed over therefore takes no memory.
+ *
+ * <p>An index that is not {@linkplain #isKept kept} serves one claim. It does not follow the sets, and stores no entry that
+ * waits behind another.
  */
 final class GroupIndex {
-    private static final int GROUP_BYTES = 240;
-    private static final int ENTRY_BYTES = 48;
+    private static final int MIN_STEP_ENTRIES = 16;
+    private static final int MAX_STEP_ENTRIES = 1024;
+
+    /** The low bits of a group's number, which tell apart the groups whose hashes are equal in the other bits. */
+    private static final long SERIAL_MASK = (1 << 28) - 1;
+
+    /** What a group offers when it offers nothing. No entry has this place. */
+    private static final long NONE = 0;
 
     private final EntryStore store;
-    private final CompiledTemplate pattern;
-    private final int field;
+    private final IndexBudget budget;
+    private final GroupQuery query;
 
-    /** The keys are comparable, so that values with equal hash codes cannot make a lookup slow. */
-    private final Map<ByteBuffer, Group> groups = new HashMap<>();
+    /**
+     * The group's number and the place of each ready entry. An unfinished entry has its negated ID instead of its place, so
+     * it comes first in its group. A group's key is not stored, but read from its first entry.
+     */
+    private final SortedPairs members = new SortedPairs();
 
-    private final Long2ObjectOpenHashMap<Group> unfinished = new Long2ObjectOpenHashMap<>();
+    /** The places of the entries that are offered, including those that belong to no group, each paired with 0. */
+    private final SortedPairs offered = new SortedPairs();
 
-    /** The places of the entries that are offered, including those that belong to no group. */
-    private final LongRBTreeSet offered = new LongRBTreeSet();
+    private long coveredUpTo;
+    private int stepEntries = MIN_STEP_ENTRIES;
+    private boolean isKept;
+    private long countedBytes;
 
-    private long bytes;
-
-    private static final class Group {
-        final ByteBuffer key;
-        final LongRBTreeSet ready = new LongRBTreeSet();
-        int unfinished;
-
-        Group(ByteBuffer key) {
-            this.key = key;
-        }
-
-        /** Returns the place of the entry that the group offers, or 0. */
-        long offer() {
-            return unfinished > 0 || ready.isEmpty() ? 0 : ready.firstLong();
-        }
-    }
-
-    /** Builds the index from the current entries. */
-    GroupIndex(EntryStore store, CompiledTemplate pattern, int field) {
+    /** Creates an index that covers no ready entries yet, except edited ones. */
+    GroupIndex(EntryStore store, IndexBudget budget, GroupQuery query, boolean isKept) {
         this.store = store;
-        this.pattern = pattern;
-        this.field = field;
+        this.budget = budget;
+        this.query = query;
+        this.isKept = isKept;
         for (IndexedEntrySet set : store.sets()) {
-            for (MatchCursor each = store.search(set, pattern, true, 0, false, null);
-                    each.current() >= 0;
-                    each.advance()) {
-                onAdded(each.current(), set);
+            if (set != store.visible()) {
+                for (MatchCursor each = search(set, 0); each.current() >= 0; each.advance()) {
+                    onAdded(each.current(), set);
+                }
             }
         }
+        store.groups().forEachEdited(id -> {
+            if (store.visible().contains(id)) {
+                onAdded(id, store.visible());
+            }
+        });
+        count();
     }
 
-    CompiledTemplate pattern() {
-        return pattern;
+    GroupQuery query() {
+        return query;
     }
 
     long bytes() {
-        return bytes;
+        return countedBytes;
     }
 
-    boolean isFor(CompiledTemplate other, int otherField) {
-        List<Condition> mine = pattern.conditions().inTemplateOrder();
-        List<Condition> theirs = other.conditions().inTemplateOrder();
-        boolean isSame = other.type().id() == pattern.type().id()
-                && otherField == field
-                && other.anyVersion() == pattern.anyVersion()
-                && mine.size() == theirs.size()
-                && Arrays.equals(other.fields(), pattern.fields());
-        for (int i = 0; isSame && i < mine.size(); i++) {
-            isSame = mine.get(i).field() == theirs.get(i).field()
-                    && mine.get(i).comparison() == theirs.get(i).comparison()
-                    && Arrays.equals(mine.get(i).value(), theirs.get(i).value());
-        }
-        return isSame;
+    /** Stops counting the index's memory. The index still serves the current claim. */
+    void release() {
+        isKept = false;
+        count();
     }
 
     /** Returns the first offered place after the given one, or 0 if there is none. */
     long offerAfter(long place) {
-        LongBidirectionalIterator later = offered.iterator(place);
-        return later.hasNext() ? later.nextLong() : 0;
+        while (true) {
+            long offer = offered.seek(place + 1, 0) ? offered.key() : NONE;
+            if (offer != NONE && offer <= coveredUpTo || !extend()) {
+                return offer;
+            }
+        }
     }
 
-    /** Returns the ready entries in the group of an unfinished entry, or null if there are none. */
+    /**
+     * Returns the ready entries in the group of an unfinished entry, or null if there are none. If memory is short, only the
+     * entries that claims have passed over are counted.
+     */
     GroupTable.@Nullable Waiting waitingBehind(long id) {
-        Group group = unfinished.get(id);
-        return group == null || group.ready.isEmpty()
-                ? null
-                : new GroupTable.Waiting(
-                        group.ready.size(), group.ready.firstLong(), pattern.fieldIndexIn(field, store.typeOf(id)));
+        byte[] key = matches(id) ? keyOf(id) : null;
+        if (key == null) {
+            return null;
+        }
+        boolean mayHaveMore = true;
+        while (mayHaveMore) {
+            mayHaveMore = isKept && coveredUpTo < store.lastId() && budget.mayBuild(stepBytes()) && extend();
+        }
+        long group = groupOf(key);
+        return members.seek(group, NONE) && members.key() == group ? waitingFrom(members.value(), group, id) : null;
+    }
+
+    private GroupTable.Waiting waitingFrom(long firstPlace, long group, long blocker) {
+        return new GroupTable.Waiting(members.count(group, NONE), firstPlace, query.fieldIn(store.typeOf(blocker)));
+    }
+
+    /** Covers some more ready entries. Returns false if all are covered already. */
+    private boolean extend() {
+        if (coveredUpTo >= store.lastId()) {
+            return false;
+        } else if (isKept && !budget.mayKeep(stepBytes())) {
+            store.groups().drop(query);
+        }
+        MatchCursor ready = search(store.visible(), coveredUpTo);
+        int added = 0;
+        while (ready.current() >= 0) {
+            change(ready.current(), true, true);
+            if (++added == stepEntries) {
+                break;
+            }
+            ready.advance();
+        }
+        coveredUpTo = ready.current() < 0 ? store.lastId() : ready.current();
+        stepEntries = Math.min(MAX_STEP_ENTRIES, 2 * stepEntries);
+        if (!isKept) {
+            budget.scanned(added);
+        }
+        return true;
+    }
+
+    /** Returns what one extension adds if each of its entries is offered. */
+    private long stepBytes() {
+        return 4L * Long.BYTES * stepEntries;
+    }
+
+    private MatchCursor search(IndexedEntrySet set, long after) {
+        return store.search(set, query.pattern(), true, after, false, null);
     }
 
     void onAdded(long id, IndexedEntrySet set) {
         boolean isReady = set == store.visible();
-        if (!matches(id) || !isReady && !isUnfinished(id, set)) {
-            return;
+        if ((isReady ? covers(id) : isUnfinished(id, set)) && matches(id)) {
+            change(id, isReady, true);
         }
-        ByteBuffer key = keyOf(id);
-        if (key == null) {
-            bytes += isReady && offered.add(store.groups().placeOf(id)) ? ENTRY_BYTES : 0;
-            return;
-        }
-        Group group = groups.get(key);
-        if (group == null) {
-            group = new Group(key);
-            groups.put(key, group);
-            bytes += GROUP_BYTES + key.capacity();
-        }
-        long before = group.offer();
-        if (isReady) {
-            group.ready.add(store.groups().placeOf(id));
-        } else {
-            group.unfinished++;
-            unfinished.put(id, group);
-        }
-        bytes += ENTRY_BYTES;
-        update(group, before);
     }
 
     void onRemoved(long id, IndexedEntrySet set) {
-        Group group = set == store.visible() ? null : unfinished.remove(id);
-        if (group != null) {
-            group.unfinished--;
-            bytes -= ENTRY_BYTES;
-            update(group, 0);
-        } else if (set == store.visible() && matches(id)) {
-            ByteBuffer key = keyOf(id);
-            group = key == null ? null : groups.get(key);
-            bytes -= ENTRY_BYTES;
-            if (group == null) {
-                offered.remove(store.groups().placeOf(id));
-            } else {
-                long before = group.offer();
-                group.ready.remove(store.groups().placeOf(id));
-                update(group, before);
+        boolean isReady = set == store.visible();
+        if ((!isReady || covers(id)) && matches(id)) {
+            change(id, isReady, false);
+        }
+    }
+
+    private boolean covers(long id) {
+        return id <= coveredUpTo || store.groups().placeOf(id) != id;
+    }
+
+    /** Adds or removes a matching entry. Does nothing if the index is already in that state. */
+    private void change(long id, boolean isReady, boolean adds) {
+        long member = isReady ? store.groups().placeOf(id) : -id;
+        byte[] key = keyOf(id);
+        if (key != null) {
+            changeGroup(groupOf(key), member, adds);
+        } else if (isReady) {
+            replaceOffer(adds ? NONE : member, adds ? member : NONE);
+        }
+        count();
+    }
+
+    private void changeGroup(long group, long member, boolean adds) {
+        long first = firstOf(group);
+        if (adds) {
+            boolean isFirst = first == NONE || member < first;
+            if (isFirst || isKept) {
+                members.add(group, member);
+            }
+            if (isFirst) {
+                replaceOffer(first, member);
+            }
+        } else {
+            members.remove(group, member);
+            if (member == first) {
+                replaceOffer(first, firstOf(group));
             }
         }
     }
 
-    private void update(Group group, long offerBefore) {
-        long offer = group.offer();
-        if (offer != offerBefore) {
-            offered.remove(offerBefore);
-            if (offer != 0) {
-                offered.add(offer);
+    /** Takes the first members of a group before and after a change, which are offers only if they are positive. */
+    private void replaceOffer(long before, long after) {
+        if (before > NONE) {
+            offered.remove(before, 0);
+        }
+        if (after > NONE) {
+            offered.add(after, 0);
+        }
+    }
+
+    private long firstOf(long group) {
+        return members.seek(group, Long.MIN_VALUE) && members.key() == group ? members.value() : NONE;
+    }
+
+    /** Returns the number of the group with a key, or an unused number for it if there is no such group. */
+    private long groupOf(byte[] key) {
+        long hash = store.hash().ofValue(key) >>> 1 & ~SERIAL_MASK;
+        long unused = hash;
+        long next = hash;
+        while (members.seek(next, Long.MIN_VALUE) && (members.key() & ~SERIAL_MASK) == hash) {
+            long group = members.key();
+            long first = members.value();
+            if (Arrays.equals(key, keyOf(first < 0 ? -first : store.groups().idAt(first)))) {
+                return group;
             }
+            unused += group == unused ? 1 : 0;
+            next = group + 1;
         }
-        if (group.unfinished == 0 && group.ready.isEmpty()) {
-            groups.remove(group.key);
-            bytes -= GROUP_BYTES + group.key.capacity();
-        }
+        return unused;
+    }
+
+    private void count() {
+        long bytes = isKept
+                ? IndexBudget.EMPTY_INDEX_BYTES + query.pattern().bytes() + members.bytes() + offered.bytes()
+                : 0;
+        budget.add(bytes - countedBytes);
+        countedBytes = bytes;
     }
 
     private boolean matches(long id) {
-        return pattern.matches(store.typeOf(id), store.table().fields(id));
+        return query.pattern().matches(store.typeOf(id), store.table().fields(id));
     }
 
     /** An uncommitted write has not begun, and neither has an entry that was written with a delay. */
@@ -178,23 +241,7 @@ final class GroupIndex {
         return set == store.dead() || !store.attempts().get(id).reason().isEmpty();
     }
 
-    /** Returns the entry's value in the field, or null if it has none. An enum constant counts by its name. */
-    private @Nullable ByteBuffer keyOf(long id) {
-        byte[] fields = store.table().fields(id);
-        int index = pattern.fieldIndexIn(field, store.typeOf(id));
-        int at = 0;
-        for (int i = 0; i < index; i++) {
-            at = PackedFields.next(fields, at);
-        }
-        int start = index < 0 ? -1 : PackedFields.valueStart(fields, at);
-        if (start < 0) {
-            return null;
-        }
-        byte[] value = Arrays.copyOfRange(fields, start, PackedFields.next(fields, at));
-        int ordinal = EnumValues.ordinalOffset(value, 0, value.length);
-        if (ordinal >= 0) {
-            Arrays.fill(value, ordinal, ordinal + EnumValues.ORDINAL_BYTES, (byte) 0);
-        }
-        return ByteBuffer.wrap(value);
+    private byte @Nullable [] keyOf(long id) {
+        return query.keyOf(store.typeOf(id), store.table().fields(id));
     }
 }

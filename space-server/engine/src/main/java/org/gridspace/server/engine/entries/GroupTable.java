@@ -4,28 +4,39 @@ import it.unimi.dsi.fastutil.longs.Long2LongMap;
 import it.unimi.dsi.fastutil.longs.Long2LongOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2LongRBTreeMap;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the entries for claims that take one entry at a time per value of a field. Each such query gets a {@link GroupIndex}
- * that follows the store's sets. Beyond {@value #MAX_INDEXES} queries of a class, a claim builds one for itself, with the same
- * outcome. Only the places of edited entries are state of the space.
+ * that follows the store's sets. Beyond {@value #MAX_INDEXES} queries of a class, or when memory is short, a claim builds one
+ * for itself, with the same outcome. Only the places of edited entries are state of the space.
  */
 public final class GroupTable {
     /** The largest number of indexes per entry type. */
-    public static final int MAX_INDEXES = 8;
+    public static final int MAX_INDEXES = 256;
 
     private static final long RECENT_USE_QUERIES = 1 << 10;
-    private static final long MAX_IDLE_CHANGES = 1 << 22;
+
+    /** An idle index is dropped after this many changes, or after one for each entry, which cost as much as a new index. */
+    private static final long MIN_IDLE_CHANGES = 1 << 16;
 
     /** An index that a consumer uses is asked after far fewer changes. */
     private static final long RECENT_USE_CHANGES = 1 << 14;
 
     private final EntryStore store;
-    private final List<Kept> indexes = new ArrayList<>(0);
+    private final IndexBudget budget;
+    private final Map<GroupQuery, Kept> indexes = new TreeMap<>();
+
+    /** Caches the indexes that an entry of a type can be in. */
+    private final Map<TypeNode, List<Kept>> indexesByEntryType = new IdentityHashMap<>();
+
     private final Long2LongOpenHashMap places = new Long2LongOpenHashMap();
     private final Long2LongOpenHashMap idsByPlace = new Long2LongOpenHashMap();
 
@@ -34,6 +45,7 @@ public final class GroupTable {
 
     private boolean isWatching;
     private long queries;
+    private long periodStart;
 
     private static final class Kept {
         final GroupIndex index;
@@ -52,8 +64,9 @@ public final class GroupTable {
      */
     public record Waiting(int count, long firstPlace, int field) {}
 
-    GroupTable(EntryStore store) {
+    GroupTable(EntryStore store, IndexBudget budget) {
         this.store = store;
+        this.budget = budget;
     }
 
     /** Returns an entry's position in its group: its ID, or that of the entry that it has replaced. */
@@ -61,7 +74,17 @@ public final class GroupTable {
         return places.isEmpty() ? id : places.getOrDefault(id, id);
     }
 
-    /** Gives an entry that is in no set, or not yet stored, the place of an earlier one. */
+    /** Returns the ID of the entry that has a place. */
+    long idAt(long place) {
+        return idsByPlace.isEmpty() ? place : idsByPlace.getOrDefault(place, place);
+    }
+
+    /** Visits the IDs that differ from their entries' places, in no particular order. */
+    void forEachEdited(LongConsumer visitor) {
+        places.keySet().forEach(visitor);
+    }
+
+    /** Gives an entry that is in no set, or not yet stored, the place of an earlier one that is in no set either. */
     public void place(long id, long place) {
         places.put(id, place);
         idsByPlace.put(place, id);
@@ -80,20 +103,59 @@ public final class GroupTable {
 
     void onAdded(long id, IndexedEntrySet set) {
         touch(id);
-        for (int i = 0; i < indexes.size(); i++) {
-            indexes.get(i).index.onAdded(id, set);
+        List<Kept> affected = indexesOf(id);
+        for (int i = 0; i < affected.size(); i++) {
+            GroupIndex index = affected.get(i).index;
+            index.onAdded(id, set);
+            if (!budget.mayKeep(0)) {
+                drop(index.query());
+            }
         }
     }
 
     void onRemoved(long id, IndexedEntrySet set) {
         touch(id);
-        for (int i = indexes.size() - 1; i >= 0; i--) {
-            Kept kept = indexes.get(i);
+        List<Kept> affected = indexesOf(id);
+        for (int i = 0; i < affected.size(); i++) {
+            Kept kept = affected.get(i);
             kept.index.onRemoved(id, set);
-            if (++kept.changesSinceUse > MAX_IDLE_CHANGES) {
-                indexes.remove(i);
+            if (++kept.changesSinceUse
+                    > Math.max(MIN_IDLE_CHANGES, store.table().size())) {
+                drop(kept.index.query());
             }
         }
+    }
+
+    private List<Kept> indexesOf(long id) {
+        if (indexes.isEmpty()) {
+            return List.of();
+        }
+        TypeNode type = store.typeOf(id);
+        List<Kept> found = indexesByEntryType.get(type);
+        if (found == null) {
+            found = select(kept -> kept.index.query().pattern().isFor(type));
+            indexesByEntryType.put(type, found);
+        }
+        return found;
+    }
+
+    private List<Kept> select(Predicate<Kept> test) {
+        return indexes.values().stream().filter(test).toList();
+    }
+
+    /** Stops keeping the index of a query. */
+    void drop(GroupQuery query) {
+        Kept kept = indexes.remove(query);
+        if (kept != null) {
+            kept.index.release();
+            indexesByEntryType.clear();
+        }
+    }
+
+    /** Drops all indexes, or those that no claim has used since the previous call. */
+    public void dropIndexes(boolean onlyIdle) {
+        select(kept -> !onlyIdle || kept.lastQuery <= periodStart).forEach(kept -> drop(kept.index.query()));
+        periodStart = queries;
     }
 
     /** Records that a change of the entry may let a group offer an entry. */
@@ -128,12 +190,12 @@ public final class GroupTable {
      * valid while these entries are taken.
      */
     public LongSupplier offers(CompiledTemplate pattern, int field) {
-        GroupIndex index = indexFor(pattern, field);
+        GroupIndex index = indexFor(new GroupQuery(pattern, field));
         isWatching = true; // the claim may block
         long[] last = {0};
         return () -> {
             for (long place = index.offerAfter(last[0]); place != 0; place = index.offerAfter(place)) {
-                long id = idsByPlace.isEmpty() ? place : idsByPlace.getOrDefault(place, place);
+                long id = idAt(place);
                 last[0] = place;
                 if (store.mayTake(id, null)) {
                     return id;
@@ -143,14 +205,19 @@ public final class GroupTable {
         };
     }
 
+    /** Returns the memory that the indexes use, in bytes. */
+    public long bytes() {
+        return indexes.values().stream().mapToLong(kept -> kept.index.bytes()).sum();
+    }
+
     /** Returns whether a claim has asked for groups. */
     public boolean isInUse() {
         return !indexes.isEmpty();
     }
 
-    /** Returns the entries that an entry blocks for a recent query, or null if there are none. For inspection only. */
+    /** Returns the entries that a dead entry blocks for a recent query, or null if there are none. For inspection only. */
     public @Nullable Waiting waitingBehind(long id) {
-        for (Kept kept : indexes) {
+        for (Kept kept : indexesOf(id)) {
             Waiting waiting = kept.changesSinceUse < RECENT_USE_CHANGES ? kept.index.waitingBehind(id) : null;
             if (waiting != null) {
                 return waiting;
@@ -159,38 +226,35 @@ public final class GroupTable {
         return null;
     }
 
-    private GroupIndex indexFor(CompiledTemplate pattern, int field) {
+    private GroupIndex indexFor(GroupQuery query) {
         queries++;
-        for (int i = 0; i < indexes.size(); i++) {
-            if (indexes.get(i).index.isFor(pattern, field)) {
-                return use(indexes.get(i));
+        Kept kept = indexes.get(query);
+        if (kept == null) {
+            boolean isKept = budget.mayKeep(query.pattern().bytes())
+                    && makeRoom(query.pattern().type());
+            kept = new Kept(new GroupIndex(store, budget, query, isKept));
+            if (isKept) {
+                indexes.put(query, kept);
+                indexesByEntryType.clear();
             }
         }
-        var made = new Kept(new GroupIndex(store, pattern, field));
-        List<Kept> ofType = indexes.stream()
-                .filter(each ->
-                        each.index.pattern().type().id() == pattern.type().id())
-                .sorted(Comparator.comparingLong(each -> each.lastQuery))
-                .toList();
-        if (ofType.size() < MAX_INDEXES
-                || queries - ofType.get(0).lastQuery > RECENT_USE_QUERIES && indexes.remove(ofType.get(0))) {
-            indexes.add(made);
-        }
-        return use(made);
-    }
-
-    private GroupIndex use(Kept kept) {
         kept.lastQuery = queries;
         kept.changesSinceUse = 0;
         return kept.index;
     }
 
-    /** Returns an estimate of the memory that the indexes use, in bytes. */
-    long bytes() {
-        long bytes = 0;
-        for (int i = 0; i < indexes.size(); i++) {
-            bytes += indexes.get(i).index.bytes();
+    /** Returns whether a type may have one more index. At the limit, drops those that have not been used recently. */
+    private boolean makeRoom(TypeNode type) {
+        List<Kept> ofType = select(kept -> kept.index.query().pattern().type().id() == type.id());
+        if (ofType.size() < MAX_INDEXES) {
+            return true;
         }
-        return bytes;
+        int before = indexes.size();
+        for (Kept kept : ofType) {
+            if (queries - kept.lastQuery > RECENT_USE_QUERIES) {
+                drop(kept.index.query());
+            }
+        }
+        return indexes.size() < before;
     }
 }

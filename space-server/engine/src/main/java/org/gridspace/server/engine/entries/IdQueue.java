@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class IdQueue {
     private static final int MIN_CAPACITY = 4;
     private static final int MIN_SIZE_TO_COMPACT = 32;
+    private static final int OBJECT_BYTES = 56;
+    private static final int RETURNED_SET_BYTES = 400;
+    private static final int RETURNED_ID_BYTES = 32;
 
     private long[] ring = new long[MIN_CAPACITY];
     private int head;
@@ -54,6 +57,13 @@ public final class IdQueue {
         if (size > MIN_SIZE_TO_COMPACT && size / 2 > live) {
             compact(present);
         }
+    }
+
+    /** Returns the memory that the queue uses, in bytes. */
+    long bytes() {
+        return OBJECT_BYTES
+                + (long) Long.BYTES * ring.length
+                + (returned == null ? 0 : RETURNED_SET_BYTES + (long) RETURNED_ID_BYTES * returned.size());
     }
 
     boolean isEmpty() {

@@ -1,10 +1,13 @@
 package org.gridspace.server.engine.entries;
 
 import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongComparator;
+import it.unimi.dsi.fastutil.longs.LongHeapPriorityQueue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ public final class IndexedEntrySet {
     public static final int MAX_ORDERED_INDEXES = 8;
 
     private static final int MIN_ENTRIES_FOR_ORDERED_INDEX = 16;
+    private static final int MATCHES_PER_ORDERED_SCAN = 1024;
     private static final long RECENT_USE_QUERIES = 1 << 10;
     private static final long MAX_IDLE_QUERIES = 1 << 20;
     private static final long CLEANUP_INTERVAL_QUERIES = 1 << 16;
@@ -38,12 +42,20 @@ public final class IndexedEntrySet {
     private final FieldHash hash;
     private final AddedEntryFeed arrivals;
     private final GroupTable groups;
+    private final IndexBudget budget;
     private final LongPredicate present;
     private final List<IdQueue> scanned = new ArrayList<>(); // reused, because a batch scans once for each entry
     private long queryCount;
+    private long periodStart;
 
     IndexedEntrySet(
-            int part, EntryTable entries, TypeTree types, FieldHash hash, AddedEntryFeed arrivals, GroupTable groups) {
+            int part,
+            EntryTable entries,
+            TypeTree types,
+            FieldHash hash,
+            AddedEntryFeed arrivals,
+            GroupTable groups,
+            IndexBudget budget) {
         this.part = part;
         this.mark = (byte) (part + 1);
         this.entries = entries;
@@ -51,6 +63,7 @@ public final class IndexedEntrySet {
         this.hash = hash;
         this.arrivals = arrivals;
         this.groups = groups;
+        this.budget = budget;
         this.present = this::contains;
     }
 
@@ -69,14 +82,7 @@ public final class IndexedEntrySet {
         type.partition(part).queue().add(id);
         for (TypeNode node = type; node != null; node = node.parent()) {
             node.partition(part).count(1);
-            for (FieldHashIndex index : node.partition(part).indexes()) {
-                if (index.covers(id)) {
-                    index.add(id, fields);
-                }
-            }
-            for (OrderedIndex index : node.partition(part).ordered()) {
-                index.add(id, fields);
-            }
+            node.partition(part).index(id, fields, budget);
         }
     }
 
@@ -112,14 +118,7 @@ public final class IndexedEntrySet {
         type.partition(part).queue().remove(id, present);
         for (TypeNode node = type; node != null; node = node.parent()) {
             node.partition(part).count(-1);
-            for (FieldHashIndex index : node.partition(part).indexes()) {
-                if (index.covers(id)) {
-                    index.remove(id, fields, present);
-                }
-            }
-            for (OrderedIndex index : node.partition(part).ordered()) {
-                index.remove(id, fields);
-            }
+            node.partition(part).unindex(id, fields, present, budget);
         }
     }
 
@@ -151,13 +150,24 @@ public final class IndexedEntrySet {
      * @param ordered the ordered index for that range, or null if there is none
      * @param index the hash index to use otherwise, or null to scan all entries of the type
      * @param key the hash to look up in the index
+     * @param found the next matches that a scan for an order has found, the lowest last; null if the plan needs no such scan
      */
     record QueryPlan(
             CompiledTemplate pattern,
             @Nullable FieldRange order,
             @Nullable OrderedIndex ordered,
             @Nullable FieldHashIndex index,
-            long key) {}
+            long key,
+            @Nullable LongArrayList found) {
+        QueryPlan(
+                CompiledTemplate pattern,
+                @Nullable FieldRange order,
+                @Nullable OrderedIndex ordered,
+                @Nullable FieldHashIndex index,
+                long key) {
+            this(pattern, order, ordered, index, key, order != null && ordered == null ? new LongArrayList() : null);
+        }
+    }
 
     /** Returns the first matching entry that is acceptable, or -1 if there is none. */
     public long first(CompiledTemplate pattern, LongPredicate acceptable) {
@@ -230,19 +240,32 @@ public final class IndexedEntrySet {
 
     private long lowestOfAll(
             QueryPlan plan, FieldRange order, long after, byte @Nullable [] afterFields, LongPredicate acceptable) {
-        var byAge = new QueryPlan(plan.pattern(), null, null, plan.index(), plan.key());
-        long lowest = -1;
-        byte[] lowestFields = {};
-        long id = 0;
-        while ((id = next(byAge, id, null, acceptable)) >= 0) {
-            byte[] fields = entries.fields(id);
-            boolean beyond = afterFields == null || order.compare(fields, id, afterFields, after) > 0;
-            if (beyond && (lowest < 0 || order.compare(fields, id, lowestFields, lowest) < 0)) {
-                lowest = id;
-                lowestFields = fields;
+        LongArrayList found = Objects.requireNonNull(plan.found());
+        while (!found.isEmpty()) {
+            long id = found.popLong();
+            if (contains(id) && acceptable.test(id)) {
+                return id;
             }
         }
-        return lowest;
+        int most = afterFields == null ? 1 : MATCHES_PER_ORDERED_SCAN; // most requests want only the first match
+        LongComparator highestFirst =
+                (one, other) -> order.compare(entries.fields(other), other, entries.fields(one), one);
+        var lowest = new LongHeapPriorityQueue(highestFirst);
+        var byAge = new QueryPlan(plan.pattern(), null, null, plan.index(), plan.key());
+        long id = 0;
+        while ((id = next(byAge, id, null, acceptable)) >= 0) {
+            boolean beyond = afterFields == null || order.compare(entries.fields(id), id, afterFields, after) > 0;
+            if (beyond && (lowest.size() < most || highestFirst.compare(id, lowest.firstLong()) > 0)) {
+                lowest.enqueue(id);
+                if (lowest.size() > most) {
+                    lowest.dequeueLong();
+                }
+            }
+        }
+        while (!lowest.isEmpty()) {
+            found.add(lowest.dequeueLong());
+        }
+        return found.isEmpty() ? -1 : found.popLong();
     }
 
     private long nextIndexed(
@@ -273,6 +296,7 @@ public final class IndexedEntrySet {
         var batch = new PrefetchBatch();
         long id = index.coveredUpTo();
         int found = -1;
+        boolean fits = true;
         while (id >= 0 && found < 0) {
             batch.reset();
             while (!batch.isFull() && (id = next(queues, id)) >= 0) {
@@ -283,9 +307,17 @@ public final class IndexedEntrySet {
             if (found >= 0) {
                 batch.truncate(found + 1);
             }
-            index.extend(batch);
+            fits = fits && budget.mayBuild(index.growthBytes(batch.count()));
+            if (fits) {
+                long before = index.bytes();
+                index.extend(batch);
+                budget.add(index.bytes() - before);
+            } else {
+                budget.scanned(batch.count());
+                id = id < 0 ? id : Math.max(id, after);
+            }
         }
-        if (found < 0 || next(queues, index.coveredUpTo()) < 0) {
+        if (fits && (found < 0 || next(queues, index.coveredUpTo()) < 0)) {
             index.completed();
         }
         return found < 0 ? -1 : batch.id(found);
@@ -348,8 +380,7 @@ public final class IndexedEntrySet {
         FieldHashIndex index = closest(indexes, mask);
         if (index == null || index.mask() != mask) {
             if (indexes.size() < MAX_HASH_INDEXES || dropOldest(indexes)) {
-                index = new FieldHashIndex(mask, hash);
-                indexes.add(index);
+                index = addIndex(indexes, mask);
             }
         }
         if (index != null) {
@@ -368,17 +399,22 @@ public final class IndexedEntrySet {
         FieldHashIndex index = closest(indexes, pattern.mask());
         boolean confines = index != null && (index.mask() & pattern.scopeMask()) == pattern.scopeMask();
         if (index == null || index.mask() != pattern.mask() && (indexes.size() < MAX_SCOPED_INDEXES || !confines)) {
-            index = new FieldHashIndex(
-                    indexes.size() < MAX_SCOPED_INDEXES ? pattern.mask() : pattern.scopeMask(), hash);
-            indexes.add(index);
+            index = addIndex(indexes, indexes.size() < MAX_SCOPED_INDEXES ? pattern.mask() : pattern.scopeMask());
         }
         index.use(queryCount);
         return index;
     }
 
+    private FieldHashIndex addIndex(List<FieldHashIndex> indexes, long mask) {
+        var index = new FieldHashIndex(mask, hash);
+        indexes.add(index);
+        budget.add(index.bytes());
+        return index;
+    }
+
     /**
      * Returns the ordered index for a shape and range, creating it if that is worthwhile. Returns null if it is not, or
-     * if too many ordered indexes are in use.
+     * if too many ordered indexes are in use, or if memory is short.
      */
     private @Nullable OrderedIndex ordered(TypePartition root, CompiledTemplate pattern, FieldRange range) {
         if (!pattern.isScoped()) {
@@ -404,6 +440,11 @@ public final class IndexedEntrySet {
                     return null;
                 }
                 indexes.remove(oldest);
+                budget.add(-oldest.bytes());
+            }
+            if (!budget.mayBuild((long) OrderedIndex.ENTRY_BYTES * root.subtreeSize())) {
+                budget.scanned(root.subtreeSize());
+                return null;
             }
             wanted = ordered(pattern, range);
             indexes.add(wanted);
@@ -414,11 +455,10 @@ public final class IndexedEntrySet {
 
     private OrderedIndex ordered(CompiledTemplate pattern, FieldRange range) {
         var index = new OrderedIndex(pattern.mask(), range, hash, entries);
-        var ids = new LongArrayList(pattern.type().partition(part).subtreeSize());
         for (IdQueue queue : queues(pattern.type())) {
-            queue.forEach(present, ids::add);
+            queue.forEach(present, id -> index.add(id, entries.fields(id)));
         }
-        index.build(ids.elements(), ids.size());
+        budget.add(index.bytes());
         return index;
     }
 
@@ -438,19 +478,29 @@ public final class IndexedEntrySet {
 
     private boolean dropOldest(List<FieldHashIndex> indexes) {
         FieldHashIndex oldest = Collections.min(indexes, Comparator.comparingLong(FieldHashIndex::lastUsed));
-        return queryCount - oldest.lastUsed() > RECENT_USE_QUERIES && indexes.remove(oldest);
+        boolean isIdle = queryCount - oldest.lastUsed() > RECENT_USE_QUERIES;
+        if (isIdle) {
+            indexes.remove(oldest);
+            budget.add(-oldest.bytes());
+        }
+        return isIdle;
     }
 
     private void countQuery() {
         if (++queryCount % CLEANUP_INTERVAL_QUERIES == 0) {
-            dropUnused();
+            dropUnusedSince(queryCount - MAX_IDLE_QUERIES);
         }
     }
 
-    private void dropUnused() {
+    /** Drops all indexes, or those that no query has used since the previous call. This invalidates all plans. */
+    void dropIndexes(boolean onlyIdle) {
+        dropUnusedSince(onlyIdle ? periodStart : Long.MAX_VALUE);
+        periodStart = ++queryCount;
+    }
+
+    private void dropUnusedSince(long time) {
         for (TypeNode node : types.nodes()) {
-            node.partition(part).indexes().removeIf(index -> queryCount - index.lastUsed() > MAX_IDLE_QUERIES);
-            node.partition(part).ordered().removeIf(index -> queryCount - index.lastUsed() > MAX_IDLE_QUERIES);
+            node.partition(part).dropUnusedSince(time, budget);
         }
     }
 

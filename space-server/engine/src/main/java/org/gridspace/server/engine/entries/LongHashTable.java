@@ -31,6 +31,15 @@ final class LongHashTable {
         return (2L * Long.BYTES + 1) * tags.length;
     }
 
+    /** Returns the memory that the arrays would gain with this many more hashes, in bytes. */
+    long growthBytes(int more) {
+        long capacity = tags.length;
+        while ((size + (long) more) * 3 > capacity * 2) {
+            capacity *= 2;
+        }
+        return bytes() * (capacity / tags.length - 1);
+    }
+
     long get(long hash) {
         int bucket = find(hash);
         return tags[bucket] == 0 ? ABSENT : pairs[2 * bucket + 1];

@@ -17,8 +17,13 @@ import java.util.function.LongConsumer;
  * space is.
  */
 public final class OrderedIndex {
+    /** The memory to expect for each entry, including the unused rows of blocks. */
+    static final int ENTRY_BYTES = 28;
+
     private static final int WIDTH = 3;
     private static final int BLOCK_ROWS = 256;
+    private static final int STEP_ROWS = 32;
+    private static final int BLOCK_BYTES = 48;
     private static final int PREFIX_BYTES = 8;
     private static final int LONG_VALUE = PREFIX_BYTES + 1; // the length recorded for all longer values
     private static final int NULL_VALUE = LONG_VALUE + 1; // the length recorded for null, with the highest prefix
@@ -34,9 +39,10 @@ public final class OrderedIndex {
     private final List<Block> blocks = new ArrayList<>();
     private final Row probe = new Row();
     private long lastUsed;
+    private long bytes = IndexBudget.EMPTY_INDEX_BYTES;
 
     private static final class Block {
-        private long[] rows = new long[WIDTH * 8];
+        private long[] rows = {};
         private int size;
     }
 
@@ -80,12 +86,8 @@ public final class OrderedIndex {
         return size;
     }
 
-    /** Returns the memory used by the blocks, in bytes. */
-    long bytes() {
-        long bytes = 0;
-        for (Block block : blocks) {
-            bytes += (long) Long.BYTES * block.rows.length;
-        }
+    /** Returns the memory that the index uses, in bytes. */
+    public long bytes() {
         return bytes;
     }
 
@@ -95,7 +97,7 @@ public final class OrderedIndex {
             return;
         }
         if (blocks.isEmpty()) {
-            blocks.add(new Block());
+            newBlock(0);
         }
         int at = blockFor(probe);
         Block block = blocks.get(at);
@@ -122,6 +124,9 @@ public final class OrderedIndex {
         System.arraycopy(block.rows, (place + 1) * WIDTH, block.rows, place * WIDTH, rest);
         if (--block.size == 0) {
             blocks.remove(at);
+            bytes -= BLOCK_BYTES + (long) Long.BYTES * block.rows.length;
+        } else if (block.rows.length / WIDTH - block.size >= 2 * STEP_ROWS) {
+            resize(block, block.size);
         }
     }
 
@@ -180,76 +185,6 @@ public final class OrderedIndex {
             cursor.place = place(blocks.get(cursor.block), probe);
         }
         return cursor;
-    }
-
-    /** Fills an empty index with the given entries, which can be in any order. */
-    void build(long[] ids, int count) {
-        long[] rows = new long[Math.multiplyExact(count, WIDTH)];
-        int kept = 0;
-        for (int i = 0; i < count; i++) {
-            if (probeFor(ids[i], entries.fields(ids[i]))) {
-                rows[kept * WIDTH] = probe.key;
-                rows[kept * WIDTH + 1] = probe.prefix;
-                rows[kept++ * WIDTH + 2] = probe.tail;
-            }
-        }
-        long[] sorted = sorted(rows, kept);
-        int fill = BLOCK_ROWS * 3 / 4;
-        for (int i = 0; i < kept; i += fill) {
-            var block = new Block();
-            block.size = Math.min(fill, kept - i);
-            block.rows = Arrays.copyOfRange(sorted, i * WIDTH, (i + block.size) * WIDTH);
-            blocks.add(block);
-        }
-    }
-
-    /** Merge-sorts the rows and returns the array that holds the result, which may be a new one. */
-    private long[] sorted(long[] rows, int count) {
-        long[] from = rows;
-        long[] to = new long[rows.length];
-        for (int width = 1; width < count; width *= 2) {
-            for (int low = 0; low < count; low += 2 * width) {
-                merge(from, low, Math.min(count, low + width), Math.min(count, low + 2 * width), to);
-            }
-            long[] done = to;
-            to = from;
-            from = done;
-        }
-        return from;
-    }
-
-    private void merge(long[] from, int low, int middle, int high, long[] to) {
-        int left = low;
-        int right = middle;
-        boolean inOrder = middle >= high || compareRows(from, middle - 1, middle) <= 0;
-        for (int row = low; row < high && !inOrder; row++) {
-            boolean takeLeft = right >= high || left < middle && compareRows(from, left, right) <= 0;
-            int taken = (takeLeft ? left++ : right++) * WIDTH;
-            to[row * WIDTH] = from[taken];
-            to[row * WIDTH + 1] = from[taken + 1];
-            to[row * WIDTH + 2] = from[taken + 2];
-        }
-        if (inOrder) {
-            System.arraycopy(from, low * WIDTH, to, low * WIDTH, (high - low) * WIDTH);
-        }
-    }
-
-    private int compareRows(long[] rows, int one, int other) {
-        int mine = one * WIDTH;
-        int otherRow = other * WIDTH;
-        if (rows[mine] != rows[otherRow]) {
-            return Long.compare(rows[mine], rows[otherRow]);
-        }
-        if (rows[mine + 1] != rows[otherRow + 1]) {
-            return Long.compareUnsigned(rows[mine + 1], rows[otherRow + 1]);
-        }
-        if (rows[mine + 2] >>> LENGTH_SHIFT == LONG_VALUE && rows[otherRow + 2] >>> LENGTH_SHIFT == LONG_VALUE) {
-            long id = rows[mine + 2] & ID_MASK;
-            byte[] fields = entries.fields(id);
-            set(rows[mine], fields, indexed.valueStart(fields) + tagBytes, indexed.valueEnd(fields), id);
-            return -compare(rows, otherRow, probe);
-        }
-        return Long.compareUnsigned(rows[mine + 2], rows[otherRow + 2]);
     }
 
     /** Visits the entries in order. */
@@ -351,17 +286,30 @@ public final class OrderedIndex {
 
     private void split(int at) {
         Block full = blocks.get(at);
-        var upper = new Block();
+        Block upper = newBlock(at + 1);
         int half = full.size / 2;
         upper.size = full.size - half;
-        upper.rows = Arrays.copyOfRange(full.rows, half * WIDTH, full.size * WIDTH);
+        resize(upper, upper.size);
+        System.arraycopy(full.rows, half * WIDTH, upper.rows, 0, upper.size * WIDTH);
         full.size = half;
-        blocks.add(at + 1, upper);
+        resize(full, half);
+    }
+
+    private Block newBlock(int at) {
+        var made = new Block();
+        blocks.add(at, made);
+        bytes += BLOCK_BYTES;
+        return made;
+    }
+
+    private void resize(Block block, int rows) {
+        bytes += Long.BYTES * ((long) rows * WIDTH - block.rows.length);
+        block.rows = Arrays.copyOf(block.rows, rows * WIDTH);
     }
 
     private void insert(Block block, int place) {
         if (block.size * WIDTH == block.rows.length) {
-            block.rows = Arrays.copyOf(block.rows, Math.min(BLOCK_ROWS, block.size * 2) * WIDTH);
+            resize(block, Math.min(BLOCK_ROWS, block.size + STEP_ROWS));
         }
         int row = place * WIDTH;
         System.arraycopy(block.rows, row, block.rows, row + WIDTH, (block.size - place) * WIDTH);

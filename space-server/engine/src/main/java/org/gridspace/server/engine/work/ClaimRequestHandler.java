@@ -236,6 +236,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         boolean keepsPlace = state.context().level() >= FeatureLevel.CONDITIONS;
         boolean isRetrying = store.attempts().retrying().contains(id);
         if (keepsPlace) {
+            store.removeFromSet(id);
             store.groups().place(store.lastId() + 1, store.groups().placeOf(id));
         }
         Transaction transaction = state.transactions().begin(session, Long.MAX_VALUE, now);

@@ -86,6 +86,7 @@ public final class ServiceCommandHandler implements ServiceCommand.Visitor<Outco
 
     @Override
     public Outcome raiseLevel(ServiceCommand.RaiseLevel command) {
+        state.store().groups().dropIndexes(false); // the groups depend on the level
         termHandler.raiseLevel(command.level());
         return new Outcome.Done();
     }

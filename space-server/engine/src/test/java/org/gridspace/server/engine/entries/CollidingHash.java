@@ -7,6 +7,11 @@ public final class CollidingHash extends FieldHash {
     }
 
     @Override
+    public long ofValue(byte[] value) {
+        return 42;
+    }
+
+    @Override
     public long of(byte[] fields, long mask) {
         return super.of(fields, mask) == NONE ? NONE : 42;
     }

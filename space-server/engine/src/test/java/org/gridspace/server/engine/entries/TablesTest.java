@@ -147,7 +147,7 @@ class TablesTest {
         FieldRange range = Objects.requireNonNull(FieldRange.of(conditions));
         var index = new OrderedIndex(1, range, new FieldHash(5), table);
         Collections.shuffle(ids, random);
-        index.build(ids.stream().mapToLong(Long::longValue).toArray(), count);
+        ids.forEach(id -> index.add(id, table.fields(id)));
         ids.sort((one, other) -> index.compare(one, table.fields(one), other, table.fields(other)));
         var found = new ArrayList<Long>();
         index.forEach(found::add);
