@@ -65,7 +65,7 @@ public final class LocalGridRegistry {
             Path lock = OwnFolders.create(folder.get()).resolve(UUID.randomUUID() + ".lock");
             Files.createFile(lock, Os.mode(lock, "rw-------"));
             try (ExclusiveFileLock held =
-                    ExclusiveFileLock.tryAcquire(lock).orElseThrow(() -> new IOException(lock + " is locked"))) {
+                    ExclusiveFileLock.tryAcquireRenewed(lock).orElseThrow(() -> new IOException(lock + " is locked"))) {
                 running(); // deletes the files of killed programs
                 LocalGridRecord written = null;
                 do {

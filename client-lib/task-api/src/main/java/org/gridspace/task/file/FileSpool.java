@@ -44,7 +44,7 @@ public final class FileSpool {
     private FileSpool(Path parent) throws IOException {
         folder = Files.createTempDirectory(parent, PREFIX);
         ExclusiveFileLock lock =
-                ExclusiveFileLock.tryAcquire(folder.resolve(LOCK)).orElse(null);
+                ExclusiveFileLock.tryAcquireRenewed(folder.resolve(LOCK)).orElse(null);
         budget = Math.max(1, folder.toFile().getUsableSpace() / BUDGET_DIVISOR);
         Files.createFile(folder.resolve("0")); // tells others that the lock has been taken
         try {

@@ -49,7 +49,7 @@ public final class ChunkDirectory implements AutoCloseable {
         Path made = Files.createTempDirectory(temporary, PREFIX);
         TEMPORARY.add(made);
         return new ChunkDirectory(
-                made, ExclusiveFileLock.tryAcquire(made.resolve(LOCK)).orElseThrow());
+                made, ExclusiveFileLock.tryAcquireRenewed(made.resolve(LOCK)).orElseThrow());
     }
 
     /** Deletes the temporary directories of this process, which is exiting before its hosts have been closed. */

@@ -72,6 +72,7 @@ final class ReplicaHost implements AutoCloseable {
         this.storage = storage;
         this.kept = kept;
         this.raft = raft;
+        raft.onDirectoryLost(failure::complete);
     }
 
     /**

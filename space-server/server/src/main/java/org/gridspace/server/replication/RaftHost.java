@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -156,6 +157,11 @@ public final class RaftHost implements AutoCloseable, HostServices {
     /** Returns the member that last responded at a host's address; null if none did or the grid is unsecured. */
     public @Nullable Member memberOf(HostPeer other) {
         return tls == null ? null : tls.memberAt(other.address());
+    }
+
+    /** Calls the listener, which must not block, if another process takes over this host's directory. */
+    public void onDirectoryLost(Consumer<IOException> listener) {
+        directory.onLoss(listener);
     }
 
     /** Sets the handler that decides which other hosts' spaces are replicated here. */

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,7 +29,7 @@ import org.gridspace.vocabulary.HostPort;
  * most recent log entries.
  *
  * <pre>
- * lock                      locked by the process that uses the directory; contains its process ID
+ * lock                      locked by the process that uses the directory; see {@link ExclusiveFileLock}
  * host                      ID, port, and for the last run: durability, boot ID, change time of the file mark,
  *                           and whether the shutdown was clean
  * mark                      distinguishes the directory from its copies, see {@link DirectoryFingerprint}
@@ -124,7 +125,7 @@ public final class HostDirectory implements AutoCloseable {
     public static HostDirectory lockAndOpen(Path directory) throws IOException {
         PrivateFiles.createDirectory(directory);
         Path lock = directory.resolve("lock");
-        ExclusiveFileLock claim = ExclusiveFileLock.tryAcquire(lock).orElse(null);
+        ExclusiveFileLock claim = ExclusiveFileLock.tryAcquireRenewed(lock).orElse(null);
         if (claim == null) {
             throw new FileSystemException(
                     directory.toString(),
@@ -378,10 +379,16 @@ public final class HostDirectory implements AutoCloseable {
         DirectorySync.force(directory.resolve(DESTROYED));
     }
 
+    /** Calls the listener, which must not block, if another process takes over the directory. */
+    public void onLoss(Consumer<IOException> listener) {
+        claim.onLoss(() -> listener.accept(
+                new FileSystemException(directory.toString(), null, "another process has taken over the directory")));
+    }
+
     /** Unlocks the directory. {@code clean} must be true only if all data has been synced to disk. */
     public void close(boolean clean) {
         try {
-            if (clean) {
+            if (clean && !claim.isLost()) {
                 write("closed");
             }
         } catch (IOException e) {
