@@ -62,6 +62,13 @@ public class GridspaceAutoConfiguration {
         return new Listeners(beans, declarations, properties);
     }
 
+    @Bean
+    @DependsOn("gridspaceDeclarations") // starts after the listeners
+    EntriesWithoutListener gridspaceEntriesWithoutListener(
+            GridConnection connection, ConfigurableListableBeanFactory beans) {
+        return new EntriesWithoutListener(connection, beans.getBeanClassLoader());
+    }
+
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnMissingBean(Grid.class)
     static class ConfiguredGrid {

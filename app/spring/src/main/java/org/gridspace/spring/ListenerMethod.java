@@ -36,9 +36,8 @@ import org.springframework.util.ReflectionUtils;
  * A method with {@link SpaceListener}, as the query, options and handler of a consumer. Immutable.
  *
  * @param name names the method in messages, health and metrics
- * @param fields the fields on which the query has conditions
  */
-record ListenerMethod(String name, Method method, Query<?> query, List<String> fields, ConsumeOptions options) {
+record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions options) {
     private static final Duration DEFAULT_RETRY = Duration.ofDays(1);
 
     /**
@@ -76,7 +75,6 @@ record ListenerMethod(String name, Method method, Query<?> query, List<String> f
                     bean + "." + method.getName() + "(" + entry.getSimpleName() + ")",
                     method,
                     group.isEmpty() ? query : query.oneAtATime(group),
-                    conditions.stream().map(ConditionText::field).distinct().toList(),
                     (grace == null ? options : options.grace(grace)).build());
         } catch (IllegalArgumentException e) {
             throw new StartRefused(

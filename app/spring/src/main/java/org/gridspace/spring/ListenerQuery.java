@@ -1,18 +1,10 @@
 package org.gridspace.spring;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.rmi.RemoteException;
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.gridspace.client.Query;
-import org.gridspace.client.TypeCount;
-import org.gridspace.client.TypedSpace;
 import org.gridspace.codec.ConditionText;
-import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.FieldValueTextConverter;
-import org.gridspace.entry.EntryType;
 import org.springframework.boot.convert.ApplicationConversionService;
 import org.springframework.core.convert.ConversionException;
 import org.springframework.util.ClassUtils;
@@ -20,8 +12,6 @@ import org.springframework.util.ReflectionUtils;
 
 /** Applies the conditions of {@link SpaceListener#where}. Stateless. */
 final class ListenerQuery {
-    private static final Logger LOG = System.getLogger(SpaceListener.class.getName());
-
     /** A value that is meant as SQL or as an expression, and would silently match nothing. */
     private static final Pattern EXPRESSION =
             Pattern.compile("(?is)([<>='\"]|#\\{).*|.*(\\s(and|or)\\s|&&|\\|\\||,)\\s*\\w+\\s*(!=|[=<>]).*");
@@ -77,32 +67,5 @@ final class ListenerQuery {
             return comparable;
         }
         throw new IllegalArgumentException("values of " + value.getClass().getName() + " have no order");
-    }
-
-    /** Warns if entries wait that cannot meet a condition on one of the fields, because of their version. Does not block. */
-    static void warnOfOtherVersions(TypedSpace space, String listener, Class<?> entryClass, List<String> names) {
-        EntryType own = new EntryCodec().typeOf(entryClass);
-        List<EntryType.Field> fields = own.fields().stream()
-                .filter(field -> names.contains(field.name()))
-                .toList();
-        try {
-            var unused = space.standard().client().census().thenAccept(census -> {
-                long entries = census.stream()
-                        .filter(each -> each.type().isVersionOf(own)
-                                && !each.type().fields().containsAll(fields))
-                        .mapToLong(TypeCount::entries)
-                        .sum();
-                if (entries > 0) {
-                    LOG.log(
-                            Level.WARNING,
-                            listener + " will never get " + entries + " of the waiting entries, because their version"
-                                    + " of the class lacks a field of the conditions " + names
-                                    + " or gives it another type."
-                                    + " Consume them with the release that wrote them, or without that condition");
-                }
-            });
-        } catch (RemoteException e) {
-            LOG.log(Level.DEBUG, "Cannot check the versions of the entries for " + listener, e);
-        }
     }
 }

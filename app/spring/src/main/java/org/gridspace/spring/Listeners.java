@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.EntryHandler;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -88,13 +87,7 @@ final class Listeners implements SmartInitializingSingleton {
         ObservationRegistry observations =
                 beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP);
         EntryHandler<Object> handler = listener.handler(bean, observations);
-        declarations.addConsumer(listener.name(), space -> {
-            EntryConsumer consumer = space.consume(listener.query(), listener.options(), handler);
-            if (!listener.fields().isEmpty()) {
-                ListenerQuery.warnOfOtherVersions(
-                        space, listener.name(), listener.query().type(), listener.fields());
-            }
-            return consumer;
-        });
+        declarations.addConsumer(
+                listener.name(), space -> space.consume(listener.query(), listener.options(), handler));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.client.TypedSpace.FOREVER;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -14,11 +15,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.gridspace.client.Counts;
+import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;
 import org.gridspace.client.Reject;
 import org.gridspace.client.Retry;
@@ -28,7 +31,9 @@ import org.gridspace.client.Write;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.grid.Grid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -400,15 +405,26 @@ class SpaceListenerTest {
     /** Collects the listeners' warnings. It is a bean, because Spring Boot resets the loggers when it starts. */
     static class Warnings extends Handler implements AutoCloseable {
         final Queue<LogRecord> records = new ConcurrentLinkedQueue<>();
-        private final Logger logger = Logger.getLogger(SpaceListener.class.getName());
+        final Queue<String> notes = new ConcurrentLinkedQueue<>();
+        private final Logger logger;
 
         Warnings() {
+            this(SpaceListener.class);
+        }
+
+        Warnings(Class<?> source) {
+            logger = Logger.getLogger(source.getName());
+            logger.setLevel(Level.INFO);
             logger.addHandler(this);
         }
 
         @Override
         public void publish(LogRecord record) {
-            records.add(record);
+            if (record.getLevel().intValue() >= Level.WARNING.intValue()) {
+                records.add(record);
+            } else {
+                notes.add(record.getMessage());
+            }
         }
 
         @Override
@@ -417,6 +433,7 @@ class SpaceListenerTest {
         @Override
         public void close() {
             logger.removeHandler(this);
+            logger.setLevel(null);
         }
     }
 
@@ -449,6 +466,7 @@ class SpaceListenerTest {
     static class Upgraded extends Warnings {
         /** Writes two orders of a version in which the ID was a string, and one of the present version. */
         Upgraded(TypedSpace space) throws Exception {
+            super(EntryConsumer.class);
             record Earlier(String id, String customer) {}
             PackedEntry earlier = new EntryCodec().packObject(new Earlier("1", "Ada"));
             var type = new EntryType(List.of(
@@ -477,7 +495,48 @@ class SpaceListenerTest {
             await().atMost(LONG).during(Duration.ofMillis(300)).until(() -> warnings.size() == 1);
 
             assertThat(warnings.element().getMessage())
-                    .contains(".changed(Order)", "2 of the", "[id]", "without that condition");
+                    .contains("2 waiting entries of " + Order.class.getName(), "field id", "String instead of int");
+        }
+    }
+
+    static class Renamed extends Warnings {
+        Renamed(TypedSpace space) throws Exception {
+            PackedEntry order = new EntryCodec().packObject(new Order(1));
+            var type = new EntryType(
+                    List.of(new EntryType.Level("shop.Purchase", order.type().fields())));
+            space.standard()
+                    .client()
+                    .writePacked(new PackedEntry(type, order.fields()), Long.MAX_VALUE)
+                    .join();
+            space.write(new Order(1), FOREVER);
+            space.write(Write.of(new Shipment(1)).after(Duration.ofDays(1)));
+        }
+
+        @SpaceListener(where = "id>1")
+        void ship(Order order) {}
+    }
+
+    @Test
+    void ownSpace_dueEntriesWithoutAListener_areLoggedOncePerClass(@TempDir Path data) throws Exception {
+        try (var context = Applications.of(Renamed.class)
+                .properties("gridspace.data=" + data)
+                .run()) {
+            Warnings log = context.getBean(Warnings.class);
+            EntriesWithoutListener check = context.getBean(EntriesWithoutListener.class);
+            context.getBean(Grid.class).lock("stock").lock(); // its token is an entry
+            await().atMost(LONG).until(() -> !log.records.isEmpty());
+            check.look();
+            assertThat(log.notes).isEmpty();
+
+            context.getBean(TypedSpace.class).write(new Shipment(2), FOREVER);
+            check.look();
+            check.look();
+
+            assertThat(log.records)
+                    .singleElement()
+                    .satisfies(
+                            each -> assertThat(each.getMessage()).contains("1 due entry of shop.Purchase", "renamed"));
+            assertThat(log.notes).singleElement().asString().contains("1 due entry of " + Shipment.class.getName());
         }
     }
 }

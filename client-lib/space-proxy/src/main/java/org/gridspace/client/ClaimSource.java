@@ -71,7 +71,9 @@ final class ClaimSource<T> {
                         consumer.options.onNewSpace().run();
                     }
                     watch(session);
-                    use(session);
+                    if (use(session)) {
+                        new StrandedEntries(client, session.version()).report(consumer);
+                    }
                 }
                 return session;
             }
@@ -91,13 +93,14 @@ final class ClaimSource<T> {
 
     /** Arranges that the handlers are ended with the session, because other consumers then get their entries. */
     private void watch(Session session) {
-        CLAIMING.add(consumer);
         if (WATCHED.add(session)) {
             session.ended().whenComplete((done, problem) -> CLAIMING.forEach(ConsumerCore::wake));
         }
     }
 
-    private synchronized void use(Session session) {
+    /** Returns whether the session is the consumer's first in its space. */
+    private synchronized boolean use(Session session) {
+        boolean isFirst = current == null || isOfNewSpace(session);
         if (session != current) {
             if (isOfNewSpace(session)) {
                 consumer.log.tell(
@@ -106,13 +109,17 @@ final class ClaimSource<T> {
             }
             current = session;
         }
+        return isFirst;
     }
 
-    static List<EntryConsumer> consumersOf(UUID spaceId) {
+    static List<ConsumerCore<?>> consumersOf(UUID spaceId) {
         return CLAIMING.stream()
                 .filter(each -> each.source.client.address().spaceId().equals(spaceId))
-                .map(EntryConsumer.class::cast)
                 .toList();
+    }
+
+    void open() {
+        CLAIMING.add(consumer);
     }
 
     void close() {

@@ -106,6 +106,7 @@ abstract class ConsumerCore<T> implements EntryConsumer {
 
     final EntryConsumer start(int threadCount) {
         ExitDrain.add(exitAction);
+        source.open();
         for (int i = 1; i <= threadCount; i++) {
             addThread();
         }

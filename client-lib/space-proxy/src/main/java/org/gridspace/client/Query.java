@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.consumer.QueryReach;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.ValueBounds;
 import org.gridspace.entry.EntryType;
@@ -170,6 +172,14 @@ public final class Query<T> {
     /** Returns the index of the field of {@link #oneAtATime}, or {@link ClaimRequest.Claim#NO_GROUPS}. */
     int groupField() {
         return groupField;
+    }
+
+    /** Returns what this query can find in a space with the given feature level. */
+    QueryReach reach(int level) {
+        IntStream compared = IntStream.concat(
+                IntStream.range(0, values.length).filter(field -> values[field] != null),
+                template.unordered().conditions().stream().mapToInt(Condition::field));
+        return new QueryReach(packedType, compared.boxed().toList(), groupField, level);
     }
 
     private int indexOf(String name) {

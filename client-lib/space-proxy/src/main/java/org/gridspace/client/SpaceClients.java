@@ -156,7 +156,12 @@ public final class SpaceClients {
 
     /** Returns the consumers of this process that claim entries in a space. */
     public static List<EntryConsumer> consumersOf(UUID spaceId) {
-        return ClaimSource.consumersOf(spaceId);
+        return List.copyOf(ClaimSource.consumersOf(spaceId));
+    }
+
+    /** Counts the available entries that no consumer of this process can find, by the name of their class. */
+    public static CompletableFuture<Map<String, Long>> dueWithoutConsumer(SpaceClient client) {
+        return new StrandedEntries(client, client.version()).dueWithoutConsumer();
     }
 
     /** Ends consumers as the JVM's exit does, and waits for at most their grace period. A handler that calls it does not wait. */

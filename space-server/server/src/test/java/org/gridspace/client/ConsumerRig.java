@@ -102,6 +102,15 @@ abstract class ConsumerRig {
         return port;
     }
 
+    /** Replaces the space by an empty one, which has the present {@link #level}. */
+    final void replaceSpace() throws Exception {
+        space.standard().client().close();
+        server.close();
+        log.clear();
+        startSpace(0);
+        space = connect(server.address());
+    }
+
     /** Starts the space with all that it had. */
     final void startSpace(int port) throws Exception {
         server = SpaceServer.start(

@@ -117,4 +117,26 @@ class RecipesTest {
         assertThat(table).isEmpty();
         assertThat(typed.contents(ORDERS)).containsExactlyElementsOf(all);
     }
+
+    /** The class as it was before its renaming. */
+    record TrialEnd(String account) {}
+
+    record TrialExpired(String account) {}
+
+    @GridTest(faultRuns = 5)
+    void renamedClass_isConvertedOnce_andKeepsItsDueTime(TypedSpace typed, GridClock clock) throws Exception {
+        typed.write(new TrialEnd("ada"), TypedSpace.FOREVER);
+        typed.write(Write.of(new TrialEnd("bob")).after(ofDays(14)));
+
+        typed.consume(Query.of(TrialEnd.class), 1, old -> List.of(new TrialExpired(old.account())));
+        typed.consume(Query.of(TrialExpired.class), 2, trial -> List.of(new Done(trial.account())));
+
+        clock.advance(ofDays(13));
+        clock.awaitIdle();
+        assertThat(typed.contents(DONE)).containsExactly(new Done("ada"));
+        clock.advance(ofDays(1));
+        clock.awaitIdle();
+        assertThat(typed.contents(DONE)).containsExactly(new Done("ada"), new Done("bob"));
+        assertThat(typed.count(Query.of(TrialEnd.class))).isEqualTo(new Counts(0, 0, 0, 0));
+    }
 }

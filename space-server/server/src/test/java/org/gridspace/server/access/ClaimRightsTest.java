@@ -249,4 +249,22 @@ class ClaimRightsTest extends JobScenario {
                 .asString()
                 .contains("entries=2");
     }
+
+    /** At its start, a consumer asks for the space's figures, which it may not have. */
+    @Test
+    @Timeout(value = 1, unit = MINUTES)
+    void consumer_withoutTheRightToRead_handlesEntries() throws Exception {
+        ada.put(new Note("a", 1));
+        ada.put(new Note("b", 2));
+        allowAllBut(Right.READ);
+        var handled = new CountDownLatch(2);
+
+        try (EntryConsumer consumer = typed("ada", Role.USER).consume(Query.of(Note.class), 1, note -> {
+            handled.countDown();
+            return List.of();
+        })) {
+            handled.await();
+            assertThat(consumer.state()).isEqualTo(EntryConsumer.State.RUNNING);
+        }
+    }
 }

@@ -468,4 +468,21 @@ class ConsumeIT extends ShopWithCommands {
         assertThat(dead.awaitExit(LONG)).isZero();
         assertThat(String.join("\n", dead.out())).contains("exit code 1: the address is empty");
     }
+
+    static final class Moved {
+        record Work(long number) {}
+    }
+
+    @Test
+    void consume_entriesWaitUnderAnotherFullName_saysSo() throws Exception {
+        space.write(new Moved.Work(1), TypedSpace.FOREVER);
+        space.write(new Work(2, ""), TypedSpace.FOREVER);
+
+        Launched run = consume(Work.class, "--", "true");
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(run.err())
+                        .anyMatch(
+                                line -> line.contains("cannot see 1 waiting entry of " + Moved.Work.class.getName())));
+    }
 }
