@@ -1,6 +1,7 @@
 package org.gridspace.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -69,6 +70,8 @@ class PlainJsonTest extends JsonCommandFixture {
     record Sale(String id, long count, double price, boolean paid, List<String> tags, Map<String, Object> buyer) {}
 
     record Narrow(int n) {}
+
+    record Rank(int n) {}
 
     record Event(String id, Instant when) {}
 
@@ -217,6 +220,20 @@ class PlainJsonTest extends JsonCommandFixture {
     }
 
     @Test
+    void query_ofARecordWithAnInt_comparesAndOrdersTheLongsOfJsonByValue() throws Exception {
+        loaded("{\"n\":7} {\"n\":-3} {\"n\":5000000000}", "shop", Rank.class.getName());
+        space.write(new Rank(5), TypedSpace.FOREVER);
+        Query<Rank> small = Query.of(Rank.class).where("n").atMost(7).orderBy("n");
+        List<Rank> sorted = List.of(new Rank(-3), new Rank(5), new Rank(7));
+
+        assertThat(space.contents(Query.of(Rank.class).where("n").is(7))).containsExactly(new Rank(7));
+        assertThat(space.contents(small)).containsExactlyElementsOf(sorted);
+        assertThat(space.takeAll(small, 10, Duration.ZERO)).isEqualTo(sorted);
+        assertThatThrownBy(() -> space.take(Query.of(Rank.class), Duration.ZERO))
+                .hasMessageContainingAll("'n'", "from java.lang.Long to int");
+    }
+
+    @Test
     void write_afterAProgramHasUsedTheClass_prefersItsVersionAndCopiesBoth() throws Exception {
         String name = Narrow.class.getName();
         loaded("{\"n\":1}", "shop", name);
@@ -226,7 +243,7 @@ class PlainJsonTest extends JsonCommandFixture {
         copy();
 
         assertThat(space.contents(Query.of(Narrow.class).where("n").atLeast(2)))
-                .containsExactly(new Narrow(2), new Narrow(3));
+                .containsExactly(new Narrow(2), new Narrow(3), new Narrow(4));
         assertThat(fields("copy", name)).hasSize(4).isEqualTo(fields("shop", name));
     }
 

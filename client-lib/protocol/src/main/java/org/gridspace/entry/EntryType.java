@@ -40,6 +40,13 @@ public record EntryType(List<Level> levels) implements Serializable {
      */
     public static final int NO_JOB_ENTRIES = 1 << 29;
 
+    /**
+     * Flag that is added to a template's type ID, together with {@link #ANY_VERSION}, so that its fields also correspond to
+     * {@linkplain WholeNumbers whole numbers} of another width. Only clients that convert such numbers set it. Requires
+     * feature level 8.
+     */
+    public static final int ANY_WIDTH = 1 << 28;
+
     /** The type of the null template. */
     public static final EntryType ANY = new EntryType(List.of());
 

@@ -1,6 +1,7 @@
 package org.gridspace.vocabulary;
 
 import java.util.List;
+import org.gridspace.entry.WholeNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,27 @@ public record Condition(int field, Comparison comparison, byte[] value) {
             }
         }
         return null;
+    }
+
+    /**
+     * Returns the condition that selects the same {@linkplain WholeNumbers whole numbers} among values of the given width.
+     * Returns this condition if the width is 0, or if its value is not a whole number.
+     */
+    public Condition forWidth(int width) {
+        if (width == 0 || isOrder() || WholeNumbers.widthOf(value) == 0) {
+            return this;
+        }
+        byte[] nearest = WholeNumbers.encodeNearest(WholeNumbers.decode(value), width);
+        int excess = WholeNumbers.compare(value, nearest);
+        if (excess == 0) {
+            return new Condition(field, comparison, nearest);
+        }
+        return switch (comparison) { // every number of the width is on one side of the value
+            case LESS, AT_MOST -> new Condition(field, excess > 0 ? Comparison.AT_MOST : Comparison.LESS, nearest);
+            case GREATER, AT_LEAST ->
+                new Condition(field, excess > 0 ? Comparison.GREATER : Comparison.AT_LEAST, nearest);
+            case NOT_EQUAL, ORDER -> this;
+        };
     }
 
     /** Returns whether this condition only orders the matches, and excludes none. */

@@ -11,6 +11,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.vocabulary.Condition;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class ContentsOrder {
-    private static final Comparator<Keyed> BY_VALUE =
-            Comparator.comparing(Keyed::value, Comparator.nullsLast(Arrays::compareUnsigned));
-
     private final EntryType queried;
     private final int field;
     private final Map<EntryType, Integer> fieldIndexes = new ConcurrentHashMap<>();
@@ -51,7 +49,11 @@ final class ContentsOrder {
     }
 
     private Stream<PackedEntry> sorted(Stream<PackedEntry> entries) {
-        return entries.map(this::keyed).sorted(BY_VALUE).map(Keyed::entry);
+        boolean isWholeNumber = WholeNumbers.widthOf(queried.fields().get(field).typeName()) != 0;
+        Comparator<byte[]> byValue = isWholeNumber ? WholeNumbers::compare : Arrays::compareUnsigned;
+        return entries.map(this::keyed)
+                .sorted(Comparator.comparing(Keyed::value, Comparator.nullsLast(byValue)))
+                .map(Keyed::entry);
     }
 
     private Keyed keyed(PackedEntry entry) {
@@ -63,6 +65,7 @@ final class ContentsOrder {
     /** Returns the index of the field in a subclass or another version of the queried class, or -1 if it is missing. */
     private int fieldIndexIn(EntryType type) {
         var version = new EntryType(type.levels().subList(0, queried.levels().size()));
-        return FieldMapping.of(version, queried).sourceIndex(field);
+        return FieldMapping.of(version, queried, WholeNumbers.COMPARED_BY_VALUE_SINCE)
+                .sourceIndex(field);
     }
 }

@@ -11,6 +11,7 @@ import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.Template;
@@ -100,7 +101,9 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
      */
     Template numbered(int typeId, Session session) {
         boolean anyVersion = typeId != 0 && session.version() >= ANY_VERSION_SINCE;
-        return new Template(anyVersion ? EntryType.ANY_VERSION + typeId : typeId, entry.fields(), conditions);
+        int anyWidth = session.version() >= WholeNumbers.COMPARED_BY_VALUE_SINCE ? EntryType.ANY_WIDTH : 0;
+        return new Template(
+                anyVersion ? EntryType.ANY_VERSION + anyWidth + typeId : typeId, entry.fields(), conditions);
     }
 
     static List<Template> numbered(

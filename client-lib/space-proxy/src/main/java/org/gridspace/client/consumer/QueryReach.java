@@ -70,7 +70,7 @@ public record QueryReach(EntryType type, List<Integer> compared, int groupField,
     }
 
     private Optional<String> difference(EntryType version, int field) {
-        if (FieldMapping.of(version, type).sourceIndex(field) >= 0) {
+        if (FieldMapping.of(version, type, level).sourceIndex(field) >= 0) {
             return Optional.empty();
         }
         EntryType.Field own = type.fields().get(field);

@@ -4,8 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
@@ -59,6 +61,19 @@ final class CommandSource {
                     List.of(
                             new EntryType.Field("a", "java.lang.String"),
                             new EntryType.Field("b", "java.lang.Object")))));
+
+    /** Versions in which whole numbers have different widths. */
+    static final List<EntryType> WIDTHS = List.of(
+            type(numbers("Base", "a:int", "b:long")),
+            type(numbers("Base", "a:int", "b:long"), numbers("Sub", "c:short")),
+            type(numbers("Base", "a:long", "b:long")),
+            type(numbers("Base", "a:long", "b:long"), numbers("Sub", "c:int")),
+            type(numbers("Base", "a:byte", "b:short")),
+            type(numbers("Base", "b:int")),
+            type(level("Base", "a", "b")));
+
+    /** Each width uses the nearest number that it can hold. */
+    private static final long[] NUMBERS = {1, -1, Long.MAX_VALUE, Byte.MAX_VALUE, Long.MIN_VALUE, Byte.MIN_VALUE, 200};
 
     private static final byte[][] VALUES = {
         bytes("x"), bytes("xa"), bytes("y"), bytes("x" + "long ".repeat(40)), new byte[0],
@@ -372,21 +387,23 @@ final class CommandSource {
 
     private Template template() {
         int type = chance(1) ? random.nextInt(20) - 5 : random.nextInt(types.size() + 1);
-        int fields = type >= 1 && type <= types.size() ? types.get(type - 1).fieldCount() : 0;
+        List<EntryType.Field> fields = fieldsOf(type);
         boolean anyVersion = shareOfAnyVersion > 0 && type > 0 && chance(shareOfAnyVersion);
+        int widths = space.takes.level() >= WholeNumbers.COMPARED_BY_VALUE_SINCE ? 85 : 3;
+        int anyWidth = types.equals(WIDTHS) && chance(widths) ? EntryType.ANY_WIDTH : 0;
         return new Template(
-                anyVersion ? EntryType.ANY_VERSION + type : type,
+                anyVersion ? EntryType.ANY_VERSION + anyWidth + type : type,
                 fields(fields, chance(50) ? 50 : 90),
                 conditions(fields));
     }
 
-    private List<Condition> conditions(int fields) {
+    private List<Condition> conditions(List<EntryType.Field> fields) {
         var conditions = new ArrayList<Condition>();
-        while (fields > 0 && chance(25)) {
-            int field = chance(1) ? random.nextInt(8) - 2 : random.nextInt(fields);
+        while (!fields.isEmpty() && chance(25)) {
+            int field = chance(1) ? random.nextInt(8) - 2 : random.nextInt(fields.size());
             boolean orders = space.takes.level() >= FeatureLevel.CONSUMERS && chance(30);
             var comparison = orders ? Comparison.ORDER : Comparison.values()[random.nextInt(5)];
-            conditions.add(new Condition(field, comparison, pool[random.nextInt(pool.length)]));
+            conditions.add(new Condition(field, comparison, value(fields, field, pool.length)));
         }
         return conditions;
     }
@@ -401,13 +418,13 @@ final class CommandSource {
 
     private Command.OfSession replacement(Command.Origin origin, long id) {
         var old = space.claims.absent.getOrDefault(id, space.items.get(id));
-        byte[] fields = fields(old == null ? 0 : types.get(old.type - 1).fieldCount(), 10);
+        byte[] fields = fields(fieldsOf(old == null ? 0 : old.type), 10);
         return origin.asks(n -> new ClaimRequest.Replace(n, id, fields));
     }
 
     private NewEntry entry() {
         int type = chance(1) ? random.nextInt(20) - 5 : 1 + random.nextInt(types.size());
-        int fields = type >= 1 && type <= types.size() ? types.get(type - 1).fieldCount() : 0;
+        List<EntryType.Field> fields = fieldsOf(type);
         return new NewEntry(type, fields(fields, 10), lease());
     }
 
@@ -419,10 +436,32 @@ final class CommandSource {
         return entries;
     }
 
-    private byte[] fields(int count, int nulls) {
+    private List<EntryType.Field> fieldsOf(int type) {
+        return type >= 1 && type <= types.size() ? types.get(type - 1).fields() : List.of();
+    }
+
+    private byte[] value(List<EntryType.Field> fields, int field, int choices) {
+        int width = field >= 0 && field < fields.size()
+                ? WholeNumbers.widthOf(fields.get(field).typeName())
+                : 0;
+        return width == 0
+                ? pool[random.nextInt(choices)]
+                : WholeNumbers.encodeNearest(NUMBERS[random.nextInt(choices + 2)], width);
+    }
+
+    private static EntryType.Level numbers(String className, String... fields) {
+        return new EntryType.Level(
+                className,
+                Stream.of(fields)
+                        .map(field -> new EntryType.Field(field.split(":")[0], field.split(":")[1]))
+                        .toList());
+    }
+
+    private byte[] fields(List<EntryType.Field> declared, int nulls) {
+        int count = declared.size();
         byte[] @Nullable [] fields = new byte[chance(1) ? count + 1 : count][];
         for (int i = 0; i < fields.length; i++) {
-            fields[i] = chance(nulls) ? null : pool[random.nextInt(values)];
+            fields[i] = chance(nulls) ? null : value(declared, i, values);
         }
         return PackedFields.pack(fields);
     }

@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
@@ -60,6 +62,35 @@ class EngineModelTest {
         }
     }
 
+    /** Some runs start at the last level at which whole numbers of different widths are unrelated, and some have no index. */
+    @Test
+    void commands_atRandomWithNumbersOfDifferentWidths_haveTheOutcomesOfTheReference() {
+        for (int i = 0; i < RUNS; i++) {
+            int rise = i % 2 * STEPS / 2;
+            var run = new Run(
+                    FIRST_SEED + 3_000 + i, EngineLimits.DEFAULT, new FieldHash(i), CommandSource.WIDTHS, 85, rise);
+            run.compare(-1, new ServiceCommand.RaiseLevel(WholeNumbers.COMPARED_BY_VALUE_SINCE - 1), 0);
+            if (i % 3 == 2) {
+                run.engine.limitIndexes(memory(() -> false));
+            }
+            run(run);
+        }
+    }
+
+    private static IndexMemory memory(BooleanSupplier isAvailable) {
+        return new IndexMemory() {
+            @Override
+            public boolean mayBuild(long moreBytes) {
+                return isAvailable.getAsBoolean();
+            }
+
+            @Override
+            public boolean mayKeep(long moreBytes) {
+                return mayBuild(moreBytes);
+            }
+        };
+    }
+
     /** The host refuses memory at random, so indexes stay incomplete, and are dropped within commands and between them. */
     @ParameterizedTest
     @ValueSource(ints = {1, 5, 50})
@@ -68,17 +99,7 @@ class EngineModelTest {
             long seed = FIRST_SEED + 2_000 + 2 * refusesOneIn + i;
             var random = new Random(seed);
             var run = new Run(seed, EngineLimits.DEFAULT, new FieldHash(i), 70 * i);
-            run.engine.limitIndexes(new IndexMemory() {
-                @Override
-                public boolean mayBuild(long moreBytes) {
-                    return random.nextInt(refusesOneIn) > 0;
-                }
-
-                @Override
-                public boolean mayKeep(long moreBytes) {
-                    return mayBuild(moreBytes);
-                }
-            });
+            run.engine.limitIndexes(memory(() -> random.nextInt(refusesOneIn) > 0));
             run(run);
         }
     }
@@ -114,12 +135,20 @@ class EngineModelTest {
         private final ArrayDeque<Done> last = new ArrayDeque<>();
 
         Run(long seed, EngineLimits limits, FieldHash hash, int shareOfAnyVersion) {
+            this(
+                    seed,
+                    limits,
+                    hash,
+                    shareOfAnyVersion > 0 ? CommandSource.VERSIONS : CommandSource.TYPES,
+                    shareOfAnyVersion,
+                    shareOfAnyVersion > 0 || seed % 4 != 0 ? 0 : STEPS / 2);
+        }
+
+        Run(long seed, EngineLimits limits, FieldHash hash, List<EntryType> types, int shareOfAnyVersion, int rise) {
             this.seed = seed;
             engine = new SpaceEngine(hash, limits, ReferenceTransactions.POLLING);
             reference = new ReferenceSpace(limits);
-            boolean hasVersions = shareOfAnyVersion > 0;
-            rise = hasVersions || seed % 4 != 0 ? 0 : STEPS / 2;
-            List<EntryType> types = hasVersions ? CommandSource.VERSIONS : CommandSource.TYPES;
+            this.rise = rise;
             source = new CommandSource(new Random(seed), reference, types, shareOfAnyVersion);
             types.forEach(type -> compare(-1, new IdempotentCommand.DefineType(type), 0));
         }

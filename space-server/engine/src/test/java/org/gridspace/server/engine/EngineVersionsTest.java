@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Outcome;
@@ -15,6 +17,7 @@ import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
@@ -221,6 +224,46 @@ class EngineVersionsTest extends EngineScenario {
         int bound = define(new EntryType(List.of(new EntryType.Level("Bound", List.of(job)))));
         write(define(new EntryType(List.of(new EntryType.Level("Bound", List.of(job, result))))), "J", "1");
         assertThat(take(EntryType.ANY_VERSION + bound, (String) null)).isEqualTo("nothing");
+    }
+
+    private int defineCharge(String typeName) {
+        var cents = new EntryType.Field("cents", typeName);
+        return define(new EntryType(List.of(new EntryType.Level("Charge", List.of(cents)))));
+    }
+
+    private static byte[] cents(long number, int width) {
+        return PackedFields.pack(new byte[][] {WholeNumbers.encodeNearest(number, width)});
+    }
+
+    private Command takeCharge(int typeId) {
+        var template = new Template(typeId, cents(990, Long.BYTES));
+        return origin().asks(n -> new Request.Match(n, MatchKind.TAKE, 0, template, FOREVER, 0));
+    }
+
+    @Test
+    void template_forAnyWidth_isUnknownBelowItsLevel() {
+        apply(new ServiceCommand.RaiseLevel(WholeNumbers.COMPARED_BY_VALUE_SINCE - 1));
+        assertThat(apply(takeCharge(EntryType.ANY_VERSION + EntryType.ANY_WIDTH + defineCharge("long"))))
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Refusal.UNKNOWN_TYPE));
+    }
+
+    @Test
+    void numberOfAnotherWidth_alsoAfterARestore_goesOnlyToAClientThatConvertsIt() throws Exception {
+        apply(new ServiceCommand.RaiseLevel(WholeNumbers.COMPARED_BY_VALUE_SINCE));
+        int wide = EntryType.ANY_VERSION + defineCharge("long");
+        apply(takeCharge(wide));
+        apply(takeCharge(wide + EntryType.ANY_WIDTH));
+        long converting = sequence;
+        var entry = new NewEntry(defineCharge("java.lang.Integer"), cents(990, Integer.BYTES), FOREVER);
+        SpaceEngine restored = Images.restore(Images.of(engine), new FieldHash(9), EngineLimits.DEFAULT);
+
+        var served = new ArrayList<Long>();
+        Command write = origin().asks(n -> new Request.Write(n, 0, entry));
+        restored.apply(write, now, (request, outcome) -> served.add(request.sequence()));
+
+        assertThat(served).containsExactly(converting);
     }
 
     @Test

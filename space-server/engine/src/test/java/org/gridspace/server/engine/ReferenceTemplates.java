@@ -10,6 +10,7 @@ import java.util.function.IntSupplier;
 import java.util.regex.Pattern;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.ReferenceParts.Item;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -75,7 +76,7 @@ final class ReferenceTemplates {
     }
 
     private EntryType typeOf(Template template) {
-        return types.get(template.typeId() % EntryType.ANY_VERSION);
+        return types.get(template.typeId() % EntryType.ANY_WIDTH);
     }
 
     /**
@@ -96,7 +97,7 @@ final class ReferenceTemplates {
         int place = 0;
         for (EntryType.Level level : its.levels()) {
             for (EntryType.Field field : level.fields()) {
-                known.put(level.className() + field, item.values[place++]);
+                known.put(keyOf(template, level, field), item.values[place++]);
             }
         }
         var values = new ArrayList<byte @Nullable []>();
@@ -106,9 +107,29 @@ final class ReferenceTemplates {
             if (!level.className().equals(same.className()) || hasJob(level) != hasJob(same)) {
                 return null;
             }
-            level.fields().forEach(field -> values.add(known.get(level.className() + field)));
+            level.fields().forEach(field -> values.add(known.get(keyOf(template, level, field))));
         }
         return values.toArray(new byte[0][]);
+    }
+
+    private static String keyOf(Template template, EntryType.Level owner, EntryType.Field field) {
+        boolean isNumber = hasAnyWidth(template) && WholeNumbers.widthOf(field.typeName()) != 0;
+        return owner.className() + (isNumber ? field.name() : field);
+    }
+
+    private static boolean hasAnyWidth(Template template) {
+        return (template.typeId() & EntryType.ANY_WIDTH) != 0;
+    }
+
+    private static boolean areNumbers(byte[] one, byte @Nullable [] other) {
+        return other != null && WholeNumbers.widthOf(one) != 0 && WholeNumbers.widthOf(other) != 0;
+    }
+
+    /** The generated numbers always have the width of their field, so only those of different versions differ in width. */
+    private static int compare(byte[] one, byte[] other) {
+        return areNumbers(one, other)
+                ? Long.compare(WholeNumbers.decode(one), WholeNumbers.decode(other))
+                : Arrays.compareUnsigned(one, other);
     }
 
     private static boolean hasJob(EntryType.Level level) {
@@ -116,7 +137,7 @@ final class ReferenceTemplates {
     }
 
     private boolean areEqual(byte[] one, byte @Nullable [] other) {
-        return Arrays.equals(one, other)
+        return other != null && compare(one, other) == 0
                 || other != null
                         && one.length == other.length
                         && level.getAsInt() >= FeatureLevel.CONSUMERS
@@ -135,10 +156,10 @@ final class ReferenceTemplates {
         if (condition.comparison() == Comparison.NOT_EQUAL) {
             return !areEqual(value, other);
         }
-        if (value.length == 0 || other.length == 0 || value[0] != other[0]) {
+        if (value.length == 0 || other.length == 0 || value[0] != other[0] && !areNumbers(value, other)) {
             return false;
         }
-        int order = Arrays.compareUnsigned(value, other);
+        int order = compare(value, other);
         return switch (condition.comparison()) {
             case NOT_EQUAL -> order != 0;
             case LESS -> order < 0;
@@ -155,7 +176,7 @@ final class ReferenceTemplates {
      */
     Comparator<Item> order(Template template) {
         Comparator<Item> byAge = Comparator.comparingLong(item -> item.id);
-        Comparator<byte[]> byBytes = Comparator.nullsLast(Arrays::compareUnsigned);
+        Comparator<byte[]> byBytes = Comparator.nullsLast(ReferenceTemplates::compare);
         return template.conditions().stream()
                 .filter(condition -> condition.comparison() != Comparison.NOT_EQUAL)
                 .sorted(Comparator.comparing(condition -> !condition.isOrder()))
@@ -172,13 +193,15 @@ final class ReferenceTemplates {
             return ReferenceSpace.refused(Refusal.BAD_REQUEST);
         }
         for (Template template : templates) {
-            if (template.typeId() < 0 || template.typeId() % EntryType.ANY_VERSION >= types.size()) {
+            if (template.typeId() < 0
+                    || template.typeId() % EntryType.ANY_WIDTH >= types.size()
+                    || hasAnyWidth(template) && level.getAsInt() < WholeNumbers.COMPARED_BY_VALUE_SINCE) {
                 return ReferenceSpace.refused(Refusal.UNKNOWN_TYPE);
             }
             int fields = typeOf(template).fieldCount();
             boolean known = template.conditions().stream()
                     .allMatch(condition -> condition.field() >= 0 && condition.field() < fields);
-            if (!known || !isWellFormed(template.typeId() % EntryType.ANY_VERSION, template.fields())) {
+            if (!known || !isWellFormed(template.typeId() % EntryType.ANY_WIDTH, template.fields())) {
                 return ReferenceSpace.refused(Refusal.BAD_REQUEST);
             }
         }

@@ -111,6 +111,22 @@ class HiddenDifferenceTest {
         assertThat(why(Filter.Comparison.IS, new BigDecimal("1.5"))).contains("scale");
     }
 
+    private int defineDayAs(String typeName) {
+        return space.define(
+                new EntryType(List.of(new EntryType.Level("Order", List.of(new EntryType.Field("day", typeName))))));
+    }
+
+    @Test
+    void why_numberWhoseWidthDiffersBetweenVersions_comparesItByValue() {
+        space.apply(new ServiceCommand.RaiseLevel(FeatureLevel.NEWEST));
+        defineDayAs("long");
+        space.write(defineDayAs("int"), new byte[][] {CODEC.encode(5)}, 0);
+        assertThat(explain(Filter.Comparison.IS, CODEC.encode(5L)).fits()).isEqualTo(1);
+        assertThat(explain(Filter.Comparison.LESS, CODEC.encode(1L << 40)).fits())
+                .isEqualTo(1);
+        assertThat(why(Filter.Comparison.IS, 7L)).contains("has the day 7").doesNotContain("int", "type");
+    }
+
     @Test
     void why_valuesThatReallyDiffer_claimsNoHiddenCause() {
         raiseLevel();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.FieldMapping;
+import org.gridspace.entry.WholeNumbers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +31,25 @@ final class ClassVersions {
 
     private record Subclass(String className, boolean hasJob) {}
 
-    /** Another version of a type's class, with the field mappings in both directions. */
-    record OtherVersion(TypeNode type, FieldMapping to, FieldMapping from) {}
+    /** The mappings from one version to another, without and with {@link EntryType#ANY_WIDTH}. */
+    record Mappings(FieldMapping sameTypes, FieldMapping anyWidth) {
+        static Mappings of(TypeNode from, TypeNode to) {
+            FieldMapping anyWidth = FieldMapping.of(from.type(), to.type(), WholeNumbers.COMPARED_BY_VALUE_SINCE);
+            return new Mappings(anyWidth.resizes() ? FieldMapping.of(from.type(), to.type()) : anyWidth, anyWidth);
+        }
+
+        FieldMapping usedBy(CompiledTemplate pattern) {
+            return pattern.anyWidth() ? anyWidth : sameTypes;
+        }
+    }
+
+    /** Another version of the class of {@code owner}, with the field mappings in both directions. */
+    record OtherVersion(TypeNode owner, TypeNode type, Mappings to, Mappings from) {
+        /** Returns the same pair of versions, as the other one sees it. */
+        OtherVersion reversed() {
+            return new OtherVersion(type, owner, from, to);
+        }
+    }
 
     /** Returns the version group of the given subclass, or null if the subclass cannot have versions. */
     @Nullable
@@ -49,10 +67,12 @@ final class ClassVersions {
             return;
         }
         for (TypeNode type : types) {
-            FieldMapping to = FieldMapping.of(added.type(), type.type());
-            FieldMapping from = FieldMapping.of(type.type(), added.type());
-            added.otherVersions().add(new OtherVersion(type, to, from));
-            type.otherVersions().add(new OtherVersion(added, from, to));
+            Mappings to = Mappings.of(added, type);
+            Mappings from = Mappings.of(type, added);
+            type.markResizedFields(to.anyWidth());
+            added.markResizedFields(from.anyWidth());
+            added.otherVersions().add(new OtherVersion(added, type, to, from));
+            type.otherVersions().add(new OtherVersion(type, added, from, to));
         }
         types.add(added);
     }

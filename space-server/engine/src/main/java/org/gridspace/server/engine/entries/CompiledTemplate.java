@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
+import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.Template;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the type to match, including its subtypes
  * @param anyVersion whether entries of other versions of the class also match, as if they were of this version
+ * @param anyWidth whether whole numbers of another width in those versions are compared by value
  * @param skipsJobEntries whether job entries never match
  * @param fields the packed fields
  * @param mask bit i is set if field i is not null
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record CompiledTemplate(
         TypeNode type,
         boolean anyVersion,
+        boolean anyWidth,
         boolean skipsJobEntries,
         byte[] fields,
         long mask,
@@ -53,11 +56,13 @@ public record CompiledTemplate(
             at = PackedFields.next(fields, at);
         }
         boolean anyVersion = template.typeId() >= EntryType.ANY_VERSION;
+        boolean anyWidth = (template.typeId() & EntryType.ANY_WIDTH) != 0;
         boolean skipsJobEntries = (template.typeId() & EntryType.NO_JOB_ENTRIES) != 0;
         FieldConditions conditions = FieldConditions.of(template.conditions());
         return new CompiledTemplate(
                 type,
                 anyVersion,
+                anyWidth,
                 skipsJobEntries,
                 fields,
                 mask,
@@ -73,6 +78,7 @@ public record CompiledTemplate(
         return new CompiledTemplate(
                 type,
                 anyVersion,
+                anyWidth,
                 skipsJobEntries,
                 fields,
                 mask,
@@ -91,39 +97,55 @@ public record CompiledTemplate(
     /** Returns a copy that matches only this version of the class. */
     CompiledTemplate forOwnVersion() {
         return new CompiledTemplate(
-                type, false, skipsJobEntries, fields, mask, hash, conditions, hasConstants, scopeMask, scopeHash);
+                type,
+                false,
+                false,
+                skipsJobEntries,
+                fields,
+                mask,
+                hash,
+                conditions,
+                hasConstants,
+                scopeMask,
+                scopeHash);
     }
 
     /**
      * Returns a copy that matches only the given other version. Returns null if that version lacks a field that this
-     * template sets or has a condition on, because such a field counts as null and cannot match. An order by
-     * such a field gets the field index -1.
+     * template sets or has a condition on, because such a field counts as null and cannot match. Also returns null if
+     * this template sets a number that the version's field cannot hold. An order by a missing field gets the index -1.
      */
     @Nullable
     CompiledTemplate translated(ClassVersions.OtherVersion version, FieldHash keyed) {
-        int at = 0;
-        for (int i = 0; i < type.fieldCount(); i++) {
-            if (PackedFields.valueStart(fields, at) >= 0 && version.from().sourceIndex(i) < 0) {
-                return null;
-            }
-            at = PackedFields.next(fields, at);
+        FieldMapping to = version.to().usedBy(this);
+        byte[] translated = to.translateAndResize(fields);
+        if (countValues(translated) < countValues(fields)) {
+            return null;
         }
         var demanded = new ArrayList<Condition>(conditions.inTemplateOrder().size());
         for (Condition condition : conditions.inTemplateOrder()) {
-            int field = version.from().sourceIndex(condition.field());
+            int field = version.from().usedBy(this).sourceIndex(condition.field());
             if (field < 0 && !condition.isOrder()) {
                 return null;
             }
-            demanded.add(new Condition(field, condition.comparison(), condition.value()));
+            int width = field < 0 ? 0 : to.resizedWidth(field);
+            demanded.add(new Condition(field, condition.comparison(), condition.value()).forWidth(width));
         }
-        byte[] translated = version.to().translate(fields);
         return of(version.type(), new Template(idOf(version.type()), translated, demanded), keyed);
+    }
+
+    private static int countValues(byte[] fields) {
+        int count = 0;
+        for (int at = 0; at < fields.length; at = PackedFields.next(fields, at)) {
+            count += fields[at] == 0 ? 0 : 1;
+        }
+        return count;
     }
 
     /** Returns the original template. */
     public Template template() {
-        return new Template(
-                anyVersion ? EntryType.ANY_VERSION + idOf(type) : idOf(type), fields, conditions.inTemplateOrder());
+        int flags = (anyVersion ? EntryType.ANY_VERSION : 0) + (anyWidth ? EntryType.ANY_WIDTH : 0);
+        return new Template(flags + idOf(type), fields, conditions.inTemplateOrder());
     }
 
     private int idOf(TypeNode version) {
@@ -164,11 +186,14 @@ public record CompiledTemplate(
         return range() != null;
     }
 
-    /** Returns the fields of a matching entry, as they would be in this template's version of the class. */
+    /** Returns the fields of a matching entry, in the layout of this template's version of the class. */
     byte[] inOwnVersion(TypeNode entryType, byte[] entry) {
         return entryType.isWithin(type)
                 ? entry
-                : Objects.requireNonNull(entryType.asVersionOf(type)).to().translate(entry);
+                : Objects.requireNonNull(entryType.asVersionOf(type))
+                        .to()
+                        .usedBy(this)
+                        .translate(entry);
     }
 
     /** Returns the accounted size of this template while it is stored, in bytes. */
@@ -193,7 +218,7 @@ public record CompiledTemplate(
             return field;
         }
         ClassVersions.OtherVersion version = hasVersions() ? entryType.asVersionOf(type) : null;
-        return version == null ? -1 : version.to().sourceIndex(field);
+        return version == null ? -1 : version.to().usedBy(this).sourceIndex(field);
     }
 
     /** Returns whether an entry of the given type matches. */
@@ -204,7 +229,17 @@ public record CompiledTemplate(
             return matches(entry);
         }
         ClassVersions.OtherVersion version = hasVersions() ? entryType.asVersionOf(type) : null;
-        return version != null && matches(version.to().translate(entry));
+        if (version == null) {
+            return false;
+        }
+        FieldMapping toOwn = version.to().usedBy(this);
+        if (!toOwn.resizes()) {
+            return matches(toOwn.translate(entry));
+        }
+        // The entry's number may not fit this version, so the template is translated, as for a search. No index needs
+        // its hash.
+        CompiledTemplate translated = translated(version.reversed(), new FieldHash(0));
+        return translated != null && translated.matches(entry);
     }
 
     /** Returns whether an entry's fields match. The entry must be of the template's type or a subtype. */

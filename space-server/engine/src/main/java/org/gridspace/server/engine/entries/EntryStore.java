@@ -399,7 +399,7 @@ public final class EntryStore {
         for (long id : ids) {
             if (table.contains(id) && pattern.matches(typeOf(id), table.fields(id))) {
                 byte[] fields = pattern.inOwnVersion(typeOf(id), table.fields(id));
-                if (lowest < 0 || order.compare(fields, id, lowestFields, lowest) < 0) {
+                if (lowest < 0 || order.compare(pattern.type(), fields, id, order, lowestFields, lowest) < 0) {
                     lowest = id;
                     lowestFields = fields;
                 }

@@ -3,6 +3,7 @@ package org.gridspace.server.engine.entries;
 import java.util.Arrays;
 import java.util.List;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.jspecify.annotations.Nullable;
@@ -96,17 +97,33 @@ record FieldRange(
 
     /** Compares two entries by the range's field, with null last, and then by age. */
     int compare(byte[] one, long oneId, byte[] other, long otherId) {
-        return compare(one, oneId, this, other, otherId);
+        int order = compareValues(one, this, other, false);
+        return order != 0 ? order : Long.compare(oneId, otherId);
     }
 
-    /** Compares two entries whose types have the range's field at different indexes. */
-    int compare(byte[] one, long oneId, FieldRange otherRange, byte[] other, long otherId) {
+    /**
+     * Compares two entries of different versions of a class, which may have the range's field at different indexes and with
+     * different widths.
+     *
+     * @param type the version to which this range belongs
+     */
+    int compare(TypeNode type, byte[] one, long oneId, FieldRange otherRange, byte[] other, long otherId) {
+        int order = compareValues(one, otherRange, other, field >= 0 && type.isResized(field));
+        return order != 0 ? order : Long.compare(oneId, otherId);
+    }
+
+    private int compareValues(byte[] one, FieldRange otherRange, byte[] other, boolean isResized) {
         int mine = valueStart(one);
         int otherStart = otherRange.valueStart(other);
-        int order = mine < 0 || otherStart < 0
-                ? Boolean.compare(mine < 0, otherStart < 0)
-                : Arrays.compareUnsigned(one, mine, valueEnd(one), other, otherStart, otherRange.valueEnd(other));
-        return order != 0 ? order : Long.compare(oneId, otherId);
+        if (mine < 0 || otherStart < 0) {
+            return Boolean.compare(mine < 0, otherStart < 0);
+        }
+        int myEnd = valueEnd(one);
+        int otherEnd = otherRange.valueEnd(other);
+        return isResized
+                ? WholeNumbers.compare(
+                        Arrays.copyOfRange(one, mine, myEnd), Arrays.copyOfRange(other, otherStart, otherEnd))
+                : Arrays.compareUnsigned(one, mine, myEnd, other, otherStart, otherEnd);
     }
 
     /** Returns the offset of the entry's value in the range's field, or -1 if that field is null or missing. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
@@ -45,7 +46,9 @@ public final class RequestValidator {
 
     /** Returns the type of a template, or null if it is not defined. */
     private @Nullable TypeNode typeOf(Template template) {
-        if (level.getAsInt() >= FeatureLevel.JOB_PROTECTION) {
+        if ((template.typeId() & EntryType.ANY_WIDTH) != 0 && level.getAsInt() < WholeNumbers.COMPARED_BY_VALUE_SINCE) {
+            return null;
+        } else if (level.getAsInt() >= FeatureLevel.JOB_PROTECTION) {
             return types.node(template.typeIdWithoutFlags());
         }
         int id = template.typeId();

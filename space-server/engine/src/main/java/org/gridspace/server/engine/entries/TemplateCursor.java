@@ -88,7 +88,7 @@ final class TemplateCursor implements MatchCursor {
         byte[] otherFields = other.isAtOwn() ? other.ownFields : other.visibleFields;
         return order == null || other.order == null || fields == null || otherFields == null
                 ? mine < otherId
-                : order.compare(fields, mine, other.order, otherFields, otherId) < 0;
+                : order.compare(pattern.type(), fields, mine, other.order, otherFields, otherId) < 0;
     }
 
     private boolean isAtOwn() {

@@ -1,10 +1,13 @@
 package org.gridspace.server.engine.entries;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntSupplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
+import org.gridspace.entry.FieldMapping;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,7 @@ public final class TypeNode {
     private final List<TypeNode> children = new ArrayList<>();
     private final @Nullable ClassVersions versions;
     private final List<ClassVersions.OtherVersion> otherVersions = new ArrayList<>(0);
+    private final BitSet resizedFields = new BitSet(0);
     private final TypePartition[] partitions;
     private final TypeStatistics statistics = new TypeStatistics();
     private final IntSupplier level;
@@ -62,6 +66,25 @@ public final class TypeNode {
     public boolean matchesByName(byte[] entry, int start, int end, byte[] wanted, int wantedStart, int wantedEnd) {
         return EnumValues.areSameConstant(wanted, wantedStart, wantedEnd, entry, start, end)
                 && level.getAsInt() >= EnumValues.MATCHED_BY_NAME_SINCE;
+    }
+
+    /** Records the fields that a mapping from another version to this one resizes. */
+    void markResizedFields(FieldMapping mapping) {
+        for (int i = 0; mapping.resizes() && i < fieldCount; i++) {
+            if (mapping.resizedWidth(i) != 0) {
+                resizedFields.set(i);
+            }
+        }
+    }
+
+    /**
+     * Returns whether a field is a whole number that has another width in another version of this class or of a superclass.
+     * The result is false below the feature level at which such numbers can be compared by value.
+     */
+    public boolean isResized(int field) {
+        return resizedFields.get(field)
+                ? level.getAsInt() >= WholeNumbers.COMPARED_BY_VALUE_SINCE
+                : parent != null && parent.isResized(field);
     }
 
     public EntryType type() {

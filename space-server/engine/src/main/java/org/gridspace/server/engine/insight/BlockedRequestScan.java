@@ -103,7 +103,10 @@ final class BlockedRequestScan implements InspectionTask {
         boolean resembles = false;
         for (int i = 0; i < places.length; i++) {
             boolean misses = (missed >> i & 1) != 0;
-            resembles |= fieldStatistics.get(i).add(id, fields, places[i], misses, misses && isAlone);
+            byte[] resized = query.evaluator().resizedField(i, type, fields);
+            resembles |= resized == null
+                    ? fieldStatistics.get(i).add(id, fields, places[i], misses, misses && isAlone)
+                    : fieldStatistics.get(i).add(id, resized, 0, misses, misses && isAlone);
         }
         if (missed == 0 && query.matches(type, fields)) {
             matching.add(id);
@@ -189,6 +192,10 @@ final class BlockedRequestScan implements InspectionTask {
             return null;
         }
         byte[] fields = store.table().fields(id);
+        byte[] resized = query.evaluator().resizedField(demand, store.typeOf(id), fields);
+        if (resized != null) {
+            return EntryRowFactory.cell(resized, 0, EntryRowFactory.LIST_FIELD_BYTES);
+        }
         int place = query.evaluator().fieldIndexesIn(store.typeOf(id))[demand];
         return EntryRowFactory.cell(fields, PredicateEvaluator.start(fields, place), EntryRowFactory.LIST_FIELD_BYTES);
     }

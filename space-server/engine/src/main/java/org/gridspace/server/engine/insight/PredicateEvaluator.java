@@ -1,12 +1,15 @@
 package org.gridspace.server.engine.insight;
 
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.insight.Filter;
 import org.gridspace.server.engine.entries.TypeNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates a list of field predicates against entries and reports which ones fail. Confined to the engine's thread.
@@ -72,11 +75,29 @@ final class PredicateEvaluator {
         int[] at = fieldIndexesIn(type);
         long failed = 0;
         for (int i = 0; i < at.length; i++) {
-            if (at[i] == NO_FIELD || !isMet(tests.get(i), type, fields, start(fields, at[i]))) {
+            if (at[i] == NO_FIELD || !isMet(tests.get(i), type, fields, at[i])) {
                 failed |= 1L << i;
             }
         }
         return failed;
+    }
+
+    /**
+     * Returns an entry's value in a resized field as one packed field, in the width of the predicate's value, so that a
+     * diagnosis does not blame its type. Returns null if the field is not resized, or if there is no such value.
+     */
+    byte @Nullable [] resizedField(int test, TypeNode type, byte[] fields) {
+        int fieldIndex = fieldIndexesIn(type)[test];
+        int width = WholeNumbers.widthOf(tests.get(test).value());
+        if (width == 0 || !type.isResized(fieldIndex)) {
+            return null;
+        }
+        int at = start(fields, fieldIndex);
+        int start = PackedFields.valueStart(fields, at);
+        byte[] value = start < 0
+                ? null
+                : WholeNumbers.resize(Arrays.copyOfRange(fields, start, PackedFields.next(fields, at)), width);
+        return value == null ? null : PackedFields.pack(new byte[][] {value});
     }
 
     /** Returns the byte offset of a field in the packed fields. */
@@ -88,7 +109,8 @@ final class PredicateEvaluator {
         return at;
     }
 
-    private static boolean isMet(Filter.Test test, TypeNode type, byte[] fields, int at) {
+    private static boolean isMet(Filter.Test test, TypeNode type, byte[] fields, int fieldIndex) {
+        int at = start(fields, fieldIndex);
         int start = PackedFields.valueStart(fields, at);
         if (start < 0) {
             return false;
@@ -98,6 +120,10 @@ final class PredicateEvaluator {
         if ((comparison == Filter.Comparison.IS || comparison == Filter.Comparison.IS_NOT)
                 && type.matchesByName(fields, start, end, test.value(), 0, test.value().length)) {
             return comparison == Filter.Comparison.IS;
+        }
+        if (comparison != Filter.Comparison.STARTS_WITH && type.isResized(fieldIndex)) {
+            byte[] value = WholeNumbers.widen(Arrays.copyOfRange(fields, start, end));
+            return comparison.isMet(value, 0, value.length, WholeNumbers.widen(test.value()));
         }
         return comparison.isMet(fields, start, end, test.value());
     }
