@@ -22,14 +22,6 @@ public final class JvmArguments {
     public static final String LOCAL_PROPERTY = "gridspace.sandbox.local-option.";
 
     /**
-     * The options that prevent a false {@code OutOfMemoryError}. Before Java 25, an allocation fails after it has waited
-     * three times for native code such as an {@code Inflater}, even if the heap is nearly empty (JDK-8192647). Java 25
-     * does not know the second option. The launcher script has the same ones.
-     */
-    public static final List<String> ALLOCATION_RETRIES =
-            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:GCLockerRetryAllocationCount=100");
-
-    /**
      * The options that a job may ask for. None names a file or a class, changes a limit or a permission, or has room
      * for a credential.
      */
@@ -50,6 +42,17 @@ public final class JvmArguments {
     private static final long MAX_SIZE = 1L << 36;
 
     private JvmArguments() {}
+
+    /**
+     * Returns the options that prevent a false {@code OutOfMemoryError} in a version of Java. Before Java 25, an allocation
+     * fails after it has waited three times for native code such as an {@code Inflater}, even if the heap is nearly empty
+     * (JDK-8192647). The launcher scripts have the same options.
+     */
+    public static List<String> allocationRetries(int java) {
+        return java < 25
+                ? List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:GCLockerRetryAllocationCount=100")
+                : List.of();
+    }
 
     /** Returns whether a job may ask a worker to start its sandbox processes with this option. */
     public static boolean isTransferable(String option) {

@@ -50,7 +50,7 @@ final class JvmOptions {
         List<String> options = new ArrayList<>();
         // A JVM in a sandbox cannot see the quota of its container.
         options.add("-XX:ActiveProcessorCount=" + ControlGroup.availableProcessors());
-        options.addAll(allocationRetries(java));
+        options.addAll(JvmArguments.allocationRetries(java));
         options.addAll(operatorsOptions()); // early, so that the policy's limits win
         options.addAll(List.of(
                 "-XX:MaxDirectMemorySize=" + profile.limit(Resource.DIRECT_MEMORY),
@@ -106,10 +106,6 @@ final class JvmOptions {
                 "-cp",
                 isAtHome ? image.classPath() : image.childJar() + File.pathSeparator + image.codecJar()));
         return options;
-    }
-
-    static List<String> allocationRetries(int java) {
-        return java < 25 ? JvmArguments.ALLOCATION_RETRIES : List.of();
     }
 
     /** An agent makes the JVM read archived classes from their jars, whose relative paths do not outlast the start. */

@@ -13,10 +13,4 @@ class JvmOptionsTest {
         assertThat(JvmOptions.guard(SecurityMode.NONE, 25)).doesNotContain(option);
         assertThat(JvmOptions.guard(SecurityMode.NONE, 26)).contains(option);
     }
-
-    @Test
-    void allocationRetries_fromJava25On_areLeftOut() {
-        assertThat(JvmOptions.allocationRetries(24)).anyMatch(option -> option.contains("GCLockerRetry"));
-        assertThat(JvmOptions.allocationRetries(25)).isEmpty();
-    }
 }

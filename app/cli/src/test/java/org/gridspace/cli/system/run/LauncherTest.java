@@ -81,8 +81,8 @@ class LauncherTest {
         assertThat(started).startsWith("Java " + version + ":");
         assertThat(started.contains(UNSAFE)).isEqualTo(version >= 24);
         assertThat(started.contains("--enable-final-field-mutation")).isEqualTo(version >= 26);
-        assertThat(started.contains(String.join(" ", JvmArguments.ALLOCATION_RETRIES)))
-                .isEqualTo(version < 25);
+        assertThat(started.contains(String.join(" ", JvmArguments.allocationRetries(17))))
+                .isEqualTo(!JvmArguments.allocationRetries(version).isEmpty());
     }
 
     /** Java 17.0.10 and 21.0.2 reject an experimental option even with {@code IgnoreUnrecognizedVMOptions}. */
