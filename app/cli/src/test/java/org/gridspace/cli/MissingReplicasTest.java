@@ -57,7 +57,7 @@ class MissingReplicasTest {
                 assertThat(elm.awaitRegistered(PATIENCE)).isTrue();
                 await().atMost(PATIENCE).until(() -> problems(console).contains(WARNING));
                 assertThat(console.poller("shop").missingReplicas()).isEqualTo(2);
-                assertThat(directory.missingReplicas("elm")).isZero();
+                assertThat(directory.replicas("elm").missing()).isZero();
 
                 try (SpaceHost oak = start(network, "oak", 1)) {
                     oak.awaitReplicas();

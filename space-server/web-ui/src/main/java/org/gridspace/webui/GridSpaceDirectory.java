@@ -32,6 +32,7 @@ import org.gridspace.webui.model.GridProblems;
 import org.gridspace.webui.model.GridWorker;
 import org.gridspace.webui.model.SpaceDirectory;
 import org.gridspace.webui.model.SpaceOverview;
+import org.gridspace.webui.model.SpaceReplicas;
 import org.jspecify.annotations.Nullable;
 
 /** Finds spaces through the trackers of a grid. Thread-safe. */
@@ -98,14 +99,22 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     }
 
     @Override
-    public List<SpaceOverview.Host> hosts(String name) {
+    public SpaceReplicas replicas(String name) {
         List<FoundMember> members = listed.members();
-        Optional<SpaceAddress> at = members.stream()
+        List<MemberInfo> spaces = members.stream()
                 .map(FoundMember::info)
-                .filter(info -> info.kind().equals(MemberInfo.SPACE))
+                .filter(info ->
+                        info.kind().equals(MemberInfo.SPACE) && info.name().equals(name))
+                .toList();
+        return new SpaceReplicas(
+                hosts(spaces, members),
+                spaces.stream().mapToInt(KnownHosts::missingReplicas).max().orElse(0));
+    }
+
+    private List<SpaceOverview.Host> hosts(List<MemberInfo> spaces, List<FoundMember> members) {
+        Optional<SpaceAddress> at = spaces.stream()
                 .flatMap(info -> FoundSpace.of(info, discovery.identity()).stream())
                 .map(FoundSpace::address)
-                .filter(address -> address.name().equals(name))
                 .findFirst();
         if (at.isEmpty()) {
             return List.of();
@@ -124,17 +133,6 @@ public final class GridSpaceDirectory implements SpaceDirectory {
         } catch (IOException | PolicyDenied e) { // only hosts and administrators may query hosts
             return List.of();
         }
-    }
-
-    @Override
-    public int missingReplicas(String name) {
-        return listed.members().stream()
-                .map(FoundMember::info)
-                .filter(info ->
-                        info.kind().equals(MemberInfo.SPACE) && info.name().equals(name))
-                .mapToInt(KnownHosts::missingReplicas)
-                .max()
-                .orElse(0);
     }
 
     /** Returns the disk usage of each host, by host ID. */

@@ -11,7 +11,7 @@ import org.gridspace.webui.model.GridOverview;
 import org.gridspace.webui.model.GridWorker;
 import org.gridspace.webui.model.MemberDirectory;
 import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.model.SpaceOverview;
+import org.gridspace.webui.model.SpaceReplicas;
 
 /** Provides a single space with a known address, even before the space is registered with a tracker. Thread-safe. */
 public final class SingleSpaceDirectory implements SpaceDirectory {
@@ -41,13 +41,8 @@ public final class SingleSpaceDirectory implements SpaceDirectory {
     }
 
     @Override
-    public List<SpaceOverview.Host> hosts(String name) {
-        return grid.hosts(name);
-    }
-
-    @Override
-    public int missingReplicas(String name) {
-        return grid.missingReplicas(name);
+    public SpaceReplicas replicas(String name) {
+        return grid.replicas(name);
     }
 
     @Override

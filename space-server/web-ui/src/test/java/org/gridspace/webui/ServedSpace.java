@@ -7,6 +7,7 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.webui.model.GridWorker;
 import org.gridspace.webui.model.SpaceDirectory;
 import org.gridspace.webui.model.SpaceOverview;
+import org.gridspace.webui.model.SpaceReplicas;
 
 /**
  * A space directory with a single test space and a simulated grid around it.
@@ -33,8 +34,8 @@ public record ServedSpace(SpaceServer server, List<SpaceOverview.Host> hosts, Li
     }
 
     @Override
-    public List<SpaceOverview.Host> hosts(String name) {
-        return hosts;
+    public SpaceReplicas replicas(String name) {
+        return new SpaceReplicas(hosts, 0);
     }
 
     @Override

@@ -21,7 +21,6 @@ import org.gridspace.webui.model.GridOverview;
 import org.gridspace.webui.model.GridWorker;
 import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.model.SpaceOverview;
 import org.junit.jupiter.api.Test;
 
 class SpaceSelectionTest {
@@ -46,11 +45,6 @@ class SpaceSelectionTest {
         public SpaceClient connect(String name) throws IOException {
             contacted.add(name);
             throw new IOException("no answer");
-        }
-
-        @Override
-        public List<SpaceOverview.Host> hosts(String name) {
-            return List.of();
         }
 
         @Override

@@ -22,6 +22,9 @@ public record KnownHosts(Map<HostPeer, String> names) {
     /** The name of the attribute that holds the address at which clients reach a host's replicas. */
     static final String CLIENTS = "clients";
 
+    /** The name of the attribute that holds the number of replicas of a space that has several. */
+    static final String REPLICAS = "replicas";
+
     /** Selects all replica hosts. */
     static final MemberQuery QUERY = MemberQuery.ofKind(MemberInfo.HOST);
 
@@ -50,9 +53,14 @@ public record KnownHosts(Map<HostPeer, String> names) {
                 .anyMatch(info -> info.id().equals(space) && NameConflictResolver.isInMemory(info));
     }
 
+    /** Returns how many replicas a space has according to its registration. */
+    public static int replicas(MemberInfo space) {
+        return count(space, REPLICAS);
+    }
+
     /** Returns how many replicas a space lacks according to its registration, compared with the requested number. */
     public static int missingReplicas(MemberInfo space) {
-        return Math.max(0, count(space, ReplicaReconciler.WANTED) - count(space, "replicas"));
+        return Math.max(0, count(space, ReplicaReconciler.WANTED) - replicas(space));
     }
 
     private static int count(MemberInfo space, String attribute) {

@@ -170,7 +170,9 @@ final class LeaderRegistration implements LeadershipListener, AutoCloseable {
     private MemberInfo info(SpaceAddress endpoint) {
         Map<String, String> all = new HashMap<>(attributes);
         if (!endpoint.replicas().isEmpty()) {
-            all.put("replicas", Integer.toString(1 + endpoint.replicas().size()));
+            all.put(
+                    KnownHosts.REPLICAS,
+                    Integer.toString(1 + endpoint.replicas().size()));
         }
         if (demand != null) {
             all.put(SpaceDemand.ATTRIBUTE, demand.text());

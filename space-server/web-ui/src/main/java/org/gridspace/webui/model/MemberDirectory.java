@@ -22,17 +22,9 @@ public interface MemberDirectory extends AutoCloseable {
         return true;
     }
 
-    /**
-     * Returns the replica hosts of a space, leader first. The list is empty if there are none or they cannot be
-     * queried.
-     */
-    default List<SpaceOverview.Host> hosts(String name) {
-        return List.of();
-    }
-
-    /** Returns how many of its requested replicas a space lacks. A replica that does not respond is not missing. */
-    default int missingReplicas(String name) {
-        return 0;
+    /** Returns the replicas of a space. */
+    default SpaceReplicas replicas(String name) {
+        return SpaceReplicas.NONE;
     }
 
     /**

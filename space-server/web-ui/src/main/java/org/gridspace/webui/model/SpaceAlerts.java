@@ -39,14 +39,15 @@ final class SpaceAlerts {
     static List<SpaceOverview.Alert> of(
             String space,
             Answer.Figures figures,
-            List<SpaceOverview.Host> hosts,
+            SpaceReplicas replicas,
             List<BlockedRequestSummary> waits,
             List<TransactionSummary> transactions,
             List<Answer.Client> clients) {
         var alerts = new ArrayList<SpaceOverview.Alert>();
-        addHosts(hosts, alerts);
+        addHosts(replicas.hosts(), alerts);
+        addMissingReplicas(space, replicas.missing(), alerts);
         addDisk(space, figures, alerts);
-        addFollowersDisks(space, hosts, alerts);
+        addFollowersDisks(space, replicas.hosts(), alerts);
         addHeap(space, figures, alerts);
         clients.forEach(client -> addListeners(client, figures.nowMillis(), alerts));
         clients.forEach(client -> addAside(client, figures.nowMillis(), alerts));
@@ -171,14 +172,16 @@ final class SpaceAlerts {
                 first.entry() == 0 ? "" : "entries/#" + first.entry());
     }
 
-    static List<SpaceOverview.Alert> ofMissingReplicas(String space, int missing) {
-        var alert = new SpaceOverview.Alert(
+    private static void addMissingReplicas(String space, int missing, List<SpaceOverview.Alert> alerts) {
+        if (missing == 0) {
+            return;
+        }
+        alerts.add(new SpaceOverview.Alert(
                 WaitDiagnosis.WARN,
                 "The space " + space + " lacks " + missing + " of its requested replicas.",
                 "It tolerates fewer host failures than intended. Replicas are added two at a time,"
                         + " on hosts that have a data directory and use the same tracker.",
-                "");
-        return missing == 0 ? List.of() : List.of(alert);
+                ""));
     }
 
     private static void addHosts(List<SpaceOverview.Host> hosts, List<SpaceOverview.Alert> alerts) {

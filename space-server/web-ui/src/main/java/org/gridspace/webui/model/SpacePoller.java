@@ -55,7 +55,6 @@ public final class SpacePoller implements AutoCloseable {
     private long startedNanos;
     private long lookedUpAt;
     private int round;
-    private List<SpaceOverview.Host> hosts = List.of();
     private List<TransactionSummary> transactions = List.of();
     private long unreachableSince;
     private @Nullable Exception failure;
@@ -63,7 +62,7 @@ public final class SpacePoller implements AutoCloseable {
     /** The milliseconds by which space time is ahead of the local clock. */
     private volatile long aheadMillis;
 
-    private volatile int missingReplicas;
+    private volatile SpaceReplicas replicas = SpaceReplicas.NONE;
 
     private volatile @Nullable SpaceClient client;
     private volatile OperationCounter.@Nullable Reading reading;
@@ -161,7 +160,7 @@ public final class SpacePoller implements AutoCloseable {
 
     /** Returns how many of its requested replicas the space lacked at the last poll. */
     public int missingReplicas() {
-        return missingReplicas;
+        return replicas.missing();
     }
 
     /** Returns the operation rates of the last hour. */
@@ -279,7 +278,7 @@ public final class SpacePoller implements AutoCloseable {
         otherAlerts = alerts;
         jobs = denial == null ? jobs : null;
         return last == null || last.loading()
-                ? nothing(alerts, hosts, awayMillis, denial == null && awayMillis < FIRST_ANSWER_MILLIS)
+                ? nothing(alerts, replicas.hosts(), awayMillis, denial == null && awayMillis < FIRST_ANSWER_MILLIS)
                 : new SpaceOverview(
                         name,
                         last.now(),
@@ -335,8 +334,7 @@ public final class SpacePoller implements AutoCloseable {
         aheadMillis = figures.nowMillis() - System.currentTimeMillis();
         SpaceJobs found = inspector.read(space, figures, System.currentTimeMillis());
         if (round % 5 == 0) {
-            hosts = spaceDirectory.hosts(name);
-            missingReplicas = spaceDirectory.missingReplicas(name);
+            replicas = spaceDirectory.replicas(name);
             transactions = figures.transactions() == 0
                     ? List.of()
                     : new TransactionInspector(space, names, figures.nowMillis()).notable();
@@ -353,8 +351,8 @@ public final class SpacePoller implements AutoCloseable {
         if (hasCounted) {
             history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
         }
-        var problems = new ArrayList<>(SpaceAlerts.of(name, figures, hosts, waits.lines(), transactions, names.all()));
-        problems.addAll(SpaceAlerts.ofMissingReplicas(name, missingReplicas));
+        var problems =
+                new ArrayList<>(SpaceAlerts.of(name, figures, replicas, waits.lines(), transactions, names.all()));
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
         QueueMonitor.Result queued = queues.update(space, figures, types);
         problems.addAll(queued.only(SpaceOverview.Alert.class));
@@ -376,7 +374,7 @@ public final class SpacePoller implements AutoCloseable {
                 queued.queues(),
                 schedules,
                 heaps.first().stream().map(SpaceOverview.Shared::of).toList(),
-                hosts,
+                replicas.hosts(),
                 transactions,
                 0,
                 false);

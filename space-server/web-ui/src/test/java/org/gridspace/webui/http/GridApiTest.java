@@ -44,7 +44,6 @@ import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.JobSummary;
 import org.gridspace.webui.model.JobVerdict;
 import org.gridspace.webui.model.SpaceDirectory;
-import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.webui.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -243,11 +242,6 @@ class GridApiTest {
             attempts.incrementAndGet();
             released.join();
             throw new IOException("no answer");
-        }
-
-        @Override
-        public List<SpaceOverview.Host> hosts(String name) {
-            return List.of();
         }
 
         @Override

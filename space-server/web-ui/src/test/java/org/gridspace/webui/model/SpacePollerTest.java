@@ -94,7 +94,7 @@ class SpacePollerTest {
         var figures = new Answer.Figures(1, 1, 0, 0, 0, 0, 0, 1, 1, 0, 0, List.of());
         var line = new BlockedRequestSummary(
                 7, 1, "billing", "take Bell", -1, -1, WaitDiagnosis.BAD, "No such class.", false);
-        assertThat(SpaceAlerts.of("shop", figures, List.of(), List.of(line), List.of(), List.of()))
+        assertThat(SpaceAlerts.of("shop", figures, SpaceReplicas.NONE, List.of(line), List.of(), List.of()))
                 .extracting(SpaceOverview.Alert::more)
                 .containsExactly("billing is waiting for a match and has no timeout.");
     }

@@ -15,6 +15,7 @@ import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
+import org.gridspace.server.host.KnownHosts;
 import org.gridspace.server.replication.Durability;
 import org.gridspace.tracker.TrackerServer;
 
@@ -93,8 +94,7 @@ public final class DurableSpaceCluster implements AutoCloseable {
                 .map(FoundMember::info)
                 .filter(info ->
                         info.kind().equals(MemberInfo.SPACE) && info.name().equals(NAME))
-                .anyMatch(
-                        info -> info.attributes().getOrDefault("replicas", "1").equals(String.valueOf(replicas)));
+                .anyMatch(info -> KnownHosts.replicas(info) == replicas);
     }
 
     /** Starts a client process, which is stopped when this cluster is closed. */

@@ -13,6 +13,7 @@ import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.server.host.KnownHosts;
 import org.gridspace.verify.client.DoomedProgram;
 
 /**
@@ -66,7 +67,7 @@ final class HostGroup {
         long whole = discovery.members().stream()
                 .map(FoundMember::info)
                 .filter(info -> info.kind().equals(MemberInfo.SPACE))
-                .filter(info -> Integer.parseInt(info.attributes().getOrDefault("replicas", "1")) == size)
+                .filter(info -> KnownHosts.replicas(info) == size)
                 .count();
         return whole == portsBySpace.size();
     }
