@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { address } from '../lib/place.svelte';
   import type { Queue, Schedule } from '../lib/types';
-  import { moment, time } from '../lib/words';
+  import { lagOf, moment, time } from '../lib/words';
   import Pipeline from './Pipeline.svelte';
   import QueueTable from './QueueTable.svelte';
 
@@ -17,6 +17,7 @@
     children?: Snippet;
   }
   let { space, title, queues, schedules, now, unlocked, children }: Props = $props();
+  const timeOfDay: number = $derived(now + lagOf(now));
 </script>
 
 <section class="card" aria-label="Queues">
@@ -33,7 +34,7 @@
       <span class="dim">Schedule</span> <b><bdi>{each.name}</bdi></b>
       <span class="grow dim"><bdi>{each.times}</bdi></span>
       <span class="num">
-        {each.dueMillis > now ? `next in ${time(each.dueMillis - now)}` : 'due'}
+        {each.dueMillis > timeOfDay ? `next in ${time(each.dueMillis - timeOfDay)}` : 'due'}
         <span class="dim">· {moment(each.dueMillis)}</span>
       </span>
     </p>

@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
  */
 public final class Os {
     private static final Path SELF = Path.of("/proc/self");
+    private static final Path UPTIME = Path.of("/proc/uptime");
 
     private Os() {}
 
@@ -45,6 +46,15 @@ public final class Os {
     /** Describes the operating system for messages when {@link #isLinux} is false. */
     public static String describe() {
         return name().equals("Linux") ? "Linux without /proc" : name();
+    }
+
+    /** Returns the time since the machine has started, including its sleep, or 0 if the system does not report it. */
+    public static long uptimeMillis() {
+        try {
+            return Math.round(Double.parseDouble(Files.readString(UPTIME).split(" ", 2)[0]) * 1_000);
+        } catch (IOException | NumberFormatException | SecurityException e) {
+            return 0;
+        }
     }
 
     /** Returns the {@code java} executable of the given Java installation. */

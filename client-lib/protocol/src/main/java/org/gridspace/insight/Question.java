@@ -97,4 +97,13 @@ public sealed interface Question {
         /** The first protocol version with this query. */
         public static final int SINCE_VERSION = 4;
     }
+
+    /**
+     * Requests the space's time of day, which is the leader's wall clock without a step that has not lasted yet. This
+     * query needs no right. Result: {@link Answer.Time}, in milliseconds since the epoch.
+     */
+    record TimeOfDay() implements Question {
+        /** The first protocol version with this query. */
+        public static final int SINCE_VERSION = 8;
+    }
 }

@@ -14,6 +14,9 @@ public sealed interface ClaimRequest extends Operation {
     /** The first protocol version with conditional writes, grouped claims and limits, and with removing and counting by a template. */
     int CONDITIONS_SINCE = 7;
 
+    /** The first protocol version in which a write can name the time of day at which it is due. */
+    int TIME_OF_DAY_SINCE = 8;
+
     /** The first protocol version and feature level at which a crash uses no attempt of the entries that were claimed ahead. */
     int FREE_AHEAD_SINCE = 7;
 
@@ -115,6 +118,11 @@ public sealed interface ClaimRequest extends Operation {
 
         @Override
         public int since() {
+            for (ConditionalEntry each : entries) {
+                if (each.timeMillis() != 0) {
+                    return TIME_OF_DAY_SINCE;
+                }
+            }
             return CONDITIONS_SINCE;
         }
 

@@ -48,6 +48,8 @@ final class InspectionCodec {
             return Question.Consumption.SINCE_VERSION;
         } else if (question instanceof Question.Flows || question instanceof Question.Deaths) {
             return Question.Flows.SINCE_VERSION;
+        } else if (question instanceof Question.TimeOfDay) {
+            return Question.TimeOfDay.SINCE_VERSION;
         }
         return question instanceof Question.Time ? Question.Time.SINCE_VERSION : 2;
     }
@@ -98,6 +100,8 @@ final class InspectionCodec {
             flag(history.showsRemoved(), out);
         } else if (question instanceof Question.Time) {
             out.u8(12);
+        } else if (question instanceof Question.TimeOfDay) {
+            out.u8(14);
         } else {
             QueueCodec.write(question, out);
         }
@@ -128,6 +132,7 @@ final class InspectionCodec {
             case 11 -> new Question.Heaps();
             case 12 -> new Question.Time();
             case 13 -> new Question.History(filter(in), in.number(), in.number(), flag(in));
+            case 14 -> new Question.TimeOfDay();
             default ->
                 throw new WireFormatException("malformed request to inspect the space: unknown query kind " + kind);
         };

@@ -80,10 +80,15 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
 
     @Override
     public WireWriter writeIf(ClaimRequest.WriteIf request, WireWriter out) {
-        out.begin(Opcode.WRITE_IF, request.sequence()).number(request.claim());
+        boolean hasTimes = request.since() >= ClaimRequest.TIME_OF_DAY_SINCE;
+        out.begin(hasTimes ? Opcode.WRITE_AT : Opcode.WRITE_IF, request.sequence())
+                .number(request.claim());
         out.number(request.entries().size());
         for (ConditionalEntry each : request.entries()) {
             entry(each.entry(), out).number(each.delayMillis());
+            if (hasTimes) {
+                out.number(each.timeMillis());
+            }
             out.number(each.unless().size());
             for (ConditionalEntry.Unless unless : each.unless()) {
                 template(unless.template(), out);

@@ -176,7 +176,8 @@ public final class RequestCodec {
             case Opcode.REVIVE ->
                 new ClaimRequest.Revive(sequence, readTemplate(in), in.number(), in.number(), in.flag());
             case Opcode.REPLACE -> new ClaimRequest.Replace(sequence, in.number(), readFields(in));
-            case Opcode.WRITE_IF -> new ClaimRequest.WriteIf(sequence, in.number(), readConditionalEntries(in));
+            case Opcode.WRITE_IF, Opcode.WRITE_AT ->
+                new ClaimRequest.WriteIf(sequence, in.number(), readConditionalEntries(in, opcode == Opcode.WRITE_AT));
             case Opcode.REMOVE -> new ClaimRequest.Remove(sequence, readTemplate(in), in.number());
             case Opcode.THROTTLE ->
                 new ClaimRequest.Throttle(
@@ -190,17 +191,22 @@ public final class RequestCodec {
         };
     }
 
-    private static List<ConditionalEntry> readConditionalEntries(WireReader in) throws WireFormatException {
+    private static List<ConditionalEntry> readConditionalEntries(WireReader in, boolean hasTimes)
+            throws WireFormatException {
         int count = in.count(RequestLimits.BATCH_ENTRIES, MIN_ENTRY_BYTES, "entries to be written");
         var entries = new ArrayList<ConditionalEntry>(count);
         for (int i = 0; i < count; i++) {
             NewEntry entry = readEntry(in);
             long delayMillis = in.number();
+            long timeMillis = hasTimes ? in.number() : 0;
             var unless = new ArrayList<ConditionalEntry.Unless>(0);
             for (int left = in.count(ConditionalEntry.MAX_UNLESS, MIN_TEMPLATE_BYTES, "templates"); left > 0; left--) {
                 unless.add(new ConditionalEntry.Unless(readTemplate(in), in.flag()));
             }
-            entries.add(new ConditionalEntry(entry, delayMillis, unless, in.flag() ? readEntry(in) : null));
+            entries.add(new ConditionalEntry(entry, delayMillis, timeMillis, unless, in.flag() ? readEntry(in) : null));
+        }
+        if (hasTimes && entries.stream().allMatch(each -> each.timeMillis() == 0)) {
+            throw new WireFormatException("malformed request: a write with times of day has none");
         }
         return entries;
     }

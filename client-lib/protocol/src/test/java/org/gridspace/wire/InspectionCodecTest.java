@@ -56,7 +56,8 @@ class InspectionCodecTest {
                 new Question.Consumption(3, 8),
                 new Question.Flows(),
                 new Question.Deaths(2, 77),
-                new Question.Time());
+                new Question.Time(),
+                new Question.TimeOfDay());
     }
 
     private static Answer flows() {

@@ -187,6 +187,18 @@ final class Samples {
         return all;
     }
 
+    /** Returns the requests that protocol version 8 added. */
+    static Map<String, Request> requestsSince8() {
+        var entry = new NewEntry(2, FIELDS, 60_000);
+        var entries = List.of(
+                new ConditionalEntry(entry, 750, 300, List.of(), null),
+                new ConditionalEntry(entry, 0, List.of(), null));
+        Map<String, Request> all = new LinkedHashMap<>();
+        add(all, new ClaimRequest.WriteIf(59, 5, entries));
+        add(all, new Request.Ask(60, new Question.TimeOfDay()));
+        return all;
+    }
+
     /** Returns the replies that protocol version 7 added. */
     static Map<String, Reply> repliesSince7() {
         return Map.of("Counted", new Reply.Counted(56, new EntryCounts(1, 2, 3, 4)));

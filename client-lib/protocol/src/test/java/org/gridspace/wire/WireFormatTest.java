@@ -151,6 +151,14 @@ class WireFormatTest {
     }
 
     @Test
+    void everyMessageSinceVersion8_hasItsGoldenBytes() throws Exception {
+        Map<String, String> actual = new LinkedHashMap<>();
+        Samples.requestsSince8().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
+        assertThat(lines(actual)).isEqualTo(golden("golden-v8.txt"));
+        assertThat(Samples.requestsSince8().values()).allMatch(request -> request.since() == 8);
+    }
+
+    @Test
     void renewTransactions_withTooManyRenewals_isMalformed() {
         var renewals = Collections.nCopies(RenewTransactions.MAX_RENEWALS + 1, new RenewTransactions.Renewal(1, 1));
         byte[] bytes = frame(new RenewTransactions(1, renewals));
@@ -194,6 +202,7 @@ class WireFormatTest {
         requests.addAll(Samples.requestsSince5().values());
         requests.addAll(Samples.requestsSince6().values());
         requests.addAll(Samples.requestsSince7().values());
+        requests.addAll(Samples.requestsSince8().values());
         for (Request request : requests) {
             byte[] bytes = frame(request);
             List<Request> read = RequestCodec.read(body(bytes));

@@ -50,6 +50,7 @@ class WireFuzzTest {
         Samples.requestsSince5().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.requestsSince6().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.requestsSince7().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
+        Samples.requestsSince8().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.steps().forEach(step -> frames.add(unframed(WireFormatTest.frame(new HeapRequest.Sync(45, step)))));
         frames.add(unframed(WireFormatTest.requestBatch()));
         assertThat(mutated(WireFuzzTest::requests, frames)).isBetween(1, ROUNDS - 1);

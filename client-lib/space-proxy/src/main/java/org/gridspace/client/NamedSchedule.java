@@ -1,11 +1,13 @@
 package org.gridspace.client;
 
+import java.rmi.RemoteException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.gridspace.bookkeeping.ScheduledTime;
@@ -60,10 +62,13 @@ final class NamedSchedule {
         });
     }
 
+    /** Looks before it writes, because a full space may refuse even a write that it would skip. */
     private void declare(Schedule schedule) {
         String text = schedule.toString();
-        while (!space.write(next(schedule, nowMillis()).unless(entry))
-                && !exists(entry.where("schedule").is(text))) {
+        long latest = ScheduleTiming.latestPlausibleMillis(schedule, Math.max(nowMillis(), spaceMillis()));
+        space.remove(entry.where("dueMillis").greaterThan(latest));
+        while (!exists(entry.where("schedule").is(text))
+                && !space.write(first(schedule).unless(entry))) {
             removeOrWait(entry.where("schedule").isNot(text));
         }
     }
@@ -108,13 +113,15 @@ final class NamedSchedule {
 
     /** Follows the stored schedule, because another program may have declared it later than this one. */
     private List<Object> run(Schedule schedule, long storedMillis, Function<? super Instant, ?> function) {
-        long dueMillis = schedule.latestMillis(storedMillis, nowMillis());
+        long startNanos = System.nanoTime();
+        ScheduleTiming timing = ScheduleTiming.of(schedule, storedMillis, nowMillis(), this::spaceMillis);
         RUNNING.set(name);
         try {
-            Object result = function.apply(Instant.ofEpochMilli(dueMillis));
+            Object result = function.apply(Instant.ofEpochMilli(timing.dueMillis()));
             Objects.requireNonNull(result, "the function of a schedule must return an entry");
             var results = new ArrayList<Object>(result instanceof Collection<?> several ? several : List.of(result));
-            results.add(next(schedule, dueMillis));
+            long spentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            results.add(next(schedule, Math.max(0, timing.delayMillis() - spentMillis), timing.nextMillis()));
             return results;
         } catch (RuntimeException e) {
             boolean isRejected = StackTraces.causes(e).stream().anyMatch(Reject.class::isInstance);
@@ -126,9 +133,25 @@ final class NamedSchedule {
         }
     }
 
-    private Write next(Schedule schedule, long afterMillis) {
-        long dueMillis = schedule.nextMillis(afterMillis);
-        return Write.of(new ScheduledTime(name, schedule.toString(), dueMillis)).at(Instant.ofEpochMilli(dueMillis));
+    private Write first(Schedule schedule) {
+        return next(schedule, Write.Due.UNTIL_THE_TIME, schedule.nextMillis(nowMillis()));
+    }
+
+    private Write next(Schedule schedule, long delayMillis, long dueMillis) {
+        return Write.of(new ScheduledTime(name, schedule.toString(), dueMillis))
+                .due(new Write.Due(delayMillis, dueMillis));
+    }
+
+    /** Returns the space's time of day. In a test that advances the time, that is the program's. */
+    private long spaceMillis() {
+        if (TestHooks.of(space.standard().address().spaceId()) != null) {
+            return nowMillis();
+        }
+        try {
+            return BlockingCalls.await(space.standard().client().onlooker().timeOfDayMillis(nowMillis()));
+        } catch (RemoteException e) {
+            throw TypedExceptionTranslator.translate(e);
+        }
     }
 
     private long nowMillis() {

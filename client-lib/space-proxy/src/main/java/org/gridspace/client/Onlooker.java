@@ -64,6 +64,13 @@ public final class Onlooker {
                 .send(target, 0, sequence -> new Request.Ask(sequence, question));
     }
 
+    /** Returns the space's time of day in milliseconds since the epoch, or the given one if a host is too old to tell it. */
+    public CompletableFuture<Long> timeOfDayMillis(long otherwise) {
+        return client.version() < Question.TimeOfDay.SINCE_VERSION
+                ? CompletableFuture.completedFuture(otherwise)
+                : look(new Question.TimeOfDay(), Answer.Time.class).thenApply(Answer.Time::nowMillis);
+    }
+
     /**
      * Returns the text of the space's access rules, optionally replacing them first.
      *

@@ -31,7 +31,8 @@ public final class Schedule {
      * Returns the times of a cron expression, such as {@code 30 2 * * MON-FRI}. Its five fields are the minute, the hour, the day of
      * the month, the month and the day of the week. If neither day starts with {@code *}, one of them has to match.
      *
-     * <p>A time that daylight saving skips is due when the clocks change. A time that it repeats is due only the first time.
+     * <p>A time that daylight saving skips is due when the clocks change. A time that it repeats is due only the first time,
+     * unless the expression matches every hour.
      *
      * @throws IllegalArgumentException if the expression is invalid, or matches no date
      */

@@ -33,8 +33,15 @@ public final class Write {
     private final List<Unless> unless;
     private final @Nullable Once once;
 
-    /** A delay or, if it is a time, the milliseconds since the epoch. */
-    record Due(long millis, boolean isTime) {}
+    /**
+     * When the entry appears.
+     *
+     * @param delayMillis the delay, or {@link #UNTIL_THE_TIME} if it follows from the time when the write is sent
+     * @param timeMillis the time in milliseconds since the epoch, or 0
+     */
+    record Due(long delayMillis, long timeMillis) {
+        static final long UNTIL_THE_TIME = -1;
+    }
 
     record Unless(PackedTemplate template, boolean onlyWaiting) {}
 
@@ -57,21 +64,25 @@ public final class Write {
         if (entry == null || entry instanceof Write) {
             throw new IllegalArgumentException("the entry to write must be a record or an Entry, but is " + entry);
         }
-        return new Write(entry, new Due(0, false), Long.MAX_VALUE, List.of(), null);
+        return new Write(entry, new Due(0, 0), Long.MAX_VALUE, List.of(), null);
     }
 
     /** Returns a copy whose entry is absent until a delay has passed. This replaces an earlier delay or time. */
     public Write after(Duration delay) {
-        return new Write(entry, new Due(JiniDurations.millis(delay), false), leaseMillis, unless, once);
+        return due(new Due(JiniDurations.millis(delay), 0));
     }
 
     /**
      * Returns a copy whose entry is absent until a time, by the clock of the writing program. A time in the past means at
-     * once. This replaces an earlier delay or time.
+     * once. If the host's clock is later set ahead, the entry follows it. This replaces an earlier delay or time.
      */
     public Write at(Instant time) {
         long millis = time.isBefore(Instant.EPOCH) ? 0 : JiniDurations.millis(Duration.between(Instant.EPOCH, time));
-        return new Write(entry, new Due(millis, true), leaseMillis, unless, once);
+        return due(new Due(Due.UNTIL_THE_TIME, millis));
+    }
+
+    Write due(Due when) {
+        return new Write(entry, when, leaseMillis, unless, once);
     }
 
     /**
@@ -126,7 +137,11 @@ public final class Write {
     }
 
     long delayMillis(long nowMillis) {
-        return due.isTime() ? Math.max(0, due.millis() - nowMillis) : due.millis();
+        return due.delayMillis() == Due.UNTIL_THE_TIME ? Math.max(0, due.timeMillis() - nowMillis) : due.delayMillis();
+    }
+
+    long timeMillis() {
+        return due.timeMillis();
     }
 
     long leaseMillis() {

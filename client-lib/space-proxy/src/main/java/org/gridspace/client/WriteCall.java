@@ -108,6 +108,7 @@ final class WriteCall {
                         packed.entry().fields(),
                         write.leaseMillis()),
                 write.delayMillis(nowMillis),
+                session.version() < ClaimRequest.TIME_OF_DAY_SINCE ? 0 : write.timeMillis(),
                 unless,
                 once == null || marker == null
                         ? null

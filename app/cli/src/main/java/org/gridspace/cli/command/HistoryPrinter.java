@@ -30,9 +30,14 @@ final class HistoryPrinter {
     private static final int MAX_HEADING_CHARS = 160;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
+    /** A smaller difference between the space's clock and this one is only a delay. */
+    private static final long MIN_LAG_MILLIS = 5_000;
+
     private final List<Found> entries = new ArrayList<>();
     private final Answer.History last;
     private final boolean hasOlder;
+    /** How far the space's clock, which stops while its host is paused or asleep, is behind. */
+    private final long lagMillis;
 
     private record Found(EntryHistory page, Story story) {}
 
@@ -46,6 +51,8 @@ final class HistoryPrinter {
         }
         last = pages.get(pages.size() - 1).answer();
         hasOlder = last.hasOlder() || all.size() > limit;
+        long lag = System.currentTimeMillis() - last.nowMillis();
+        lagMillis = lag < MIN_LAG_MILLIS ? 0 : lag;
     }
 
     void print(PrintWriter out, boolean json) {
@@ -53,8 +60,7 @@ final class HistoryPrinter {
             Json.print(
                     out,
                     Json.object(
-                            "entries",
-                                    entries.stream().map(HistoryPrinter::json).toList(),
+                            "entries", entries.stream().map(this::json).toList(),
                             "hasOlder", hasOlder,
                             "since", instant(last.sinceMillis()),
                             "showsRemovedValues", last.showsRemoved()));
@@ -74,7 +80,7 @@ final class HistoryPrinter {
         out.flush();
     }
 
-    private static void printStory(PrintWriter out, Found entry) {
+    private void printStory(PrintWriter out, Found entry) {
         Story story = entry.story();
         var heading = new StringBuilder(entry.page().label(story.entry(), story.type()));
         heading.append(story.isGone() ? " (gone)" : "");
@@ -88,7 +94,7 @@ final class HistoryPrinter {
         out.println();
     }
 
-    private static Map<String, @Nullable Object> json(Found entry) {
+    private Map<String, @Nullable Object> json(Found entry) {
         Story story = entry.story();
         List<?> events = entry.page().lines(story).stream()
                 .map(line -> Json.object(
@@ -134,12 +140,12 @@ final class HistoryPrinter {
         return fields;
     }
 
-    private static @Nullable String instant(long millis) {
-        return millis == 0 ? null : Instant.ofEpochMilli(millis).toString();
+    private @Nullable String instant(long millis) {
+        return millis == 0 ? null : Instant.ofEpochMilli(millis + lagMillis).toString();
     }
 
-    private static String time(long millis) {
-        ZonedDateTime time = Instant.ofEpochMilli(millis).atZone(ZoneId.systemDefault());
+    private String time(long millis) {
+        ZonedDateTime time = Instant.ofEpochMilli(millis + lagMillis).atZone(ZoneId.systemDefault());
         boolean isToday = time.toLocalDate().equals(LocalDate.now(time.getZone()));
         return (isToday ? "" : time.toLocalDate() + " ") + TIME.format(time);
     }

@@ -72,7 +72,8 @@ final class QueuePrinter {
                             space.space(),
                             each.name(),
                             each.times(),
-                            Instant.ofEpochMilli(each.dueMillis()) + (each.dueMillis() < space.now() ? " (due)" : "")));
+                            Instant.ofEpochMilli(each.dueMillis())
+                                    + (each.dueMillis() < System.currentTimeMillis() ? " (due)" : "")));
         }
         if (spaces.stream().allMatch(space -> space.alerts().isEmpty())) {
             out.println("No problem found.");

@@ -60,6 +60,18 @@ class ScheduledEntriesTest {
         assertThat(space.count(REPORTS).total()).isZero();
     }
 
+    @GridTest
+    void schedule_storedFurtherAheadThanItsTimesAllow_isCorrected() throws Exception {
+        Instant wrong = start.plus(ofDays(365));
+        space.write(Write.of(new ScheduledTime("daily", DAILY.toString(), wrong.toEpochMilli()))
+                .at(wrong));
+
+        space.schedule("daily", DAILY, Report::new);
+        clock.advance(DAY);
+
+        assertOnlyReport(1);
+    }
+
     @GridTest(faultRuns = 10)
     void schedule_declaredThreeTimes_writesEachTimeOnce() throws Exception {
         for (int i = 0; i < 3; i++) {

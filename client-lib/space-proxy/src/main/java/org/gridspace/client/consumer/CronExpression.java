@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gridspace.common.Texts;
+import org.jspecify.annotations.Nullable;
 
 /** A cron expression with five fields, as described at {@code Schedule.cron}. Immutable. */
 public final class CronExpression {
@@ -143,15 +144,33 @@ public final class CronExpression {
             if (!matches(date)) {
                 continue;
             }
-            for (int hour : hours) {
-                for (int minute : minutes) {
-                    Instant time = resolve(date.atTime(hour, minute), zone);
-                    if (time.isAfter(after)) {
-                        return time;
-                    }
+            Instant time = nextOn(date, after, zone);
+            if (time != null) {
+                return time;
+            }
+        }
+    }
+
+    /** An expression for every hour also matches the second pass of an hour that daylight saving repeats. */
+    private @Nullable Instant nextOn(LocalDate date, Instant after, ZoneId zone) {
+        Instant repeated = null;
+        for (int hour : hours) {
+            for (int minute : minutes) {
+                LocalDateTime local = date.atTime(hour, minute);
+                Instant time = resolve(local, zone);
+                if (time.isAfter(after)) {
+                    return repeated != null && repeated.isBefore(time) ? repeated : time;
+                } else if (repeated == null && hours.length == HOUR.last() + 1) {
+                    Instant second =
+                            local.atZone(zone).withLaterOffsetAtOverlap().toInstant();
+                    repeated = second.isAfter(after)
+                                    && zone.getRules().getValidOffsets(local).size() > 1
+                            ? second
+                            : null;
                 }
             }
         }
+        return repeated;
     }
 
     /** A skipped time becomes the moment of the change, and a repeated time its first occurrence. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import org.gridspace.insight.Question;
+import org.gridspace.server.engine.command.ClockState;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.EngineLimits;
@@ -118,6 +119,8 @@ public final class SpaceEngine {
         state.history().actAs(null);
         if (command instanceof ServiceCommand.BeginTerm term) {
             termHandler.begin(term);
+        } else if (command instanceof ServiceCommand.SetClock set && level() >= FeatureLevel.CLOCK) {
+            state.store().setClock(set.state(), context.nowMillis());
         }
         terminations.expire();
         lockHandler.processPendingChanges();
@@ -288,6 +291,16 @@ public final class SpaceEngine {
      */
     public long nextDeadlineMillis() {
         return terminations.nextDeadlineMillis();
+    }
+
+    /** Returns the time at which the next lease of an entry ends, or {@link Long#MAX_VALUE} if there is none. */
+    public long nextLeaseEndMillis() {
+        return state.store().deadlines().next();
+    }
+
+    /** Returns the state of the last {@link ServiceCommand.SetClock}. */
+    public ClockState clock() {
+        return state.store().attempts().clock();
     }
 
     /**

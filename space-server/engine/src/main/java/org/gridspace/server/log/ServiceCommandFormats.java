@@ -136,7 +136,12 @@ final class ServiceCommandFormats {
                         sink.string(command.name(), WireLimits.CLIENT_NAME);
                     },
                     source -> new ServiceCommand.NameClient(
-                            source.number(), source.string(WireLimits.CLIENT_NAME, "client name"))));
+                            source.number(), source.string(WireLimits.CLIENT_NAME, "client name"))),
+            LoggedCommandFormat.of(
+                    18,
+                    ServiceCommand.SetClock.class,
+                    (command, sink) -> StoredValueCodec.clock(command.state(), sink),
+                    source -> new ServiceCommand.SetClock(StoredValueCodec.clock(source))));
 
     /**
      * Reads a feature level. An unsupported level stops the replica, because later commands may have a different

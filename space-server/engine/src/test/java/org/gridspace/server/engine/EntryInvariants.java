@@ -74,7 +74,7 @@ record EntryInvariants(SpaceState state) {
         int delayed = 0;
         for (var each : attempts.freeze().long2ObjectEntrySet()) {
             long id = each.getLongKey();
-            AttemptTable.Row row = each.getValue();
+            AttemptTable.Row row = attempts.get(id);
             require(store().table().contains(id), "entry %d has attempts, but does not exist", id);
             require(row.failedAttempts() > 0 || row.isDelayed(), "entry %d has a needless row", id);
             require(row.failedAttempts() == 0 || !row.reason().isEmpty(), "entry %d failed without a reason", id);
@@ -87,6 +87,10 @@ record EntryInvariants(SpaceState state) {
             require(store().table().contains(id), "entry %d is barred, but does not exist", id);
             require(state.context().level() >= 7, "entry %d is barred below level 7", id);
             bytes += 32;
+        }
+        for (long id : attempts.timesOfDay().keySet()) {
+            require(attempts.get(id).isDelayed(), "entry %d has a time of day, but is not delayed", id);
+            bytes += 48;
         }
         require(bytes == attempts.bytes(), "%d bytes of attempts, %d counted", bytes, attempts.bytes());
         require(delayed == attempts.expiringCount(), "%d delayed, %d counted", delayed, attempts.expiringCount());

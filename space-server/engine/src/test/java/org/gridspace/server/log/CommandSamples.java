@@ -9,6 +9,7 @@ import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.Asked;
+import org.gridspace.server.engine.command.ClockState;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -73,13 +74,15 @@ final class CommandSamples {
         all.add(ORIGIN.asks(n -> new ClaimRequest.Remove(n, TEMPLATE, 9)));
         all.add(ORIGIN.asks(n -> new ClaimRequest.Count(n, TEMPLATE)));
         all.add(ORIGIN.asks(n -> new ClaimRequest.Throttle(n, "hi", ClaimRequest.Throttle.Kind.LIMIT, 5, 750)));
+        var timed = new ConditionalEntry(ENTRY, 750, 300, List.of(), null);
+        all.add(ORIGIN.asks(n -> new ClaimRequest.WriteIf(n, 8, List.of(timed))));
         return all;
     }
 
-    /** Returns the lines of a golden file, followed by those of the requests that feature levels 5 to 7 added. */
+    /** Returns the lines of a golden file, followed by those of the requests that feature levels 5 to 8 added. */
     static String golden(String file) throws IOException {
         var lines = new StringBuilder();
-        for (String name : List.of(file, "commands-5.txt", "commands-6.txt", "commands-7.txt")) {
+        for (String name : List.of(file, "commands-5.txt", "commands-6.txt", "commands-7.txt", "commands-8.txt")) {
             try (InputStream in = CommandSamples.class.getResourceAsStream(name)) {
                 lines.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }
@@ -107,7 +110,8 @@ final class CommandSamples {
                 new IdempotentCommand.AbandonSession(5),
                 new IdempotentCommand.CutShort(5, true, 300),
                 new ServiceCommand.SetAccess("ada read *"),
-                new ServiceCommand.NameClient(5, "shop"));
+                new ServiceCommand.NameClient(5, "shop"),
+                new ServiceCommand.SetClock(new ClockState(750, 5, -1, 300)));
     }
 
     private static List<Command> ofEntries() {

@@ -125,7 +125,8 @@ public final class RequiredRights {
     private static Set<Right> requiredFor(Request request) {
         if (request instanceof Request.Register register) {
             return register.kind() == EventKind.WRITTEN ? Set.of(Right.NOTIFY) : EnumSet.of(Right.NOTIFY, Right.READ);
-        } else if (request instanceof Request.Ask ask && ask.question() instanceof Question.Time) {
+        } else if (request instanceof Request.Ask ask
+                && (ask.question() instanceof Question.Time || ask.question() instanceof Question.TimeOfDay)) {
             return NONE;
         } else if (request instanceof Request.Ask ask && ask.question() instanceof Question.Consumption) {
             return Set.of(Right.TAKE);

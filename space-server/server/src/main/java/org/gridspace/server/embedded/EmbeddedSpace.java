@@ -26,8 +26,8 @@ import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.log.MemoryLog;
 import org.gridspace.server.service.EngineFactory;
+import org.gridspace.server.service.HostClock;
 import org.gridspace.server.service.LeadershipListener;
-import org.gridspace.server.service.SpaceClock;
 import org.gridspace.server.service.SpaceService;
 import org.gridspace.server.transaction.ParticipantAddressStore;
 import org.gridspace.server.transaction.TwoPhaseCommitDriver;
@@ -67,7 +67,7 @@ public final class EmbeddedSpace implements InProcessSpace, AutoCloseable {
         thread = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("gridspace-space-" + name));
         thread.setRemoveOnCancelPolicy(true);
         service = new SpaceService(
-                EngineFactory.standard(polling), MemoryLog::new, SpaceClock::system, this::in, LeadershipListener.NONE);
+                EngineFactory.standard(polling), MemoryLog::new, HostClock.SYSTEM, this::in, LeadershipListener.NONE);
         commitDriver = new TwoPhaseCommitDriver(
                 address, HOST, this::submit, ParticipantAddressStore.none(), ProcessCredentials.identity());
     }

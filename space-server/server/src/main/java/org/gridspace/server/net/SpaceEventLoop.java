@@ -32,8 +32,8 @@ import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.memory.FatalErrors;
 import org.gridspace.server.service.EngineFactory;
+import org.gridspace.server.service.HostClock;
 import org.gridspace.server.service.LeadershipListener;
-import org.gridspace.server.service.SpaceClock;
 import org.gridspace.server.service.SpaceService;
 import org.gridspace.wire.ClientPreface;
 import org.gridspace.wire.CloseReason;
@@ -102,7 +102,7 @@ final class SpaceEventLoop implements LocalReplica {
             this.service = new SpaceService(
                     EngineFactory.standard(polling),
                     replica -> make(log, replica, port),
-                    SpaceClock::system,
+                    HostClock.SYSTEM,
                     this::in,
                     new ConnectionNotifier(),
                     new SpaceAccessControl(name, registry.member(), isLocalOnly));

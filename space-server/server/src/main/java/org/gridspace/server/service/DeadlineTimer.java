@@ -1,5 +1,6 @@
 package org.gridspace.server.service;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.gridspace.server.engine.command.SpaceTime;
@@ -18,7 +19,8 @@ final class DeadlineTimer {
     private final TimerScheduler timer;
     private final LongSupplier nextDeadlineMillis;
     private final Consumer<Runnable> submitTick;
-    private SpaceClock clock;
+    private final BooleanSupplier needsTick;
+    private final SpaceClock clock;
     private long alarmAtMillis = Long.MAX_VALUE;
     /** The time of the next timer run, which is {@link #alarmAtMillis} or earlier. */
     private long pulseAtMillis = Long.MAX_VALUE;
@@ -28,17 +30,26 @@ final class DeadlineTimer {
     /** Incremented when a term begins or ends, so that the tick of an earlier term is ignored. */
     private long epoch;
 
-    /** @param submitTick submits the command that advances the time, and runs its argument once that has been applied */
+    /**
+     * Creates a timer that is not armed.
+     *
+     * @param needsTick tells whether a tick is needed although no deadline is due
+     * @param submitTick submits the command that advances the time, and runs its argument once that has been applied
+     */
     DeadlineTimer(
-            SpaceClock clock, TimerScheduler timer, LongSupplier nextDeadlineMillis, Consumer<Runnable> submitTick) {
+            SpaceClock clock,
+            TimerScheduler timer,
+            LongSupplier nextDeadlineMillis,
+            BooleanSupplier needsTick,
+            Consumer<Runnable> submitTick) {
         this.clock = clock;
         this.timer = timer;
         this.nextDeadlineMillis = nextDeadlineMillis;
+        this.needsTick = needsTick;
         this.submitTick = submitTick;
     }
 
-    void beginTerm(SpaceClock termClock) {
-        clock = termClock;
+    void beginTerm() {
         epoch++;
     }
 
@@ -58,7 +69,7 @@ final class DeadlineTimer {
         if (now <= latest) {
             return now;
         }
-        clock = clock.setBack(now - latest);
+        clock.leaveOut(now - latest);
         return latest;
     }
 
@@ -86,7 +97,7 @@ final class DeadlineTimer {
     }
 
     private void due() {
-        boolean isDue = nextDeadlineMillis.getAsLong() <= nowMillis();
+        boolean isDue = nextDeadlineMillis.getAsLong() <= nowMillis() || needsTick.getAsBoolean();
         alarmAtMillis = Long.MAX_VALUE;
         pulseAtMillis = Long.MAX_VALUE;
         cancelAlarm = null;

@@ -34,6 +34,7 @@ final class InspectionScheduler implements InspectionMetadata {
 
     private final TimerScheduler timer;
     private final LongSupplier clock;
+    private final LongSupplier timeOfDay;
     private final JvmHeapBudget heap;
     private final IdTimeline timeline = new IdTimeline();
     private final HistoryBudget history = HistoryBudget.ofThisProcess();
@@ -64,10 +65,12 @@ final class InspectionScheduler implements InspectionMetadata {
      * Creates a scheduler.
      *
      * @param clock supplies space time in milliseconds
+     * @param timeOfDay supplies the milliseconds since the epoch
      */
-    InspectionScheduler(TimerScheduler timer, LongSupplier clock, JvmHeapBudget heap) {
+    InspectionScheduler(TimerScheduler timer, LongSupplier clock, LongSupplier timeOfDay, JvmHeapBudget heap) {
         this.timer = timer;
         this.clock = clock;
+        this.timeOfDay = timeOfDay;
         this.heap = heap;
     }
 
@@ -190,6 +193,11 @@ final class InspectionScheduler implements InspectionMetadata {
     @Override
     public long nowMillis() {
         return clock.getAsLong();
+    }
+
+    @Override
+    public long timeOfDayMillis() {
+        return timeOfDay.getAsLong();
     }
 
     @Override

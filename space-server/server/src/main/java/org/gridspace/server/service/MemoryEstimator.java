@@ -3,6 +3,7 @@ package org.gridspace.server.service;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.HeapChangeSizeEstimator;
+import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.NewEntry;
@@ -125,6 +126,7 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         for (ConditionalEntry each : request.entries()) {
             NewEntry marker = each.marker();
             sum.entries += bytes(each.entry()) + (marker == null ? 0 : bytes(marker));
+            sum.entries += each.timeMillis() == 0 ? 0 : AttemptTable.TIME_OF_DAY_BYTES;
             sum.count += marker == null ? 1 : 2;
         }
         sum.transaction = request.claim();

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
@@ -46,7 +45,8 @@ public final class SpaceService {
 
     private final EngineFactory engineFactory;
     private final CommandLog log;
-    private final LongFunction<SpaceClock> clocks;
+    private final SpaceClock clock;
+    private final ClockReplication clockReplication;
     private final TimerScheduler timer;
     private final LeadershipListener leadershipListener;
     private final MemoryAdmissionControl admission;
@@ -80,55 +80,58 @@ public final class SpaceService {
      *
      * @param engineFactory creates the engine
      * @param log creates the log that drives the given replica
-     * @param clocks creates the clock of a term from the last timestamp before that term
+     * @param hostClock the clocks of this machine
      * @param timer runs timer tasks on this service's thread
      * @param leadershipListener is notified when this replica starts or stops serving clients
      */
     public SpaceService(
             EngineFactory engineFactory,
             Function<CommandLog.Replica, CommandLog> log,
-            LongFunction<SpaceClock> clocks,
+            HostClock hostClock,
             TimerScheduler timer,
             LeadershipListener leadershipListener) {
-        this(engineFactory, log, clocks, timer, leadershipListener, SpaceAccessControl.unsecured());
+        this(engineFactory, log, hostClock, timer, leadershipListener, SpaceAccessControl.unsecured());
     }
 
     /** Creates a service that checks the rights of members with {@code permits}. */
     public SpaceService(
             EngineFactory engineFactory,
             Function<CommandLog.Replica, CommandLog> log,
-            LongFunction<SpaceClock> clocks,
+            HostClock hostClock,
             TimerScheduler timer,
             LeadershipListener leadershipListener,
             SpaceAccessControl permits) {
-        this(engineFactory, log, clocks, timer, leadershipListener, permits, JvmHeapBudget.ofThisProcess());
+        this(engineFactory, log, hostClock, timer, leadershipListener, permits, JvmHeapBudget.ofThisProcess());
     }
 
     SpaceService(
             EngineFactory engineFactory,
             Function<CommandLog.Replica, CommandLog> log,
-            LongFunction<SpaceClock> clocks,
+            HostClock hostClock,
             TimerScheduler timer,
             LeadershipListener leadershipListener,
             SpaceAccessControl permits,
             JvmHeapBudget room) {
         this.permits = permits;
         this.admission = new MemoryAdmissionControl(permits.space(), room);
-        this.inspections = new InspectionScheduler(timer, this::nowMillis, room);
+        this.inspections = new InspectionScheduler(timer, this::nowMillis, this::timeOfDayMillis, room);
         this.engineFactory = engineFactory;
         this.engine = engineFactory.empty();
         this.usage = new SpaceUsage(engine);
         engine.limitIndexes(admission.indexMemory(usage));
         this.clocks = clocks;
+        this.clock = new SpaceClock(hostClock);
         this.deadlines = new DeadlineTimer(
-                clocks.apply(engine.nowMillis()),
+                clock,
                 timer,
                 () -> engine.nextDeadlineMillis(),
+                this::needsTick,
                 applied -> submit(new ServiceCommand.Tick(), (outcome, now) -> applied.run()));
         this.timer = timer;
         this.leadershipListener = leadershipListener;
         this.quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);
         this.log = log.apply(new ReplicaAdapter());
+        this.clockReplication = new ClockReplication(permits.space(), clock, hostClock, this.log);
         inspections.setLog(this.log);
         inspections.begin(engine);
     }
@@ -268,8 +271,21 @@ public final class SpaceService {
     /** Submits a command with the current timestamp. Does nothing if this replica is not the leader. */
     void submit(Command command, CommandLog.Receiver receiver) {
         if (leads) {
-            log.submit(command, nowMillis(), receiver);
+            long now = nowMillis();
+            if (open) {
+                clockReplication.submitChange(engine, now);
+            }
+            log.submit(command, now, receiver);
         }
+    }
+
+    private boolean needsTick() {
+        return clockReplication.needsTick(engine, nowMillis());
+    }
+
+    private long timeOfDayMillis() {
+        long now = nowMillis();
+        return now + clock.observe(now).trustedAheadMillis();
     }
 
     MemoryAdmissionControl admission() {
@@ -381,7 +397,8 @@ public final class SpaceService {
         inspections.clients().beginTerm();
         authorizers = null;
         quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);
-        deadlines.beginTerm(clocks.apply(engine.nowMillis()));
+        clockReplication.lead(engine);
+        deadlines.beginTerm();
         long mine = ++leadershipEpoch;
         submit(new ServiceCommand.BeginTerm(engine.secret()), (outcome, now) -> {
             if (mine == leadershipEpoch) {
@@ -428,8 +445,10 @@ public final class SpaceService {
             timer.schedule(0, () -> List.copyOf(attached.values()).forEach(SessionConnection::rightsChanged));
         }
         if (!leads) {
+            clockReplication.follow(command, level, engine);
             admission.warnIfFollowerIsFull(usage);
         }
+        clockReplication.storeOffset();
         if (open) {
             deadlines.arm();
         }
@@ -459,6 +478,7 @@ public final class SpaceService {
         @Override
         public void adopt(SpaceEngine restored) {
             engine = restored;
+            clock.follow(engine.nowMillis(), engine.clock(), false);
             permits.update(engine.access());
             usage = new SpaceUsage(engine);
             engine.limitIndexes(admission.indexMemory(usage));
@@ -487,7 +507,13 @@ public final class SpaceService {
 
         @Override
         public void members(List<CommandLog.Member> members) {
+            clockReplication.setReplicas(members.size());
             leadershipListener.members(members);
+        }
+
+        @Override
+        public void seesLeader() {
+            clock.sawLeader();
         }
     }
 

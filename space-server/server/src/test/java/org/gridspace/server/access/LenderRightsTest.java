@@ -408,6 +408,7 @@ class LenderRightsTest extends JobScenario {
         denied(Request.TakeCensus::new);
         denied(n -> new Request.Ask(n, new Question.Figures()));
         accepted(n -> new Request.Ask(n, new Question.Time()));
+        accepted(n -> new Request.Ask(n, new Question.TimeOfDay()));
         denied(n -> new Request.CutShort(n, true, 1));
         denied(n -> new Request.Write(n, 0, entry));
         denied(n -> new Request.WriteBatch(n, 0, List.of(entry)));

@@ -23,10 +23,10 @@ import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.service.EngineFactory;
+import org.gridspace.server.service.HostClock;
 import org.gridspace.server.service.LeadershipListener;
 import org.gridspace.server.service.ReplyChannel;
 import org.gridspace.server.service.SessionConnection;
-import org.gridspace.server.service.SpaceClock;
 import org.gridspace.server.service.SpaceService;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
@@ -45,7 +45,7 @@ class RequestsInFlightTest {
     private final SpaceService service = new SpaceService(
             EngineFactory.standard(Polling.DEFAULT),
             this::log,
-            SpaceClock::system,
+            HostClock.SYSTEM,
             (delayMillis, task) -> () -> {},
             LeadershipListener.NONE,
             new SpaceAccessControl("render", null, false));

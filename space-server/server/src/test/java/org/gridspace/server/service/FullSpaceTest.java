@@ -46,7 +46,7 @@ class FullSpaceTest {
     private final SpaceService service = new SpaceService(
             new EngineFactory(1, EngineLimits.DEFAULT, Polling.DEFAULT),
             MemoryLog::new,
-            last -> new SpaceClock(last, 1_000_000, () -> 0),
+            HostClock.of(() -> 1_000_000, () -> 0),
             (delay, task) -> {
                 timers.add(task);
                 return () -> timers.remove(task);

@@ -37,7 +37,7 @@ class ServiceTermTest {
     private final SpaceService service = new SpaceService(
             new EngineFactory(1, EngineLimits.DEFAULT, Polling.DEFAULT),
             this::log,
-            this::clock,
+            HostClock.of(() -> wallMillis + nanos / 1_000_000, () -> nanos),
             this::alarm,
             new LeadershipListener() {
                 @Override
@@ -133,10 +133,6 @@ class ServiceTermTest {
     private CommandLog log(CommandLog.Replica replica) {
         log = new SlowLog(replica);
         return log;
-    }
-
-    private SpaceClock clock(long lastStampMillis) {
-        return new SpaceClock(lastStampMillis, wallMillis, () -> nanos);
     }
 
     private Runnable alarm(long delayMillis, Runnable task) {

@@ -36,7 +36,7 @@ class SpaceServiceTest {
     private final SpaceService service = new SpaceService(
             new EngineFactory(1, EngineLimits.DEFAULT, Polling.DEFAULT),
             MemoryLog::new,
-            this::clock,
+            HostClock.of(() -> START + nanos / 1_000_000, () -> nanos),
             this::alarm,
             LeadershipListener.NONE);
 
@@ -71,10 +71,6 @@ class SpaceServiceTest {
     @BeforeEach
     void start() {
         service.start();
-    }
-
-    private SpaceClock clock(long lastStampMillis) {
-        return new SpaceClock(lastStampMillis, START, () -> nanos);
     }
 
     /** A fake replica that only passes its commands to a consumer. */
@@ -238,15 +234,6 @@ class SpaceServiceTest {
         assertThat(port.last()).isEqualTo(new Reply.Begun(2, begun.transaction(), 300));
         client.handle(new Request.RenewLease(3, LeaseKind.TRANSACTION, begun.transaction(), Long.MAX_VALUE));
         assertThat(port.last()).isEqualTo(new Reply.Granted(3, Long.MAX_VALUE));
-    }
-
-    @Test
-    void clock_ignoresTheWallAfterItsStart_andNeverGoesBackBeyondTheLastStamp() {
-        var clock = new SpaceClock(5_000, 3_000, () -> nanos);
-        assertThat(clock.nowMillis()).isEqualTo(5_000);
-        nanos += TimeUnit.MILLISECONDS.toNanos(7);
-        assertThat(clock.nowMillis()).isEqualTo(5_007);
-        assertThat(new SpaceClock(5_000, 9_000, () -> nanos).nowMillis()).isEqualTo(9_000);
     }
 
     @Test

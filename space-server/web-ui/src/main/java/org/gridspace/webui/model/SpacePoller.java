@@ -358,7 +358,10 @@ public final class SpacePoller implements AutoCloseable {
         problems.addAll(queued.only(SpaceOverview.Alert.class));
         doubts.addAll(queued.only(SpaceOverview.Doubt.class));
         List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values());
-        problems.addAll(ScheduleSummary.alerts(schedules, figures.nowMillis()));
+        if (!schedules.isEmpty()) {
+            long timeOfDay = get(space.onlooker().timeOfDayMillis(figures.nowMillis()));
+            problems.addAll(ScheduleSummary.alerts(schedules, timeOfDay));
+        }
         otherAlerts = List.copyOf(problems);
         jobs = found;
         List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(

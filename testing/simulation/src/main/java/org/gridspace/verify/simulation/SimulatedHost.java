@@ -5,20 +5,22 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.service.EngineFactory;
+import org.gridspace.server.service.HostClock;
 import org.gridspace.server.service.LeadershipListener;
-import org.gridspace.server.service.SpaceClock;
 import org.gridspace.server.service.SpaceService;
 import org.gridspace.wire.ReplicaEndpoint;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated machine that hosts a replica. It has a process that can be killed and restarted, a disk, and a wall clock
- * that can jump.
+ * that can jump. The process can be paused, and the machine can sleep.
  */
 final class SimulatedHost {
     private final SimulationKernel kernel;
@@ -26,6 +28,12 @@ final class SimulatedHost {
     private final EngineLimits limits;
     private final int number;
     private long wallAheadMillis;
+    /** The total time for which the machine has slept, in which its monotonic clock stood still. */
+    private long sleptMillis;
+
+    private long unreportedSleepMillis;
+    private long frozenUntilMillis;
+    private OptionalLong clockOffset = OptionalLong.empty();
     private @Nullable HostInstance process;
     private byte @Nullable [] savedSnapshot;
     private int savedAt;
@@ -39,11 +47,16 @@ final class SimulatedHost {
 
         HostInstance() {
             var engineFactory = new EngineFactory(kernel.bits(), limits, Polling.DEFAULT);
-            service = new SpaceService(engineFactory, this::createLog, this::clock, this::alarm, this);
+            var clock = new HostClock(
+                    SimulatedHost.this::wallMillis,
+                    () -> kernel.nowNanos() - TimeUnit.MILLISECONDS.toNanos(sleptMillis),
+                    () -> kernel.nowMillis() - unreportedSleepMillis);
+            service = new SpaceService(engineFactory, this::createLog, clock, this::alarm, this);
         }
 
         private CommandLog createLog(CommandLog.Replica replica) {
-            log = new SimulatedLog(kernel, consensus, number, consensus.hooks().replica(replica));
+            log = new SimulatedLog(
+                    kernel, consensus, SimulatedHost.this, consensus.hooks().replica(replica));
             return log;
         }
 
@@ -55,17 +68,35 @@ final class SimulatedHost {
             return log;
         }
 
-        private SpaceClock clock(long lastStampMillis) {
-            return new SpaceClock(lastStampMillis, kernel.nowMillis() + wallAheadMillis, kernel::nowNanos);
+        private Runnable alarm(long delayMillis, Runnable task) {
+            var alarm = new Alarm(task);
+            alarm.set(delayMillis);
+            return () -> alarm.isCancelled = true;
         }
 
-        private Runnable alarm(long delayMillis, Runnable task) {
-            SimulationKernel.Event event = kernel.inMillis(delayMillis, () -> {
-                if (!dead) {
-                    task.run();
-                }
-            });
-            return event::cancel;
+        /** A timer task, which is late by the time that the machine sleeps, and waits for the end of a pause. */
+        private final class Alarm {
+            private final Runnable task;
+            private boolean isCancelled;
+
+            Alarm(Runnable task) {
+                this.task = task;
+            }
+
+            void set(long delayMillis) {
+                long sleptBefore = sleptMillis;
+                kernel.inMillis(delayMillis, () -> {
+                    if (dead || isCancelled) {
+                        return;
+                    }
+                    long lateMillis = Math.max(sleptMillis - sleptBefore, frozenUntilMillis - kernel.nowMillis());
+                    if (lateMillis > 0) {
+                        set(lateMillis);
+                    } else {
+                        task.run();
+                    }
+                });
+            }
         }
 
         @Override
@@ -90,9 +121,38 @@ final class SimulatedHost {
         return process != null;
     }
 
-    /** Sets how far the wall clock is ahead. The offset takes effect when the host next becomes the leader. */
+    /** Sets how far the wall clock is ahead. */
     void setWallAhead(long millis) {
         wallAheadMillis = millis;
+    }
+
+    long wallMillis() {
+        return kernel.nowMillis() + wallAheadMillis;
+    }
+
+    /** Stops the timers of the process for some time. The caller must keep all other events away from the host meanwhile. */
+    void pause(long millis) {
+        frozenUntilMillis = kernel.nowMillis() + millis;
+    }
+
+    /** Like {@link #pause}, but the monotonic clock stands still too. */
+    void sleep(long millis, boolean isReported) {
+        pause(millis);
+        sleptMillis += millis;
+        unreportedSleepMillis += isReported ? 0 : millis;
+    }
+
+    /** Returns the offset of the wall clock that is stored on the simulated disk. */
+    OptionalLong clockOffset() {
+        return clockOffset;
+    }
+
+    void storeClockOffset(long millis) {
+        clockOffset = OptionalLong.of(millis);
+    }
+
+    SpaceService service() {
+        return up().service;
     }
 
     SimulatedLog log() {

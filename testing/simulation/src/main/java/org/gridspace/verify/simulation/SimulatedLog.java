@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
@@ -19,7 +20,7 @@ final class SimulatedLog implements CommandLog {
     private final SimulationKernel kernel;
     private final SimulatedConsensus consensus;
     private final Replica replica;
-    private final int number;
+    private final SimulatedHost host;
     /** Commands that are submitted but not committed, in submission order. */
     private final Deque<SimulatedLogEntry> uncommitted = new ArrayDeque<>();
 
@@ -35,10 +36,10 @@ final class SimulatedLog implements CommandLog {
     /** A task to run once the given number of commands has been applied. */
     private record PendingConfirmation(int applied, Runnable task) {}
 
-    SimulatedLog(SimulationKernel kernel, SimulatedConsensus consensus, int number, Replica replica) {
+    SimulatedLog(SimulationKernel kernel, SimulatedConsensus consensus, SimulatedHost host, Replica replica) {
         this.kernel = kernel;
         this.consensus = consensus;
-        this.number = number;
+        this.host = host;
         this.replica = replica;
     }
 
@@ -97,6 +98,16 @@ final class SimulatedLog implements CommandLog {
     }
 
     @Override
+    public OptionalLong storedClockOffset() {
+        return host.clockOffset();
+    }
+
+    @Override
+    public void storeClockOffset(long millis) {
+        host.storeClockOffset(millis);
+    }
+
+    @Override
     public void close() {
         closed = true;
     }
@@ -104,7 +115,7 @@ final class SimulatedLog implements CommandLog {
     // Called by the simulated consensus
 
     int number() {
-        return number;
+        return host.number();
     }
 
     int applied() {

@@ -25,6 +25,9 @@ package org.gridspace.server.engine.command;
  *       a time per value of a field, and an edited entry keeps its place in such a group. The claims of a class can be
  *       limited and paused. A claim made ahead uses no attempt when its session expires, and such claims are limited in
  *       number and size.
+ *   <li>The space stores how its time relates to the wall clock. Delays count the time of pauses and sleep, and a write
+ *       can name the time of day at which it is due. Templates, conditions and groups compare whole numbers by value
+ *       across the versions of a class.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.
@@ -55,6 +58,9 @@ public final class FeatureLevel {
 
     /** The first level at which writes can have conditions and claims groups, and at which templates without a class skip bookkeeping. */
     public static final int CONDITIONS = 7;
+
+    /** The first level at which the space stores its {@link ClockState}, and at which a write can name a time of day. */
+    public static final int CLOCK = 8;
 
     /** The newest level that this release supports. */
     public static final int NEWEST = 8;

@@ -9,6 +9,11 @@ public interface InspectionMetadata {
     /** Returns the current time, which may be much later than the time of the last command. */
     long nowMillis();
 
+    /** Returns the current time in milliseconds since the epoch, which space time may lag behind. */
+    default long timeOfDayMillis() {
+        return nowMillis();
+    }
+
     /** Returns the time since which this information has been recorded. */
     long sinceMillis();
 

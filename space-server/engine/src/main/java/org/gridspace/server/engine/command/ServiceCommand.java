@@ -12,6 +12,7 @@ public sealed interface ServiceCommand extends Command
                 ServiceCommand.RaiseLevel,
                 ServiceCommand.SetAccess,
                 ServiceCommand.NameClient,
+                ServiceCommand.SetClock,
                 ServiceCommand.Tick,
                 TwoPhaseCommitCommand {
     @Override
@@ -44,6 +45,9 @@ public sealed interface ServiceCommand extends Command
 
         /** See {@link NameClient}. */
         R nameClient(NameClient command);
+
+        /** See {@link SetClock}. */
+        R setClock(SetClock command);
 
         /** See {@link Tick}. */
         R tick(Tick command);
@@ -149,6 +153,18 @@ public sealed interface ServiceCommand extends Command
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.raiseLevel(this);
+        }
+    }
+
+    /**
+     * Stores how space time relates to real time. Requires feature level 8. A pause brings all due times forward, and a
+     * step of the wall clock those that were given as a time of day. Leases do not change. The outcome is
+     * {@link Outcome.Done}.
+     */
+    record SetClock(ClockState state) implements ServiceCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.setClock(this);
         }
     }
 

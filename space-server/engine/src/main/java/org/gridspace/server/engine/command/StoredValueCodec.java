@@ -260,4 +260,15 @@ public final class StoredValueCodec {
     private static String name(ByteSource source) throws MalformedBytesException {
         return source.string(EntryType.MAX_NAME_LENGTH, "name");
     }
+
+    public static void clock(ClockState state, ByteSink sink) {
+        sink.number(state.pausedMillis());
+        sink.number(state.steppedMillis());
+        sink.u64(state.wallAheadMillis());
+        sink.u64(state.trustedAheadMillis());
+    }
+
+    public static ClockState clock(ByteSource source) throws MalformedBytesException {
+        return new ClockState(source.number(), source.number(), source.u64(), source.u64());
+    }
 }

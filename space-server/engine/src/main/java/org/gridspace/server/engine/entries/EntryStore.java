@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.gridspace.server.engine.command.IndexMemory;
+import org.gridspace.server.engine.command.ClockState;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.NewEntry;
@@ -215,6 +216,15 @@ public final class EntryStore {
                 attempts.put(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), due));
             }
         });
+    }
+
+    /** Lets the time of a pause pass for delays and rate limits, and that of a step of the wall clock for times of day. */
+    public void setClock(ClockState clock, long nowMillis) {
+        long pausedBefore = attempts.clock().pausedMillis();
+        if (clock.pausedMillis() >= pausedBefore) {
+            throttles.age(clock.pausedMillis() - pausedBefore);
+            attempts.setClock(clock, nowMillis);
+        }
     }
 
     /** Makes the entries of a class name and its subclasses that wait for a retry due at the given time. */

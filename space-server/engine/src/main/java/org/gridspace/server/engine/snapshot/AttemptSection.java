@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.snapshot;
 
+import it.unimi.dsi.fastutil.longs.Long2LongMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import java.io.IOException;
 import java.util.Arrays;
@@ -7,6 +8,7 @@ import org.gridspace.server.bytes.BlockWriter;
 import org.gridspace.server.bytes.ByteSink;
 import org.gridspace.server.bytes.ByteSource;
 import org.gridspace.server.bytes.MalformedBytesException;
+import org.gridspace.server.engine.command.ClockState;
 import org.gridspace.server.engine.command.StoredValueCodec;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -17,16 +19,21 @@ import org.gridspace.vocabulary.RetryPolicy;
 /**
  * Snapshot section for the failed attempts and due times of entries, in ascending order of entry ID. Present since snapshot
  * version 6. Version 7 adds the IDs of the entries that wait for a retry, and of those that may not be claimed ahead.
+ * Version 8 adds the state of the clock, and the times of day at which entries are due.
  */
 final class AttemptSection implements SnapshotSection {
     private final Long2ObjectOpenHashMap<AttemptTable.Row> rows;
     private final long[] retrying;
     private final long[] barred;
+    private final ClockState clock;
+    private final Long2LongMap timesOfDay;
 
     AttemptSection(SpaceState state) {
         rows = state.store().attempts().freeze();
         retrying = state.store().attempts().retrying().toLongArray();
         barred = state.store().attempts().barred();
+        clock = state.store().attempts().clock();
+        timesOfDay = state.store().attempts().freezeTimesOfDay();
     }
 
     @Override
@@ -46,6 +53,21 @@ final class AttemptSection implements SnapshotSection {
         writeIds(Kinds.RETRIES, retrying, out);
     }
 
+    /** The due times are written as stored. Reading the clock after them takes its pauses off again. */
+    void writeClock(BlockWriter out) throws IOException {
+        if (!clock.equals(ClockState.INITIAL)) {
+            out.begin(Kinds.CLOCK);
+            StoredValueCodec.clock(clock, out.sink());
+            out.endItem();
+        }
+        out.begin(Kinds.TIMES_OF_DAY);
+        for (long id : timesOfDay.keySet().longStream().sorted().toArray()) {
+            out.sink().number(id);
+            out.sink().number(timesOfDay.get(id));
+            out.endItem();
+        }
+    }
+
     void writeBars(BlockWriter out) throws IOException {
         writeIds(Kinds.BARS, barred, out);
     }
@@ -56,6 +78,23 @@ final class AttemptSection implements SnapshotSection {
             out.sink().number(id);
             out.endItem();
         }
+    }
+
+    static void readClock(ByteSource source, RestoreContext to) throws MalformedBytesException {
+        ClockState clock = StoredValueCodec.clock(source);
+        RestoreContext.require(clock.pausedMillis() >= 0, "the total of the pauses is negative", source);
+        to.state().store().attempts().setClock(clock, 0);
+    }
+
+    static void readTimeOfDay(ByteSource source, RestoreContext to) throws MalformedBytesException {
+        AttemptTable attempts = to.state().store().attempts();
+        long id = source.number();
+        long timeMillis = source.number();
+        RestoreContext.require(
+                attempts.get(id).isDelayed() && timeMillis > 0,
+                "a time of day is not positive, or its entry has no due time",
+                source);
+        attempts.markTimeOfDay(id, timeMillis);
     }
 
     static void readBar(ByteSource source, RestoreContext to) throws MalformedBytesException {

@@ -53,6 +53,8 @@ final class RestoreContext {
             Map.entry(SnapshotSection.Kinds.TALLIES, OperationCountSection::read),
             Map.entry(SnapshotSection.Kinds.ACCESS, AccessRulesSection::read),
             Map.entry(SnapshotSection.Kinds.PARTIES, EntrySection::readParty),
+            Map.entry(SnapshotSection.Kinds.CLOCK, AttemptSection::readClock),
+            Map.entry(SnapshotSection.Kinds.TIMES_OF_DAY, AttemptSection::readTimeOfDay),
             Map.entry(SnapshotSection.Kinds.ATTEMPTS, AttemptSection::read),
             Map.entry(SnapshotSection.Kinds.RETRIES, AttemptSection::readRetry),
             Map.entry(SnapshotSection.Kinds.PLACES, PlaceSection::read),

@@ -40,6 +40,8 @@ interface SnapshotSection {
         static final int PLACES = 21;
         static final int THROTTLES = 22;
         static final int BARS = 23;
+        static final int CLOCK = 24;
+        static final int TIMES_OF_DAY = 25;
 
         private Kinds() {}
     }

@@ -63,7 +63,8 @@ public final class SpaceSnapshot {
                         attempts,
                         new PlaceSection(state),
                         new ThrottleSection(state),
-                        attempts::writeBars));
+                        attempts::writeBars,
+                        attempts::writeClock));
     }
 
     /**

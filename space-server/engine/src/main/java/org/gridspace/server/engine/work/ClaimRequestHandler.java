@@ -110,7 +110,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         if (refusal != null) {
             return refusal;
         } else if (request.delayMillis() < 0) {
-            return refused(Refusal.BAD_REQUEST, "the delay of an entry is negative");
+            return refused(Refusal.BAD_REQUEST, "the delay or the time of an entry is negative");
         }
         long id = write(session)
                 .apply(null, List.of(new ConditionalEntry(entry, request.delayMillis(), List.of(), null)))[0];
@@ -235,6 +235,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         AttemptTable.Row row = store.attempts().get(id);
         boolean keepsPlace = state.context().level() >= FeatureLevel.CONDITIONS;
         boolean isRetrying = store.attempts().retrying().contains(id);
+        long timeOfDay = store.attempts().timesOfDay().get(id);
         if (keepsPlace) {
             store.removeFromSet(id);
             store.groups().place(store.lastId() + 1, store.groups().placeOf(id));
@@ -249,6 +250,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             if (isRetrying) {
                 store.attempts().markRetrying(written[0]);
             }
+            store.attempts().markTimeOfDay(written[0], timeOfDay);
         }
         store.chargeTo(state.context().partyOf(session), written);
         return new Outcome.Committed(written);
@@ -287,7 +289,10 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                 return refused(Refusal.BAD_REQUEST, "the marker of a write must be of a bookkeeping class");
             }
         }
-        return refusal == null && entry.delayMillis() < 0
+        if (refusal == null && entry.timeMillis() != 0 && state.context().level() < FeatureLevel.CLOCK) {
+            return refused(Refusal.BAD_REQUEST, "a time of day requires feature level " + FeatureLevel.CLOCK);
+        }
+        return refusal == null && (entry.delayMillis() < 0 || entry.timeMillis() < 0)
                 ? refused(Refusal.BAD_REQUEST, "the delay of an entry is negative")
                 : refusal;
     }

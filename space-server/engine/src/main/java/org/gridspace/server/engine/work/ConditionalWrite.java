@@ -88,6 +88,7 @@ final class ConditionalWrite {
             ready.add(id);
         } else {
             store.setAttempts(id, new AttemptTable.Row(0, "", AttemptTable.Row.dueAfter(now, entry.delayMillis())));
+            store.attempts().markTimeOfDay(id, entry.timeMillis());
         }
         NewEntry marker = entry.marker();
         if (marker != null) {

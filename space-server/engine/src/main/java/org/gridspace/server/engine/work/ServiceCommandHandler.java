@@ -105,6 +105,12 @@ public final class ServiceCommandHandler implements ServiceCommand.Visitor<Outco
         return new Outcome.Done();
     }
 
+    /** Does nothing, because the clock has already been set before deadlines were processed. */
+    @Override
+    public Outcome setClock(ServiceCommand.SetClock command) {
+        return new Outcome.Done();
+    }
+
     /** Does nothing, because deadlines have already been processed before this command is dispatched. */
     @Override
     public Outcome tick(ServiceCommand.Tick command) {

@@ -120,7 +120,7 @@ public final class TerminationHandler {
     }
 
     private void releaseDue() {
-        long id = store.attempts().deadlines().pollDue(context.nowMillis());
+        long id = store.attempts().pollDue(context.nowMillis());
         if (id < 0) {
             return;
         }
@@ -130,7 +130,7 @@ public final class TerminationHandler {
             AttemptTable.Row row = store.attempts().get(id);
             makeReady(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), AttemptTable.Row.READY));
             (row.reason().isEmpty() ? written : returned).add(id);
-        } while ((id = store.attempts().deadlines().pollDue(context.nowMillis())) >= 0);
+        } while ((id = store.attempts().pollDue(context.nowMillis())) >= 0);
         announce(returned, AvailabilityCause.RETURNED);
         announce(written, AvailabilityCause.WRITTEN);
         written.addAll(returned);
@@ -256,8 +256,7 @@ public final class TerminationHandler {
 
     /** Returns the next time at which {@link #expire} has work to do. */
     public long nextDeadlineMillis() {
-        long entries =
-                Math.min(store.deadlines().next(), store.attempts().deadlines().next());
+        long entries = Math.min(store.deadlines().next(), store.attempts().nextDueMillis());
         long grants = Math.min(
                 registrations.grants().deadlines().next(),
                 matchSets.grants().deadlines().next());
