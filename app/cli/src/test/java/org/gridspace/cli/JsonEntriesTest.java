@@ -434,10 +434,10 @@ class JsonEntriesTest extends JsonCommandFixture {
     @Test
     void write_wrongTypeOfAComponent_isNamedByTheProgramThatReads() {
         load("""
-                {"class":"%s","fields":{"id":1,"items":[{"sku":"a","count":1,"state":null}]},
+                {"class":"%s","fields":{"id":1,"items":[{"sku":"a","count":5000000000,"state":null}]},
                  "types":{"items[]":"%s","items[].count":"long"}}""".formatted(ORDER, Item.class.getName()), "shop");
 
-        assertThatThrownBy(() -> space.read(ORDERS, LONG)).hasMessageContainingAll("count", "int", "Long");
+        assertThatThrownBy(() -> space.read(ORDERS, LONG)).hasMessageContainingAll("count", "type int", "type long");
     }
 
     @Test
