@@ -119,7 +119,6 @@ public final class SpaceService {
         this.engine = engineFactory.empty();
         this.usage = new SpaceUsage(engine);
         engine.limitIndexes(admission.indexMemory(usage));
-        this.clocks = clocks;
         this.clock = new SpaceClock(hostClock);
         this.deadlines = new DeadlineTimer(
                 clock,
