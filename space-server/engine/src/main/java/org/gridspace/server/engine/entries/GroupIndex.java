@@ -24,6 +24,8 @@ final class GroupIndex {
     /** What a group offers when it offers nothing. No entry has this place. */
     private static final long NONE = 0;
 
+    private static final long NO_GROUP = -1;
+
     private final EntryStore store;
     private final IndexBudget budget;
     private final GroupQuery query;
@@ -41,6 +43,11 @@ final class GroupIndex {
     private int stepEntries = MIN_STEP_ENTRIES;
     private boolean isKept;
     private long countedBytes;
+
+    /** The entry of the previous change, and its group. A take removes an entry from one set and adds it to another. */
+    private long lastId;
+
+    private long lastGroup;
 
     /** Creates an index that covers no ready entries yet, except edited ones. */
     GroupIndex(EntryStore store, IndexBudget budget, GroupQuery query, boolean isKept) {
@@ -162,9 +169,13 @@ final class GroupIndex {
     /** Adds or removes a matching entry. Does nothing if the index is already in that state. */
     private void change(long id, boolean isReady, boolean adds) {
         long member = isReady ? store.groups().placeOf(id) : -id;
-        byte[] key = keyOf(id);
-        if (key != null) {
-            changeGroup(groupOf(key), member, adds);
+        if (id != lastId) {
+            byte[] key = keyOf(id);
+            lastId = id;
+            lastGroup = key == null ? NO_GROUP : groupOf(key);
+        }
+        if (lastGroup != NO_GROUP) {
+            changeGroup(lastGroup, member, adds);
         } else if (isReady) {
             replaceOffer(adds ? NONE : member, adds ? member : NONE);
         }

@@ -455,9 +455,12 @@ public final class IndexedEntrySet {
 
     private OrderedIndex ordered(CompiledTemplate pattern, FieldRange range) {
         var index = new OrderedIndex(pattern.mask(), range, hash, entries);
-        for (IdQueue queue : queues(pattern.type())) {
-            queue.forEach(present, id -> index.add(id, entries.fields(id)));
-        }
+        List<IdQueue> queues = queues(pattern.type());
+        long[] last = {0};
+        index.build(() -> {
+            last[0] = last[0] < 0 ? -1 : next(queues, last[0]);
+            return last[0];
+        });
         budget.add(index.bytes());
         return index;
     }

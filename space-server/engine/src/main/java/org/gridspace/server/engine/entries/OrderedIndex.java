@@ -1,9 +1,11 @@
 package org.gridspace.server.engine.entries;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * A sorted index for range queries on one field. Entries are grouped by their values in the fields that a template sets
@@ -22,6 +24,7 @@ public final class OrderedIndex {
 
     private static final int WIDTH = 3;
     private static final int BLOCK_ROWS = 256;
+    private static final int BUILT_ROWS = BLOCK_ROWS * 3 / 4;
     private static final int STEP_ROWS = 32;
     private static final int BLOCK_BYTES = 48;
     private static final int PREFIX_BYTES = 8;
@@ -185,6 +188,95 @@ public final class OrderedIndex {
             cursor.place = place(blocks.get(cursor.block), probe);
         }
         return cursor;
+    }
+
+    /** Fills an empty index with a merge sort of its blocks, which needs memory for only a few more blocks. */
+    void build(LongSupplier ids) {
+        var runs = new ArrayDeque<ArrayDeque<Block>>();
+        var spare = new ArrayDeque<Block>();
+        int count = 0;
+        for (Block block; (block = nextBlock(ids, spare)).size > 0; ) {
+            var run = new ArrayDeque<>(List.of(block));
+            for (int merges = Integer.numberOfTrailingZeros(++count); merges > 0; merges--) {
+                run = merge(runs.pop(), run, spare);
+            }
+            runs.push(run);
+        }
+        while (runs.size() > 1) {
+            runs.push(merge(runs.pop(), runs.pop(), spare));
+        }
+        runs.forEach(blocks::addAll);
+        bytes += blocks.size() * (BLOCK_BYTES + (long) Long.BYTES * WIDTH * BUILT_ROWS);
+    }
+
+    /** Returns a sorted block of the next entries, which is empty if there are none. */
+    private Block nextBlock(LongSupplier ids, ArrayDeque<Block> spare) {
+        Block block = emptyBlock(spare);
+        for (long id; block.size < BUILT_ROWS && (id = ids.getAsLong()) >= 0; ) {
+            if (probeFor(id, entries.fields(id))) {
+                insert(block, place(block, probe));
+            }
+        }
+        return block;
+    }
+
+    private static Block emptyBlock(ArrayDeque<Block> spare) {
+        Block block = spare.isEmpty() ? new Block() : spare.pop();
+        block.rows = block.rows.length == 0 ? new long[WIDTH * BUILT_ROWS] : block.rows;
+        block.size = 0;
+        return block;
+    }
+
+    /** Merges two sorted runs of blocks, and moves their blocks to {@code spare} as it uses them up. */
+    private ArrayDeque<Block> merge(ArrayDeque<Block> one, ArrayDeque<Block> other, ArrayDeque<Block> spare) {
+        var merged = new ArrayDeque<Block>(one.size() + other.size());
+        Block into = null;
+        Block left = one.poll();
+        Block right = other.poll();
+        int leftRow = 0;
+        int rightRow = 0;
+        while (left != null || right != null) {
+            if (into == null || into.size == BUILT_ROWS) {
+                into = emptyBlock(spare);
+                merged.add(into);
+            }
+            if (left != null && (right == null || isBefore(left, leftRow, right, rightRow))) {
+                append(into, left, leftRow);
+                if (++leftRow == left.size) {
+                    spare.push(left);
+                    left = one.poll();
+                    leftRow = 0;
+                }
+            } else if (right != null) {
+                append(into, right, rightRow);
+                if (++rightRow == right.size) {
+                    spare.push(right);
+                    right = other.poll();
+                    rightRow = 0;
+                }
+            }
+        }
+        return merged;
+    }
+
+    private static void append(Block into, Block from, int row) {
+        int at = into.size++ * WIDTH;
+        for (int i = 0; i < WIDTH; i++) {
+            into.rows[at + i] = from.rows[row * WIDTH + i];
+        }
+    }
+
+    private boolean isBefore(Block one, int row, Block other, int otherRow) {
+        int at = otherRow * WIDTH;
+        probe.key = other.rows[at];
+        probe.prefix = other.rows[at + 1];
+        probe.tail = other.rows[at + 2];
+        if (probe.tail >>> LENGTH_SHIFT == LONG_VALUE && probe.prefix == one.rows[row * WIDTH + 1]) {
+            probe.bytes = entries.fields(probe.tail & ID_MASK);
+            probe.from = indexed.valueStart(probe.bytes) + tagBytes;
+            probe.to = indexed.valueEnd(probe.bytes);
+        }
+        return compare(one.rows, row * WIDTH, probe) < 0;
     }
 
     /** Visits the entries in order. */

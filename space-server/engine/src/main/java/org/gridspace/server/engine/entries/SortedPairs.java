@@ -3,6 +3,7 @@ package org.gridspace.server.engine.entries;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A sorted set of pairs of longs, in blocks that grow and shrink in small steps. A pair takes 16 to about 22 bytes, and
@@ -14,6 +15,7 @@ final class SortedPairs {
     private static final int BLOCK_BYTES = 48;
 
     private final List<Block> blocks = new ArrayList<>(0);
+    private @Nullable Block spare; // a set that is often empty needs no new block each time
     private long bytes;
     private int block;
     private int row;
@@ -110,7 +112,7 @@ final class SortedPairs {
         System.arraycopy(from.pairs, 2 * row + 2, from.pairs, 2 * row, 2 * (--from.size - row));
         if (from.size == 0) {
             bytes -= BLOCK_BYTES + (long) Long.BYTES * from.pairs.length;
-            blocks.remove(block);
+            spare = blocks.remove(block);
         } else if (from.pairs.length / 2 - from.size >= 2 * STEP_ROWS) {
             resize(from, from.size);
         }
@@ -158,9 +160,10 @@ final class SortedPairs {
     }
 
     private Block newBlock(int at) {
-        var made = new Block();
+        Block made = spare == null ? new Block() : spare;
+        spare = null;
         blocks.add(at, made);
-        bytes += BLOCK_BYTES;
+        bytes += BLOCK_BYTES + (long) Long.BYTES * made.pairs.length;
         return made;
     }
 

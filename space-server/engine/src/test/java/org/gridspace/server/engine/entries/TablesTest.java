@@ -147,7 +147,8 @@ class TablesTest {
         FieldRange range = Objects.requireNonNull(FieldRange.of(conditions));
         var index = new OrderedIndex(1, range, new FieldHash(5), table);
         Collections.shuffle(ids, random);
-        ids.forEach(id -> index.add(id, table.fields(id)));
+        var each = ids.iterator();
+        index.build(() -> each.hasNext() ? each.next() : -1);
         ids.sort((one, other) -> index.compare(one, table.fields(one), other, table.fields(other)));
         var found = new ArrayList<Long>();
         index.forEach(found::add);
