@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.entries;
 
+import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,7 @@ final class GroupIndex {
     /** The places of the entries that are offered, including those that belong to no group, each paired with 0. */
     private final SortedPairs offered = new SortedPairs();
 
+    private final Int2IntOpenHashMap fieldsByTypeId = new Int2IntOpenHashMap(0);
     private long coveredUpTo;
     private int stepEntries = MIN_STEP_ENTRIES;
     private boolean isKept;
@@ -112,7 +114,7 @@ final class GroupIndex {
     }
 
     private GroupTable.Waiting waitingFrom(long firstPlace, long group, long blocker) {
-        return new GroupTable.Waiting(members.count(group, NONE), firstPlace, query.fieldIn(store.typeOf(blocker)));
+        return new GroupTable.Waiting(members.count(group, NONE), firstPlace, fieldOf(blocker));
     }
 
     /** Covers some more ready entries. Returns false if all are covered already. */
@@ -253,6 +255,13 @@ final class GroupIndex {
     }
 
     private byte @Nullable [] keyOf(long id) {
-        return query.keyOf(store.typeOf(id), store.table().fields(id));
+        return query.keyOf(store.table().fields(id), fieldOf(id));
+    }
+
+    private int fieldOf(long id) {
+        TypeNode type = store.typeOf(id);
+        return type.id() == query.pattern().type().id()
+                ? query.field()
+                : fieldsByTypeId.computeIfAbsent(type.id(), ignored -> query.fieldIn(type));
     }
 }

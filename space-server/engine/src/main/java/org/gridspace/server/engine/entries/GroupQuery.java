@@ -1,9 +1,11 @@
 package org.gridspace.server.engine.entries;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.gridspace.entry.EnumValues;
+import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Condition;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param field the index of the field in the template's type
  */
 record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<GroupQuery> {
+    private static final byte BYTE_TAG = 0x04;
+    private static final byte SHORT_TAG = 0x05;
+    private static final byte INTEGER_TAG = 0x07;
+    private static final byte LONG_TAG = 0x08;
+
     private static final Comparator<Condition> CONDITIONS = Comparator.comparingInt(Condition::field)
             .thenComparing(Condition::comparison)
             .thenComparing(Condition::value, Arrays::compare);
@@ -34,14 +41,24 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
         return order;
     }
 
-    /** Returns the index of the field in an entry's type, or -1 if that type lacks the field. */
+    /** Returns the index of the field in the type of a matching entry, or -1 if that type lacks the field. */
     int fieldIn(TypeNode type) {
-        return pattern.fieldIndexIn(field, type);
+        int index = pattern.fieldIndexIn(field, type);
+        for (TypeNode node = type; index < 0 && node != null && type.groupsByValue(); node = node.parent()) {
+            if (node.type().isVersionOf(pattern.type().type())) {
+                return FieldMapping.byName(node.type(), pattern.type().type()).sourceIndex(field);
+            }
+        }
+        return index;
     }
 
-    /** Returns an entry's value in the field, or null if it has none. An enum constant counts by its name. */
-    byte @Nullable [] keyOf(TypeNode type, byte[] fields) {
-        int index = fieldIn(type);
+    /**
+     * Returns an entry's value in the field, or null if it has none. An enum constant counts by its name, and a whole number
+     * as a {@code long}.
+     *
+     * @param index the result of {@link #fieldIn} for the entry's type
+     */
+    byte @Nullable [] keyOf(byte[] fields, int index) {
         int at = 0;
         for (int i = 0; i < index; i++) {
             at = PackedFields.next(fields, at);
@@ -55,6 +72,22 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
         if (ordinal >= 0) {
             Arrays.fill(value, ordinal, ordinal + EnumValues.ORDINAL_BYTES, (byte) 0);
         }
-        return value;
+        return pattern.type().groupsByValue() ? widened(value) : value;
+    }
+
+    /** Returns an encoded {@code byte}, {@code short} or {@code int} as an encoded {@code long}, and other values unchanged. */
+    private static byte[] widened(byte[] value) {
+        int width = value.length - 1;
+        boolean isNarrow = width == Byte.BYTES && value[0] == BYTE_TAG
+                || width == Short.BYTES && value[0] == SHORT_TAG
+                || width == Integer.BYTES && value[0] == INTEGER_TAG;
+        if (!isNarrow) {
+            return value;
+        }
+        long number = (byte) (value[1] ^ Byte.MIN_VALUE); // the sign bit is stored flipped
+        for (int i = 2; i <= width; i++) {
+            number = number << Byte.SIZE | value[i] & 0xff;
+        }
+        return ByteBuffer.allocate(1 + Long.BYTES).put(LONG_TAG).putLong(number ^ Long.MIN_VALUE).array();
     }
 }

@@ -109,6 +109,11 @@ public final class TypeNode {
         return isBookkeeping && level.getAsInt() >= FeatureLevel.CONDITIONS;
     }
 
+    /** Returns whether the space has reached {@link FeatureLevel#GROUPS_BY_VALUE}. */
+    boolean groupsByValue() {
+        return level.getAsInt() >= FeatureLevel.GROUPS_BY_VALUE;
+    }
+
     /** Returns the cached result of {@link Story#isKeptFor}. */
     public boolean hasHistory() {
         return hasHistory;
