@@ -118,6 +118,16 @@ public final class SpaceUsage {
         return store.indexBytes();
     }
 
+    /** Returns the number of entries that transactions have written, taken or read. */
+    public int lockedEntries() {
+        return store.lockCount();
+    }
+
+    /** Returns the number of unfinished transactions, including claims. */
+    public int transactions() {
+        return transactions.size();
+    }
+
     /** Returns the memory used by the failed attempts and due times of entries, in bytes. */
     public long attemptBytes() {
         return store.attempts().bytes();

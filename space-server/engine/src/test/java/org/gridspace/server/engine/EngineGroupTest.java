@@ -102,17 +102,7 @@ class EngineGroupTest extends EngineScenario {
     }
 
     private void limitIndexes(long bytes) {
-        engine.limitIndexes(new IndexMemory() {
-            @Override
-            public boolean mayBuild(long moreBytes) {
-                return indexBytes() + moreBytes <= bytes;
-            }
-
-            @Override
-            public boolean mayKeep(long moreBytes) {
-                return mayBuild(moreBytes);
-            }
-        });
+        engine.limitIndexes(IndexMemory.upTo(bytes, this::indexBytes));
     }
 
     @Test

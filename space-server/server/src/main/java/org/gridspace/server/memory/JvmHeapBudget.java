@@ -22,8 +22,8 @@ public final class JvmHeapBudget {
     private static final double RESERVE_THRESHOLD = 0.90;
     /** Fraction of the heap that must also accommodate the growth of tables. */
     private static final double GROWTH_THRESHOLD = 0.95;
-    /** Like {@link #GROWTH_THRESHOLD}, for existing indexes. It is higher, so that they stay when the space becomes full. */
-    private static final double INDEX_GROWTH_THRESHOLD = 0.98;
+    /** Like {@link #GROWTH_THRESHOLD}, for indexes and locks. It is higher, so that a full space has room for them. */
+    private static final double WORKING_GROWTH_THRESHOLD = 0.98;
     /**
      * The heap is measured again after a change of 1/STEPS of its capacity, even if as much was taken as was written.
      */
@@ -88,9 +88,9 @@ public final class JvmHeapBudget {
         return fitsBelow(RESERVE_THRESHOLD, kept, growth, tables, more);
     }
 
-    /** Like {@link #hasReserve}, but never counts on the memory that tables may need. */
-    public boolean hasRoomForIndexes(long kept, long growth, LongSupplier tables, long more) {
-        double limit = Math.min(capacity * RESERVE_THRESHOLD, capacity * INDEX_GROWTH_THRESHOLD - growth);
+    /** Like {@link #hasReserve}, for indexes and locks, which never get the memory that tables may need. */
+    public boolean hasWorkingMemory(long kept, long growth, LongSupplier tables, long more) {
+        double limit = Math.min(capacity * RESERVE_THRESHOLD, capacity * WORKING_GROWTH_THRESHOLD - growth);
         return fitsBelow(WRITE_THRESHOLD + (limit - bound(growth)) / capacity, kept, growth, tables, more);
     }
 

@@ -7,13 +7,16 @@ import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.IndexMemory;
 import org.gridspace.server.memory.JvmHeapBudget;
+import org.gridspace.wire.ClaimRequest.Claim;
 import org.gridspace.wire.ClaimRequest.Release;
+import org.gridspace.wire.Operation;
+import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses requests for which the heap has too little free memory. The check happens before a request is appended to the
- * log, so all replicas apply the same commands regardless of their heap sizes. Requests that free memory, and requests
- * that a client needs in order to free memory, are always admitted. Confined to the service's thread.
+ * log, so all replicas apply the same commands regardless of their heap sizes. Requests that free memory are always
+ * admitted, and those that a client needs in order to free memory have an allowance. Confined to the service's thread.
  */
 final class MemoryAdmissionControl {
     private static final Logger LOG = System.getLogger(MemoryAdmissionControl.class.getName());
@@ -23,6 +26,9 @@ final class MemoryAdmissionControl {
     private static final int MIN_INDEX_BYTES = 512 << 10;
     /** Number of copies of an entry in flight: in the request, in the log's batch and in the log's cache. */
     private static final int COPIES = 3;
+
+    /** However full the heap is, transactions and their locks may use the limit for writes divided by this number. */
+    private static final int LOCKS_DIVISOR = 32;
 
     /** Reasons stay complete while all reasons use less than the limit for writes divided by this number. */
     private static final int COMPLETE_REASONS_DIVISOR = 32;
@@ -55,7 +61,14 @@ final class MemoryAdmissionControl {
             return null;
         }
         MemoryEstimate more = weights.of(request, weight);
-        long bytes = more.entries + more.others;
+        if (!hasRoomForLocks(more, space) && !space.isKnown(request.origin())) {
+            warnOfRefusal();
+            return "the space is too full to lock more entries or to start a transaction: transactions hold "
+                    + space.lockedEntries() + " entries, and its host uses " + mebibytes(heapBudget.liveBytes())
+                    + " MB of heap. The request had no effect and can safely be retried after transactions have ended"
+                    + " or the host has been restarted with a larger -Xmx";
+        }
+        long bytes = more.entries + more.others + (long) more.lockedWrites * MemoryEstimator.LOCK_BYTES;
         if (bytes == 0) {
             return null;
         }
@@ -68,6 +81,49 @@ final class MemoryAdmissionControl {
         }
         warnOfRefusal();
         return full("full");
+    }
+
+    /** Returns a claim or a batch take for as many of its entries as there is memory to lock, and any other command unchanged. */
+    Command fitted(Command command, SpaceUsage space) {
+        Command fitted = command;
+        while (fitted instanceof Command.OfSession asked
+                && (asked.request() instanceof Claim || asked.request() instanceof Request.TakeBatch)
+                && weights.of(asked, weight).locks > 1
+                && !hasRoomForLocks(weight, space)) {
+            fitted = new Command.OfSession(asked.session(), limited(asked.request(), (int) weight.locks / 2));
+        }
+        return fitted;
+    }
+
+    private static Operation limited(Operation request, int entries) {
+        if (request instanceof Request.TakeBatch take) {
+            return new Request.TakeBatch(
+                    take.sequence(), take.transaction(), take.templates(), take.timeoutMillis(), entries);
+        }
+        Claim claim = (Claim) request;
+        int count = Math.min(claim.count(), entries);
+        return new Claim(
+                claim.sequence(),
+                claim.template(),
+                claim.timeoutMillis(),
+                claim.retry(),
+                count,
+                entries - Math.max(0, count),
+                claim.groupField());
+    }
+
+    /** Counts no more locks than the space has entries, although a request that waits may get more. */
+    private boolean hasRoomForLocks(MemoryEstimate more, SpaceUsage space) {
+        long most = Math.max(1, space.entries());
+        long bytes = bytesOfLocks(Math.min(more.locks, most), Math.min(more.transactions, most));
+        return bytes <= 0
+                || bytesOfLocks(space.lockedEntries(), space.transactions()) + bytes
+                        <= heapBudget.boundBytes() / LOCKS_DIVISOR
+                || hasWorkingMemory(space, bytes);
+    }
+
+    private static long bytesOfLocks(long entries, long transactions) {
+        return entries * MemoryEstimator.LOCK_BYTES + transactions * MemoryEstimator.TRANSACTION_BYTES;
     }
 
     private void warnOfRefusal() {
@@ -162,12 +218,7 @@ final class MemoryAdmissionControl {
             @Override
             public boolean mayKeep(long moreBytes) {
                 long excess = excessIndexBytes(space, moreBytes);
-                return excess == 0
-                        || heapBudget.hasRoomForIndexes(
-                                keptBytes(space),
-                                growthBytes(space),
-                                space::indexBytes,
-                                excess - excessIndexBytes(space, 0));
+                return excess == 0 || hasWorkingMemory(space, excess - excessIndexBytes(space, 0));
             }
         };
     }
@@ -185,10 +236,15 @@ final class MemoryAdmissionControl {
         return heapBudget.hasReserve(keptBytes(space), growthBytes(space), space::indexBytes, more);
     }
 
+    private boolean hasWorkingMemory(SpaceUsage space, long more) {
+        return heapBudget.hasWorkingMemory(keptBytes(space), growthBytes(space), space::indexBytes, more);
+    }
+
     private long keptBytes(SpaceUsage space) {
         return space.fieldBytes()
                 + space.attemptBytes()
                 + excessIndexBytes(space, 0)
+                + bytesOfLocks(space.lockedEntries(), space.transactions())
                 + (long) space.entries() * MemoryEstimator.ENTRY_BYTES
                 + COPIES * inFlightBytes;
     }

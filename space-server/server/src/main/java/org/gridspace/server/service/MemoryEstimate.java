@@ -11,6 +11,13 @@ final class MemoryEstimate {
     /** The number of entries that the request writes. */
     int count;
 
+    /** The number of written entries that stay locked until their transaction ends. */
+    int lockedWrites;
+    /** The largest number of stored entries that the request locks. */
+    long locks;
+    /** The largest number of transactions that the request starts. */
+    long transactions;
+
     /** Whether the request may block. */
     boolean blocks;
 

@@ -7,6 +7,7 @@ import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.ClaimRequest;
@@ -23,6 +24,10 @@ import org.gridspace.wire.Request;
 final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, MemoryEstimate> {
     /** Overhead of an entry in addition to its fields: the field array, the row, and slots in tables and indexes. */
     static final int ENTRY_BYTES = 112;
+    /** Memory of an entry's lock, with its slots in the tables of the space and of the transaction. */
+    static final int LOCK_BYTES = 160;
+    /** Memory of a transaction or a claim, without its locks. */
+    static final int TRANSACTION_BYTES = 2048;
     /** Overhead of a blocked request, registration, match set or lock, in addition to its templates. */
     private static final int OTHER_BYTES = 512;
 
@@ -33,6 +38,9 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         sum.entries = 0;
         sum.others = 0;
         sum.count = 0;
+        sum.lockedWrites = 0;
+        sum.locks = 0;
+        sum.transactions = 0;
         sum.blocks = false;
         sum.transaction = 0;
         return command instanceof Command.OfSession asked ? asked.request().accept(all, sum) : sum;
@@ -82,6 +90,7 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
     @Override
     public MemoryEstimate write(Request.Write request, MemoryEstimate sum) {
         sum.entries = bytes(request.entry());
+        sum.lockedWrites = request.transaction() == 0 ? 0 : 1;
         sum.count = 1;
         sum.transaction = request.transaction();
         return sum;
@@ -89,16 +98,20 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
 
     @Override
     public MemoryEstimate writeBatch(Request.WriteBatch request, MemoryEstimate sum) {
+        sum.lockedWrites = request.transaction() == 0 ? 0 : request.entries().size();
         return entries(sum, request.transaction(), request.entries());
     }
 
     @Override
     public MemoryEstimate match(Request.Match request, MemoryEstimate sum) {
+        sum.transactions = request.holdMillis() > 0 ? 1 : 0;
+        sum.locks = request.holdMillis() > 0 || request.transaction() != 0 ? 1 : 0;
         return request.timeoutMillis() == 0 ? sum : blocking(sum, bytes(request.template()));
     }
 
     @Override
     public MemoryEstimate takeBatch(Request.TakeBatch request, MemoryEstimate sum) {
+        sum.locks = request.transaction() == 0 ? 0 : Math.min(RequestLimits.BATCH_ENTRIES, request.maxEntries());
         return request.timeoutMillis() == 0 ? sum : blocking(sum, bytes(request.templates()));
     }
 
@@ -106,6 +119,8 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
 
     @Override
     public MemoryEstimate claim(ClaimRequest.Claim request, MemoryEstimate sum) {
+        sum.locks = Math.min(RequestLimits.CLAIMED_ENTRIES, (long) request.count() + request.ahead());
+        sum.transactions = sum.locks;
         return request.timeoutMillis() == 0 ? sum : blocking(sum, bytes(request.template()));
     }
 
@@ -187,11 +202,14 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
 
     @Override
     public MemoryEstimate openContents(Request.OpenContents request, MemoryEstimate sum) {
+        sum.locks = request.transaction() == 0 ? 0 : request.count();
         return other(sum, bytes(request.templates()));
     }
 
+    /** Assumes that the match set has a transaction, which the request does not tell. */
     @Override
     public MemoryEstimate readContents(Request.ReadContents request, MemoryEstimate sum) {
+        sum.locks = request.count();
         return sum;
     }
 
@@ -213,9 +231,9 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
 
     // ----- transactions
 
-    /** Not counted: a transaction is small and is needed for takes, which free memory. */
     @Override
     public MemoryEstimate begin(Request.Begin request, MemoryEstimate sum) {
+        sum.transactions = 1;
         return sum;
     }
 

@@ -219,7 +219,7 @@ public final class SessionConnection {
         } else if (request instanceof ClaimRequest.Release release) {
             release(release, true);
         } else {
-            performIfAdmitted(request.sequence(), command);
+            performIfAdmitted(request.sequence(), service.admission().fitted(command, service.usage()));
         }
         if (request instanceof Request.CloseSession || request instanceof Request.AbandonSession) {
             close();

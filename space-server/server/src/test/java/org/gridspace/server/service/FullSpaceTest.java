@@ -206,6 +206,42 @@ class FullSpaceTest {
                 .isInstanceOf(Reply.Committed.class);
     }
 
+    private void writeSmall(int count) throws Exception {
+        for (int i = 0; i < count; i++) {
+            write(0, 1);
+        }
+    }
+
+    @Test
+    void claims_inAFullHeap_getFewerEntries_andAreThenRefusedUntilOneEnds() throws Exception {
+        writeSmall(100);
+        fill(1);
+        var claims = new ArrayList<AttemptedEntry>();
+        Reply reply;
+        while ((reply = ask(new ClaimRequest.Claim(++sequence, any(), 0, new RetryPolicy(2, 0, 0), 4, 96)))
+                instanceof Reply.Attempted claimed) {
+            claims.addAll(claimed.entries());
+        }
+
+        assertThat(claims).hasSizeBetween(5, 20);
+        assertThat(reply).asString().contains("LIMIT", "too full to lock", "had no effect", "-Xmx");
+        ask(new Request.Commit(++sequence, claims.get(0).transaction(), List.of()));
+        assertThat(claim().entry().entryId()).isEqualTo(claims.size() + 1);
+    }
+
+    @Test
+    void batchTake_inAFullHeap_getsFewerEntriesOnlyUnderATransaction() throws Exception {
+        writeSmall(1_000);
+        fill(1);
+        long transaction = begin();
+
+        var locked = (Reply.FoundBatch) ask(new Request.TakeBatch(++sequence, transaction, List.of(any()), 0, 1_000));
+        var rest = (Reply.FoundBatch) ask(new Request.TakeBatch(++sequence, 0, List.of(any()), 0, 1_000));
+
+        assertThat(locked.entries()).hasSizeBetween(50, 200);
+        assertThat(rest.entries()).hasSize(1_000 - locked.entries().size());
+    }
+
     @Test
     void largeRequest_intoFullSpace_isReceivedIfItsSessionHasTakenAsMuch() throws Exception {
         write(0, LARGE / 2);

@@ -280,6 +280,11 @@ public final class EntryStore {
         }
     }
 
+    /** Returns the number of locked entries. */
+    public int lockCount() {
+        return locks.size();
+    }
+
     /** Returns all locks by entry ID. */
     public Long2ObjectMap<EntryLock> locks() {
         return Long2ObjectMaps.unmodifiable(locks);

@@ -10,7 +10,7 @@ final class IndexBudget {
     /** Idle indexes give way after this many scans of all entries, which cost about as much as building them again. */
     private static final int SCANS_BEFORE_EVICTION = 16;
 
-    private IndexMemory memory = IndexMemory.UNLIMITED;
+    private IndexMemory memory = IndexMemory.upTo(Long.MAX_VALUE, () -> 0);
     private long bytes;
     private long scanned;
 

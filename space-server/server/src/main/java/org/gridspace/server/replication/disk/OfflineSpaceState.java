@@ -10,7 +10,9 @@ import java.util.UUID;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.server.engine.SpaceEngine;
+import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.IndexMemory;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param others the space's other replica hosts; entries that only they have are not included
  */
 public record OfflineSpaceState(SpaceEngine engine, List<HostPeer> others) {
+    /** The indexes that the replay of a log builds may use the heap divided by this number. */
+    private static final int INDEX_HEAP_DIVISOR = 8;
+
     /**
      * Reads a space.
      *
@@ -72,6 +77,8 @@ public record OfflineSpaceState(SpaceEngine engine, List<HostPeer> others) {
 
     /** Applies the log entries after the given index. */
     private static void replay(StorageCheck found, long after, SpaceEngine engine) throws IOException {
+        var usage = new SpaceUsage(engine);
+        engine.limitIndexes(IndexMemory.upTo(Runtime.getRuntime().maxMemory() / INDEX_HEAP_DIVISOR, usage::indexBytes));
         var parts = new BatchReassembler();
         for (LogEntryRange range : found.entries()) {
             range.forEach(entry -> {
