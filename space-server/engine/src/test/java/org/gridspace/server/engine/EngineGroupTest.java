@@ -43,11 +43,13 @@ class EngineGroupTest extends EngineScenario {
     }
 
     private int order(String keyType) {
-        return define(new EntryType(List.of(new EntryType.Level("Order", List.of(new EntryType.Field("key", keyType))))));
+        return define(
+                new EntryType(List.of(new EntryType.Level("Order", List.of(new EntryType.Field("key", keyType))))));
     }
 
     private void writeKey(String keyType, String hex) {
-        var entry = new NewEntry(order(keyType), PackedFields.pack(new byte[][] {HexFormat.of().parseHex(hex)}), FOREVER);
+        var entry = new NewEntry(
+                order(keyType), PackedFields.pack(new byte[][] {HexFormat.of().parseHex(hex)}), FOREVER);
         apply(origin().asks(n -> new Request.Write(n, 0, entry)));
     }
 
@@ -141,8 +143,8 @@ class EngineGroupTest extends EngineScenario {
         fill(100);
         AttemptedEntry claim = claim(template(base, null, null), 1).get(0);
 
-        apply(origin().asks(
-                n -> new ClaimRequest.Release(n, claim.transaction(), ClaimRequest.Release.Kind.REJECTED, 0, "bad")));
+        apply(origin().asks(n ->
+                new ClaimRequest.Release(n, claim.transaction(), ClaimRequest.Release.Kind.REJECTED, 0, "bad")));
 
         assertThat(engine.state().store().groups().waitingBehind(1).count()).isEqualTo(ENTRIES / 100 - 1);
     }
@@ -179,7 +181,9 @@ class EngineGroupTest extends EngineScenario {
 
         Outcome batch = apply(origin().asks(n -> new Request.TakeBatch(n, 0, List.of(orderedBy(0)), 0, ENTRIES)));
 
-        assertThat(texts(batch).stream().map(text -> text.substring(0, text.indexOf(','))).toList())
+        assertThat(texts(batch).stream()
+                        .map(text -> text.substring(0, text.indexOf(',')))
+                        .toList())
                 .hasSize(ENTRIES)
                 .isSorted();
     }

@@ -2,27 +2,24 @@ package org.gridspace.cli.system.storage;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
-import java.lang.reflect.Constructor;
+import java.io.File;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.gridspace.cli.system.Launched;
-import org.gridspace.client.EntryConsumer;
-import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
-import org.gridspace.client.Retry;
-import org.gridspace.client.TypedSpace;
-import org.gridspace.client.TypedTransaction;
-import org.gridspace.failure.RequestDenied;
+import org.gridspace.client.SpaceAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,18 +27,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the requests that build indexes and locks, on a host whose heap is full of small entries. */
 class FullHeapQueriesIT {
-    private static final int BATCH = 1_000;
+    private static final String CLASS_PATH =
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
 
     @TempDir
     Path folder;
 
-    private final List<URLClassLoader> loaders = new ArrayList<>();
-    private final List<Class<?>> versions = new ArrayList<>();
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final List<ClassLoader> versions = new ArrayList<>();
+    private final List<Object> programs = new ArrayList<>();
     private KeptGrid grid;
 
     @BeforeEach
     void start() throws Exception {
         grid = new KeptGrid(folder);
+        open.push(grid);
         for (String more : List.of("", ", String note", ", String address, String note")) {
             Path classes = Files.createDirectory(folder.resolve("version" + versions.size()));
             Path source = Files.writeString(
@@ -50,22 +50,25 @@ class FullHeapQueriesIT {
             assertThat(ToolProvider.getSystemJavaCompiler()
                             .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()))
                     .isZero();
-            var loader = new URLClassLoader(
-                    new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
-            loaders.add(loader);
-            versions.add(loader.loadClass("shop.Order"));
+            List<URL> urls = new ArrayList<>(List.of(classes.toUri().toURL()));
+            for (String element : CLASS_PATH.split(File.pathSeparator, -1)) {
+                urls.add(Path.of(element).toUri().toURL());
+            }
+            var loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+            open.push(loader);
+            versions.add(loader);
         }
     }
 
     @AfterEach
     void stop() throws Exception {
-        grid.close();
-        for (URLClassLoader loader : loaders) {
-            loader.close();
+        for (AutoCloseable each : open) {
+            each.close();
         }
     }
 
-    private Launched host() {
+    /** Starts the host, and a program for each version. */
+    private Launched host() throws Exception {
         String data = grid.data("shop").toString();
         Launched host = grid.add(Launched.gridspaceIn(
                 folder,
@@ -79,119 +82,83 @@ class FullHeapQueriesIT {
                 "--durability",
                 "async"));
         host.awaitReady();
+        SpaceAddress address = ((RemoteSpace) grid.find("shop")).address();
+        for (ClassLoader version : versions) {
+            Object program = version.loadClass(OrderProgram.class.getName())
+                    .getConstructors()[0]
+                    .newInstance(address.host(), address.port(), address.spaceId());
+            programs.add(program);
+            open.push((AutoCloseable) program);
+        }
         return host;
     }
 
-    private TypedSpace space() throws Exception {
-        return ((RemoteSpace) grid.find("shop")).typed();
+    private void restart(Launched host) throws Exception {
+        for (Object program : programs) {
+            call(program, "close");
+        }
+        programs.clear();
+        host.kill();
+        host();
     }
 
-    /** Writes orders of all versions, each of another customer, until the space is full. Returns their number. */
-    private int fill(TypedSpace space) throws Exception {
-        for (int written = 0; ; written += BATCH) {
-            Constructor<?> order =
-                    versions.get(written / BATCH % versions.size()).getConstructors()[0];
-            var batch = new ArrayList<Object>();
-            for (int number = written; number < written + BATCH; number++) {
-                Object[] values = {"customer-" + number, number, number / 2};
-                batch.add(order.newInstance(Arrays.copyOf(values, order.getParameterCount())));
-            }
-            try {
-                space.writeAll(batch, TypedSpace.FOREVER);
-            } catch (RequestDenied e) {
-                assertThat(e).hasMessageContaining("the space is full");
-                return written;
-            }
+    /** Calls a method of an {@link OrderProgram}. */
+    private static Object call(Object program, String name, Object... arguments) throws Exception {
+        Method method = Stream.of(program.getClass().getMethods())
+                .filter(each -> each.getName().equals(name))
+                .findFirst()
+                .orElseThrow();
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(program.getClass().getClassLoader());
+        try {
+            return method.invoke(program, arguments);
+        } finally {
+            thread.setContextClassLoader(before);
         }
     }
 
-    /** Sends queries whose indexes together need several times the free heap. Removes no entry. */
-    private static void query(TypedSpace space, Class<?> version, int orders) throws Exception {
-        Query<?> all = Query.of(version);
-        for (String field : List.of("customer", "number", "cents")) {
-            for (Query<?> query : List.of(all, all.where("number").atLeast(orders - 1))) {
-                space.claim(query.oneAtATime(field), Retry.attempts(1), Duration.ZERO)
-                        .orElseThrow()
-                        .release();
-            }
-            assertThat(space.read(all.orderBy(field), Duration.ZERO)).isPresent();
-            assertThat(space.read(all.where("cents").is(7).orderBy(field), Duration.ZERO))
-                    .get()
-                    .asString()
-                    .contains("number=14");
+    /** Writes orders of all versions until the space is full, and returns their number. */
+    private int fill() throws Exception {
+        int batches = 0;
+        while ((boolean) call(programs.get(batches % programs.size()), "write", batches * OrderProgram.BATCH)) {
+            batches++;
         }
-        assertThat(space.count(all.where("cents").atLeast(100)).total()).isEqualTo(orders - 200);
-        Query<?> last = all.where("customer").is("customer-" + (orders - 1));
-        Query<?> byNumber = all.where("number").is(orders - 1);
-        for (Query<?> query : List.of(last, byNumber, last.where("number").is(orders - 1))) {
-            assertThat(space.count(query).total()).isOne();
-            assertThat(space.count(query.where("cents").is(orders / 2 - 1)).total())
-                    .isOne();
-        }
+        assertThat(batches * OrderProgram.BATCH).isGreaterThan(200_000);
+        return batches * OrderProgram.BATCH;
     }
 
     @Test
     void host_filledWithOneGroupPerEntry_answersQueriesOfThreeVersions_startsAgain_andDrains() throws Exception {
         Launched first = host();
-        TypedSpace space = space();
-        int orders = fill(space);
-        assertThat(orders).isGreaterThan(200_000);
-        for (Class<?> version : versions) {
-            query(space, version, orders);
+        int orders = fill();
+        for (Object program : programs) {
+            call(program, "query", orders);
         }
-        first.kill();
 
-        host();
+        restart(first);
 
-        for (Class<?> version : versions) {
-            query(space, version, orders);
+        for (Object program : programs) {
+            call(program, "query", orders);
         }
         var left = new CountDownLatch(orders);
-        var consumers = new ArrayList<EntryConsumer>();
-        try {
-            for (Class<?> version : versions) {
-                consumers.add(space.consume(Query.of(version).oneAtATime("customer"), 4, order -> {
-                    left.countDown();
-                    return List.of();
-                }));
-            }
-            assertThat(left.await(3, MINUTES)).as("%s", consumers).isTrue();
-        } finally {
-            consumers.forEach(EntryConsumer::close);
+        var consumers = new ArrayList<AutoCloseable>();
+        for (Object program : programs) {
+            consumers.add((AutoCloseable) call(program, "consume", left));
         }
-        assertThat(space.count(Query.of(versions.get(0))).total()).isZero();
+        consumers.forEach(open::push);
+        assertThat(left.await(3, MINUTES)).as("%s", consumers).isTrue();
+        await().until(() -> call(programs.get(0), "count").equals(0L));
     }
 
     @Test
     void transaction_thatTakesAllOfAFullSpace_isRefusedInTime_andSmallerOnesDrainIt() throws Exception {
         Launched first = host();
-        TypedSpace space = space();
-        int orders = fill(space);
-        Query<?> all = Query.of(versions.get(0));
-        try (TypedTransaction transaction = space.begin(Duration.ofMinutes(5))) {
-            assertThatThrownBy(() -> {
-                        while (!transaction
-                                .space()
-                                .takeAll(all, orders, Duration.ZERO)
-                                .isEmpty()) {
-                            // Takes the next batch.
-                        }
-                    })
-                    .isInstanceOf(RequestDenied.class)
-                    .hasMessageContaining("too full to lock");
-        }
-        first.kill();
+        int orders = fill();
 
-        host();
+        call(programs.get(0), "takeTooMuch");
+        restart(first);
 
-        for (int left = orders; left > 0; ) {
-            try (TypedTransaction transaction = space.begin(Duration.ofMinutes(5))) {
-                List<?> taken = transaction.space().takeAll(all, orders, Duration.ofSeconds(30));
-                transaction.commit();
-                assertThat(taken).isNotEmpty();
-                left -= taken.size();
-            }
-        }
-        assertThat(space.count(all).total()).isZero();
+        assertThat(call(programs.get(0), "drain")).isEqualTo(orders);
     }
 }

@@ -46,10 +46,14 @@ final class GroupIndex {
     private boolean isKept;
     private long countedBytes;
 
-    /** The entry of the previous change, and its group. A take removes an entry from one set and adds it to another. */
+    /**
+     * The entry of the previous change, its group and that group's first member. They spare a search when a take removes an
+     * entry from one set and adds it to another.
+     */
     private long lastId;
 
     private long lastGroup;
+    private long lastFirst;
 
     /** Creates an index that covers no ready entries yet, except edited ones. */
     GroupIndex(EntryStore store, IndexBudget budget, GroupQuery query, boolean isKept) {
@@ -175,6 +179,7 @@ final class GroupIndex {
             byte[] key = keyOf(id);
             lastId = id;
             lastGroup = key == null ? NO_GROUP : groupOf(key);
+            lastFirst = lastGroup == NO_GROUP ? NONE : firstOf(lastGroup);
         }
         if (lastGroup != NO_GROUP) {
             changeGroup(lastGroup, member, adds);
@@ -185,19 +190,21 @@ final class GroupIndex {
     }
 
     private void changeGroup(long group, long member, boolean adds) {
-        long first = firstOf(group);
+        long first = lastFirst;
         if (adds) {
             boolean isFirst = first == NONE || member < first;
             if (isFirst || isKept) {
                 members.add(group, member);
             }
             if (isFirst) {
+                lastFirst = member;
                 replaceOffer(first, member);
             }
         } else {
             members.remove(group, member);
             if (member == first) {
-                replaceOffer(first, firstOf(group));
+                lastFirst = firstOf(group);
+                replaceOffer(first, lastFirst);
             }
         }
     }

@@ -88,6 +88,9 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
         for (int i = 2; i <= width; i++) {
             number = number << Byte.SIZE | value[i] & 0xff;
         }
-        return ByteBuffer.allocate(1 + Long.BYTES).put(LONG_TAG).putLong(number ^ Long.MIN_VALUE).array();
+        return ByteBuffer.allocate(1 + Long.BYTES)
+                .put(LONG_TAG)
+                .putLong(number ^ Long.MIN_VALUE)
+                .array();
     }
 }

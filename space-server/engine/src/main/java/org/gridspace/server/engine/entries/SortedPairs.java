@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * no operation allocates more than one block. The set has one position, which {@link #seek} sets and any change invalidates.
  */
 final class SortedPairs {
-    private static final int MAX_ROWS = 128;
-    private static final int STEP_ROWS = 16;
+    private static final int MAX_ROWS = 64;
+    private static final int STEP_ROWS = 8;
     private static final int BLOCK_BYTES = 48;
 
     private final List<Block> blocks = new ArrayList<>(0);
@@ -47,6 +47,9 @@ final class SortedPairs {
         Block found = blocks.get(block);
         int low = 0;
         int high = found.size;
+        if (row < high && !found.isBelow(row, key, value) && (row == 0 || found.isBelow(row - 1, key, value))) {
+            return true;
+        }
         while (low < high) {
             int middle = low + high >>> 1;
             if (found.isBelow(middle, key, value)) {
