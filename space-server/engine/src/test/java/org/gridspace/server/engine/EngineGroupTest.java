@@ -87,6 +87,18 @@ class EngineGroupTest extends EngineScenario {
         assertThat(ids(claim(anyOrder(), 9))).containsExactly(3L);
     }
 
+    @Test
+    void queries_thatDifferOnlyInHowTheyCompareNumbers_haveTheirOwnMatches() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.GROUPS_BY_VALUE));
+        writeKey("int", "0780000005");
+        int type = EntryType.ANY_VERSION + order("long");
+        byte[] five = PackedFields.pack(new byte[][] {HexFormat.of().parseHex("088000000000000005")});
+
+        assertThat(claim(new Template(type, five), 1)).isEmpty();
+        assertThat(ids(claim(new Template(type + EntryType.ANY_WIDTH, five), 1)))
+                .containsExactly(1L);
+    }
+
     private void commit(AttemptedEntry claim) {
         apply(origin().asks(n -> new Request.Commit(n, claim.transaction(), List.of())));
     }

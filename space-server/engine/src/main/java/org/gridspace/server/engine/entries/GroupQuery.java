@@ -1,12 +1,12 @@
 package org.gridspace.server.engine.entries;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 import org.gridspace.vocabulary.Condition;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param field the index of the field in the template's type
  */
 record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<GroupQuery> {
-    private static final byte BYTE_TAG = 0x04;
-    private static final byte SHORT_TAG = 0x05;
-    private static final byte INTEGER_TAG = 0x07;
-    private static final byte LONG_TAG = 0x08;
-
     private static final Comparator<Condition> CONDITIONS = Comparator.comparingInt(Condition::field)
             .thenComparing(Condition::comparison)
             .thenComparing(Condition::value, Arrays::compare);
@@ -32,6 +27,7 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
         int order = Integer.compare(pattern.type().id(), other.pattern.type().id());
         order = order != 0 ? order : Integer.compare(field, other.field);
         order = order != 0 ? order : Boolean.compare(pattern.anyVersion(), other.pattern.anyVersion());
+        order = order != 0 ? order : Boolean.compare(pattern.anyWidth(), other.pattern.anyWidth());
         order = order != 0 ? order : Boolean.compare(pattern.anyWidth(), other.pattern.anyWidth());
         order = order != 0 ? order : Arrays.compare(pattern.fields(), other.pattern.fields());
         order = order != 0 ? order : Integer.compare(mine.size(), theirs.size());
@@ -72,25 +68,6 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
         if (ordinal >= 0) {
             Arrays.fill(value, ordinal, ordinal + EnumValues.ORDINAL_BYTES, (byte) 0);
         }
-        return pattern.type().groupsByValue() ? widened(value) : value;
-    }
-
-    /** Returns an encoded {@code byte}, {@code short} or {@code int} as an encoded {@code long}, and other values unchanged. */
-    private static byte[] widened(byte[] value) {
-        int width = value.length - 1;
-        boolean isNarrow = width == Byte.BYTES && value[0] == BYTE_TAG
-                || width == Short.BYTES && value[0] == SHORT_TAG
-                || width == Integer.BYTES && value[0] == INTEGER_TAG;
-        if (!isNarrow) {
-            return value;
-        }
-        long number = (byte) (value[1] ^ Byte.MIN_VALUE); // the sign bit is stored flipped
-        for (int i = 2; i <= width; i++) {
-            number = number << Byte.SIZE | value[i] & 0xff;
-        }
-        return ByteBuffer.allocate(1 + Long.BYTES)
-                .put(LONG_TAG)
-                .putLong(number ^ Long.MIN_VALUE)
-                .array();
+        return pattern.type().groupsByValue() ? WholeNumbers.widen(value) : value;
     }
 }
