@@ -146,8 +146,7 @@ final class ReferenceClaims {
 
     private @Nullable Item firstOffered(ClaimRequest.Claim claim) {
         Predicate<Item> matches = item -> item.writer == null && space.templates.matches(claim.template(), item);
-        Function<Item, String> group =
-                item -> space.templates.groupOf(claim.template(), claim.groupField(), item, space.takes.level());
+        Function<Item, String> group = item -> space.templates.groupOf(claim.template(), claim.groupField(), item);
         Set<String> busy = Stream.concat(
                         space.items.values().stream().filter(item -> item.taker != null),
                         absent.values().stream().filter(item -> !item.reason.isEmpty()))

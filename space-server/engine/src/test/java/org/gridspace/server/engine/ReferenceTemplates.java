@@ -59,20 +59,11 @@ final class ReferenceTemplates {
 
     /** Returns the value by which a matching entry belongs to a group, or null if it belongs to none. */
     @Nullable
-    String groupOf(Template template, int field, Item item, int level) {
-        byte[] value = level >= 8 ? valueByName(typeOf(template), field, item) : valuesFor(template, item)[field];
-        return value == null ? null : withoutOrdinal(value);
-    }
-
-    private byte @Nullable [] valueByName(EntryType wanted, int field, Item item) {
-        int index = namesOf(types.get(item.type)).indexOf(namesOf(wanted).get(field));
-        return index < 0 ? null : item.values[index];
-    }
-
-    private static List<String> namesOf(EntryType type) {
-        return type.levels().stream()
-                .flatMap(level -> level.fields().stream().map(field -> level.className() + "." + field.name()))
-                .toList();
+    String groupOf(Template template, int field, Item item) {
+        boolean isByValue = level.getAsInt() >= 8;
+        int typeId = template.typeId() | (isByValue ? EntryType.ANY_WIDTH : 0);
+        byte[] value = valuesFor(new Template(typeId, template.fields()), item)[field];
+        return value == null ? null : withoutOrdinal(isByValue ? WholeNumbers.widen(value) : value);
     }
 
     List<String> classNamesOf(Item item) {

@@ -53,7 +53,7 @@ public final class FeatureLevel {
     /** The first level at which an entry that waits for a retry exists, and renewals count from a due time. */
     public static final int WAITING_ENTRIES = 7;
 
-    /** The first level at which groups find their field by its name alone, and compare whole numbers by value. */
+    /** The first level at which groups compare whole numbers by value, also across versions of a class. */
     public static final int GROUPS_BY_VALUE = 8;
 
     /** The first level at which a session with too many unacknowledged outcomes can still abort a transaction. */

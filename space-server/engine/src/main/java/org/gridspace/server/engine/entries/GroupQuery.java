@@ -7,6 +7,7 @@ import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.WholeNumbers;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.vocabulary.Condition;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +38,16 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
         return order;
     }
 
-    /** Returns the index of the field in the type of a matching entry, or -1 if that type lacks the field. */
+    /**
+     * Returns the index of the field in the type of a matching entry, or -1 if that type lacks the field. A whole number of
+     * another width counts even if the template does not ask for that, so that earlier programs respect the groups too.
+     */
     int fieldIn(TypeNode type) {
         int index = pattern.fieldIndexIn(field, type);
         for (TypeNode node = type; index < 0 && node != null && type.groupsByValue(); node = node.parent()) {
             if (node.type().isVersionOf(pattern.type().type())) {
-                return FieldMapping.byName(node.type(), pattern.type().type()).sourceIndex(field);
+                return FieldMapping.of(node.type(), pattern.type().type(), FeatureLevel.GROUPS_BY_VALUE)
+                        .sourceIndex(field);
             }
         }
         return index;
