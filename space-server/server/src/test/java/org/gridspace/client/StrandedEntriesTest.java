@@ -216,6 +216,23 @@ class StrandedEntriesTest extends ConsumerRig {
                         .isEqualTo(space.count(query).ready() == 1));
     }
 
+    @ParameterizedTest
+    @MethodSource("versions")
+    void lackOfGroup_ofAnyVersion_agreesWithTheSpace(int spaceLevel, Object entry) throws Exception {
+        level = spaceLevel;
+        replaceSpace();
+        space.write(new Charge("ada", 5), TypedSpace.FOREVER);
+        EntryType type = writeAs(entry, CHARGE);
+        Query<PackedEntry> packed = SpaceClients.query(CHARGES.template(), PackedEntry.class, each -> each)
+                .oneAtATime("cents");
+
+        assertThat(space.claim(packed, Retry.DEFAULT, Duration.ZERO)).isPresent();
+
+        assertThat(space.claim(packed, Retry.DEFAULT, Duration.ZERO).isPresent())
+                .as("the entry of the other version overtakes")
+                .isEqualTo(packed.reach(level).lackOfGroup(type).isPresent());
+    }
+
     @Test
     void reach_ofASubclassOrAnotherSuperclass_agreesWithTheSpace() throws Exception {
         EntryType moved = writeAs(new Charge("ada", 5), "shop.Payment", CHARGE);
