@@ -23,6 +23,7 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.work.SharedHeapTable;
 import org.gridspace.server.engine.work.SpaceState;
+import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.wire.ClaimRequest;
@@ -37,9 +38,22 @@ import org.jspecify.annotations.Nullable;
  * request.
  */
 public final class SpaceUsage {
-    /** The entries that a consumer's job writes before it has claimed anything. */
-    private static final Set<String> STARTS_JOB =
-            Set.of("org.gridspace.job.JobSpecEntry", "org.gridspace.job.CodeEntry", "org.gridspace.job.ControlEntry");
+    private static final String JOB = "org.gridspace.job.JobSpecEntry";
+
+    /** The entries with which a consumer's job starts, and with which workers join it. */
+    private static final Set<String> STARTS_JOB = Set.of(
+            JOB,
+            "org.gridspace.job.CodeEntry",
+            "org.gridspace.job.InputEntry",
+            "org.gridspace.job.ControlEntry",
+            "org.gridspace.job.JobKeyRequestEntry",
+            "org.gridspace.job.JobKeyEntry",
+            "org.gridspace.job.WorkerOfferEntry");
+
+    private static final String SCHEDULE = "org.gridspace.bookkeeping.ScheduledTime";
+
+    /** Enough for the report of a handler that has failed. */
+    private static final int SMALL_RESULT_BYTES = 32 << 10;
 
     private final EntryStore store;
     private final TypeTree types;
@@ -214,30 +228,59 @@ public final class SpaceUsage {
                 && (session.isFinished(request.sequence()) || session.receipt(request.sequence()) != null);
     }
 
-    /**
-     * Returns whether a write serves to drain the space, and may therefore exceed a limit a little. That is the case if its
-     * transaction has taken an entry, and for the entries that a consumer needs in order to run handlers as tasks.
-     */
-    public boolean helpsToDrain(Command command, long transaction) {
-        Session session = sessions.get(command.session());
-        if (session == null) {
-            return false;
-        } else if (transaction == 0) {
-            return command instanceof Command.OfSession asked
-                    && asked.request() instanceof Request.Write write
-                    && isNeededByConsumer(types.node(write.entry().typeId()), session);
-        }
-        Transaction found = transactions.get(session, transaction);
+    /** Returns whether a transaction has taken an entry. Its writes serve to drain the space, and may exceed a limit a little. */
+    public boolean hasTaken(long sessionId, long transaction) {
+        Session session = transaction == 0 ? null : sessions.get(sessionId);
+        Transaction found = session == null ? null : transactions.get(session, transaction);
         return found != null && !found.taken().isEmpty();
     }
 
-    private static boolean isNeededByConsumer(@Nullable TypeNode type, Session session) {
-        if (type == null || !type.isJobEntry()) {
+    /**
+     * Returns whether a write is one without which a program could not start to consume: the declaration of a schedule, or an
+     * entry with which handlers run as tasks. The results of handlers must not be able to use up the room for these.
+     */
+    public boolean isNeededByConsumer(Command command) {
+        Session session = sessions.get(command.session());
+        if (session == null || !(command instanceof Command.OfSession asked)) {
+            return false;
+        } else if (asked.request() instanceof Request.Write write) {
+            return write.transaction() == 0 && isNeededByJob(write.entry(), session);
+        } else if (asked.request() instanceof ClaimRequest.WriteIf write) {
+            return write.claim() == 0
+                    && write.entries().size() == 1
+                    && write.entries().get(0).marker() == null
+                    && classOf(write.entries().get(0).entry()).equals(SCHEDULE);
+        }
+        return asked.request() instanceof Request.Commit commit
+                && hasTaken(command.session(), commit.transaction())
+                && commit.lastWrites().stream()
+                        .allMatch(entry -> isJobEntry(entry) && entry.fields().length <= SMALL_RESULT_BYTES);
+    }
+
+    /** Returns whether a command writes the entry of a job, which its code and tasks follow. */
+    public boolean startsJob(Command command) {
+        return command instanceof Command.OfSession asked
+                && asked.request() instanceof Request.Write write
+                && isJobEntry(write.entry())
+                && classOf(write.entry()).equals(JOB);
+    }
+
+    private boolean isNeededByJob(NewEntry entry, Session session) {
+        if (!isJobEntry(entry)) {
             return false;
         }
         Map.Entry<Long, Transaction> latest = session.transactions().lastEntry();
-        return latest != null && latest.getValue().claim() != null
-                || STARTS_JOB.contains(type.type().className());
+        return latest != null && latest.getValue().claim() != null || STARTS_JOB.contains(classOf(entry));
+    }
+
+    private boolean isJobEntry(NewEntry entry) {
+        TypeNode type = types.node(entry.typeId());
+        return type != null && type.isJobEntry();
+    }
+
+    private String classOf(NewEntry entry) {
+        TypeNode type = types.node(entry.typeId());
+        return type == null ? "" : type.type().className();
     }
 
     /**

@@ -20,6 +20,8 @@ public final class JvmHeapBudget {
     private static final double HARD_THRESHOLD = 0.85;
     /** Fraction of the heap up to which clients can still end the transactions with which they drain the space. */
     private static final double RESERVE_THRESHOLD = 0.90;
+    /** Fraction of the heap up to which consumers can still start, wait and read. */
+    private static final double CONSUMER_THRESHOLD = 0.92;
     /** Fraction of the heap that must also accommodate the growth of tables. */
     private static final double GROWTH_THRESHOLD = 0.95;
     /** Like {@link #GROWTH_THRESHOLD}, for indexes and locks. It is higher, so that a full space has room for them. */
@@ -86,6 +88,11 @@ public final class JvmHeapBudget {
     /** Like {@link #hasCapacity}, but may also use a reserve that no write can use up. */
     public boolean hasReserve(long kept, long growth, LongSupplier tables, long more) {
         return fitsBelow(RESERVE_THRESHOLD, kept, growth, tables, more);
+    }
+
+    /** Like {@link #hasReserve}, but may also use a last reserve that neither results nor failed attempts can use up. */
+    public boolean hasRoomForConsumers(long kept, long growth, LongSupplier tables, long more) {
+        return fitsBelow(CONSUMER_THRESHOLD, kept, growth, tables, more);
     }
 
     /** Like {@link #hasReserve}, for indexes and locks, which never get the memory that tables may need. */

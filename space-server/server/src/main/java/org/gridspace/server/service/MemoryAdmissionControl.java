@@ -9,6 +9,7 @@ import org.gridspace.server.engine.command.IndexMemory;
 import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.wire.ClaimRequest.Claim;
 import org.gridspace.wire.ClaimRequest.Release;
+import org.gridspace.wire.HeapRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,8 @@ final class MemoryAdmissionControl {
                 || more.entries > 0 && bytesOf(space.removedBy(request, 0)) >= bytes
                 || more.entries > 0 && follows(request, more, space) && hasCapacity(space, bytes, true)
                 || more.entries == 0 && (space.hasImmediateMatch(request.request()) || space.needsNoCapacity(request))
-                || space.isKnown(request.origin())) {
+                || space.isKnown(request.origin())
+                || isNeededByConsumer(request, more, space) && hasRoomForConsumers(space, bytes)) {
             return null;
         }
         warnOfRefusal();
@@ -126,6 +128,13 @@ final class MemoryAdmissionControl {
         return entries * MemoryEstimator.LOCK_BYTES + transactions * MemoryEstimator.TRANSACTION_BYTES;
     }
 
+    /** Consumers and their handlers need requests that wait or read, which store no data of the program. */
+    private static boolean isNeededByConsumer(Command.OfSession request, MemoryEstimate more, SpaceUsage space) {
+        return more.entries == 0
+                ? !(request.request().asked() instanceof HeapRequest)
+                : space.isNeededByConsumer(request);
+    }
+
     private void warnOfRefusal() {
         if (System.nanoTime() - nextWarningNanos >= 0) {
             nextWarningNanos = System.nanoTime() + WARNING_NANOS;
@@ -139,15 +148,16 @@ final class MemoryAdmissionControl {
 
     /**
      * Returns the reason for refusing to receive a request of the given size, or null if it can be received. The
-     * request is assumed to follow a take, because its content is not known yet. It may use the heap's reserve if it
-     * could be a commit that frees as much as it adds.
+     * request is assumed to follow a take, because its content is not known yet. It may use the heap's reserves if it
+     * could be a commit that frees as much as it adds, or the code or a task of a consumer's job.
      */
     @Nullable
-    String refusalOf(Command.Origin request, int bytes, SpaceUsage space) {
+    String refusalOf(Command.Origin request, int bytes, boolean hasStartedJob, SpaceUsage space) {
         long more = (long) bytes * COPIES;
         return hasCapacity(space, more, true)
                         || space.isKnown(request)
-                        || bytesOf(space.takenBy(request.session())) >= bytes && hasReserve(space, more)
+                        || (hasStartedJob || bytesOf(space.takenBy(request.session())) >= bytes)
+                                && hasRoomForConsumers(space, more)
                 ? null
                 : full("too full for a request of " + mebibytes(bytes) + " MB");
     }
@@ -240,6 +250,10 @@ final class MemoryAdmissionControl {
         return heapBudget.hasWorkingMemory(keptBytes(space), growthBytes(space), space::indexBytes, more);
     }
 
+    private boolean hasRoomForConsumers(SpaceUsage space, long more) {
+        return heapBudget.hasRoomForConsumers(keptBytes(space), growthBytes(space), space::indexBytes, more);
+    }
+
     private long keptBytes(SpaceUsage space) {
         return space.fieldBytes()
                 + space.attemptBytes()
@@ -292,6 +306,6 @@ final class MemoryAdmissionControl {
      * result into a full space.
      */
     private static boolean follows(Command command, MemoryEstimate more, SpaceUsage space) {
-        return space.helpsToDrain(command, more.transaction);
+        return space.hasTaken(command.session(), more.transaction);
     }
 }

@@ -51,13 +51,13 @@ final class QuotaAccount {
         }
     }
 
-    /** Returns whether the given additional amount stays within the limit. */
-    boolean hasCapacity(ResourceLimit limit, long more, boolean withGrace) {
+    /** Returns whether the given additional amount stays within the limit, plus the given number of allowances. */
+    boolean hasCapacity(ResourceLimit limit, long more, int graces) {
         int at = limit.ordinal();
         if (remaining[at] < more) {
             remaining[at] = limits[at] - usage(limit) - inFlight[at];
         }
-        return more <= remaining[at] + (withGrace ? 1 + limits[at] / GRACE_DIVISOR : 0);
+        return more <= remaining[at] + graces * (1 + limits[at] / GRACE_DIVISOR);
     }
 
     /** Returns the entries of this account that a commit removes. */
@@ -108,6 +108,6 @@ final class QuotaAccount {
             spent = Math.max(0, spent - Math.max(0, now - spentAtMillis) * (rate / SECOND_MILLIS));
             spentAtMillis = now;
         }
-        return spent >= rate || !hasCapacity(ResourceLimit.REQUESTS, 1, false);
+        return spent >= rate || !hasCapacity(ResourceLimit.REQUESTS, 1, 0);
     }
 }

@@ -191,18 +191,26 @@ final class QuotaEnforcer {
             if (kind == null) {
                 return null;
             }
-            boolean givesBack = kind == ResourceLimit.ENTRIES && space.helpsToDrain(command, weight.transaction);
+            int graces = kind == ResourceLimit.ENTRIES ? gracesOf(command) : 0;
             for (QuotaAccount account : List.of(own, all)) {
-                boolean hasCount = account.hasCapacity(kind, more.count, givesBack)
+                boolean hasCount = account.hasCapacity(kind, more.count, graces)
                         || account.removedBy(command).entries() >= more.count;
                 boolean hasBytes = more.bytes == 0
-                        || account.hasCapacity(ResourceLimit.BYTES, more.bytes, givesBack)
+                        || account.hasCapacity(ResourceLimit.BYTES, more.bytes, graces)
                         || account.removedBy(command).fieldBytes() >= more.bytes;
                 if (!hasCount || !hasBytes) {
                     return addsNothing(command, kind) ? null : account.refusal(hasCount ? ResourceLimit.BYTES : kind);
                 }
             }
             return null;
+        }
+
+        /** A consumer gets a second allowance, so that it can start after results have used up the first. */
+        private int gracesOf(Command command) {
+            if (space.isNeededByConsumer(command)) {
+                return 2;
+            }
+            return space.hasTaken(command.session(), weight.transaction) ? 1 : 0;
         }
 
         private boolean addsNothing(Command command, ResourceLimit kind) {

@@ -59,6 +59,7 @@ public final class SessionConnection {
     private long attachment;
     private long leaseMillis;
     private long renewedAtMillis;
+    private boolean hasStartedJob;
     private int inFlight;
 
     /** Null in a grid without credentials. */
@@ -236,7 +237,8 @@ public final class SessionConnection {
     public boolean refuses(long sequence, int bytes) {
         String refusal = sequence == 0
                 ? null
-                : service.admission().refusalOf(new Command.Origin(session, sequence), bytes, service.usage());
+                : service.admission()
+                        .refusalOf(new Command.Origin(session, sequence), bytes, hasStartedJob, service.usage());
         if (refusal != null) {
             refuse(sequence, Refusal.LIMIT, refusal);
         }
@@ -299,6 +301,7 @@ public final class SessionConnection {
     }
 
     private void performIfAdmitted(long sequence, Command command) {
+        hasStartedJob |= service.usage().startsJob(command);
         String refusal = service.admission().refusalOf(command, service.usage());
         if (refusal == null && quota != null) {
             refusal = quota.refusalOf(command);

@@ -204,6 +204,26 @@ class ClaimRightsTest extends JobScenario {
         assertAccepted(ada.commit(own, new Note("new", 0)));
     }
 
+    @Test
+    void schedule_afterResultsHaveUsedTheirAllowance_canBeDeclared() throws Exception {
+        rules(AccessRules.DEFAULT.text() + "ada entries=8 render");
+        for (int i = 0; i < 8; i++) {
+            ada.put(new Note("own", i));
+        }
+        for (int i = 0; i < 2; i++) {
+            admin.put(new Note("other", i));
+            assertAccepted(ada.commit(claim(ada.template(new Note("other", i))), new Note("result", i)));
+        }
+        admin.put(new Note("other", 2));
+        assertRefused(ada.commit(claim(ada.template(new Note("other", 2))), new Note("result", 2)), Refusal.LIMIT);
+        TypedSpace space = typed("ada", Role.USER);
+
+        space.schedule("report", Schedule.every(Duration.ofDays(1)), due -> new Note("report", 0))
+                .close();
+
+        assertThat(space.unschedule("report")).isTrue();
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"TAKE", "WRITE"})
     @Timeout(value = 1, unit = MINUTES)

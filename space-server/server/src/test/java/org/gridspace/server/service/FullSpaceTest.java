@@ -34,8 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the behavior of a space whose Java heap is full, using a simulated heap. */
 class FullSpaceTest {
-    private static final EntryType TYPE =
-            new EntryType(List.of(new EntryType.Level("demo.Blob", List.of(new EntryType.Field("data", "[B")))));
+    private static final EntryType TYPE = typeNamed("demo.Blob");
     /** An entry size large enough that every write triggers a heap check. */
     private static final int LARGE = MadeUpHeap.CAPACITY / 64;
 
@@ -77,6 +76,10 @@ class FullSpaceTest {
         client = service.connect(new Port());
         client.handle(new Request.OpenSession(1, 0, 1, 1_000));
         type = ((Reply.TypeDefined) ask(new Request.DefineType(2, TYPE))).typeId();
+    }
+
+    private static EntryType typeNamed(String className) {
+        return new EntryType(List.of(new EntryType.Level(className, List.of(new EntryType.Field("data", "[B")))));
     }
 
     private Reply ask(Request request) throws Exception {
@@ -251,6 +254,46 @@ class FullSpaceTest {
 
         assertThat(client.refuses(++sequence, LARGE / 2)).isFalse();
         assertThat(client.refuses(++sequence, LARGE * 3 / 4)).isTrue();
+    }
+
+    private NewEntry entryOf(String className, int bytes) throws Exception {
+        var defined = (Reply.TypeDefined) ask(new Request.DefineType(++sequence, typeNamed(className)));
+        return new NewEntry(defined.typeId(), entry(bytes).fields(), Long.MAX_VALUE);
+    }
+
+    private Reply write(String className, int bytes) throws Exception {
+        NewEntry entry = entryOf("org.gridspace.job." + className, bytes);
+        return ask(new Request.Write(++sequence, 0, entry));
+    }
+
+    @Test
+    void job_whenResultsAndAttemptsHaveUsedTheirRoom_startsWithLargeCode_butGetsTasksOnlyForClaims() throws Exception {
+        write(0, 10);
+        fill(0.901);
+        assertThat(client.refuses(++sequence, 2_000)).isTrue();
+
+        assertThat(write("JobSpecEntry", 100)).isInstanceOf(Reply.Written.class);
+        assertThat(client.refuses(++sequence, 2_000)).isFalse();
+        assertThat(write("CodeEntry", 2_000)).isInstanceOf(Reply.Written.class);
+        assertFull(write("QueuedTaskEntry", 100));
+        claim();
+        assertThat(write("QueuedTaskEntry", 100)).isInstanceOf(Reply.Written.class);
+
+        fill(0.93);
+        assertFull(write("CodeEntry", 2_000));
+    }
+
+    @Test
+    void commit_whenResultsHaveUsedTheirRoom_isAcceptedOnlyWithTheSmallResultOfATask() throws Exception {
+        write(0, 10);
+        long claim = claim().transaction();
+        NewEntry large = entryOf("org.gridspace.job.TaskResultEntry", 40_000);
+        NewEntry small = entryOf("org.gridspace.job.TaskResultEntry", 2_000);
+        fill(0.86);
+
+        assertFull(ask(new Request.Commit(++sequence, claim, List.of(entry(2_000)))));
+        assertFull(ask(new Request.Commit(++sequence, claim, List.of(large))));
+        assertThat(ask(new Request.Commit(++sequence, claim, List.of(small)))).isInstanceOf(Reply.Committed.class);
     }
 
     @Test
