@@ -11,6 +11,7 @@ import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IndexMemory;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.engine.entries.GroupTable;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
@@ -158,7 +159,9 @@ class EngineGroupTest extends EngineScenario {
         apply(origin().asks(n ->
                 new ClaimRequest.Release(n, claim.transaction(), ClaimRequest.Release.Kind.REJECTED, 0, "bad")));
 
-        assertThat(engine.state().store().groups().waitingBehind(1).count()).isEqualTo(ENTRIES / 100 - 1);
+        assertThat(engine.state().store().groups().waitingBehind(1))
+                .extracting(GroupTable.Waiting::count)
+                .isEqualTo(ENTRIES / 100 - 1);
     }
 
     private Template orderedBy(int field) {

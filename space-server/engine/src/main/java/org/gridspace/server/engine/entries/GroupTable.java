@@ -35,7 +35,7 @@ public final class GroupTable {
     private final Map<GroupQuery, Kept> indexes = new TreeMap<>();
 
     /** Caches the indexes that an entry of a type can be in. */
-    private final Map<TypeNode, List<Kept>> indexesByEntryType = new IdentityHashMap<>();
+    private final IdentityHashMap<TypeNode, List<Kept>> indexesByEntryType = new IdentityHashMap<>();
 
     private final Long2LongOpenHashMap places = new Long2LongOpenHashMap();
     private final Long2LongOpenHashMap idsByPlace = new Long2LongOpenHashMap();
