@@ -105,6 +105,7 @@ install_packages() {
   if [ -n "$system_tests" ]; then
     need ip iproute2 # only root can create network namespaces
     need nft nftables
+    need faketime faketime
     need curl curl
     if [ -n "$wants_cluster" ]; then
       need ps procps
