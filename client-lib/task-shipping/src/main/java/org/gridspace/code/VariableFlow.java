@@ -19,6 +19,21 @@ import org.objectweb.asm.tree.MethodNode;
 /**
  * Follows the value of one variable through a task's code, into the methods that it is passed to and the fields that it
  * is stored in, to find out what the code does with it. Single-use and confined to one thread.
+ *
+ * <p>A task works on copies of its variables, so the program should be warned when the task changes one. Comparing a
+ * value before and after the task is not enough for that, because a library's object also changes when it merely fills a
+ * cache. This analysis supplies the missing fact: whether the code only queries the value, calls a method of unknown
+ * purpose on it, or writes to it (see {@link VariableUse}).
+ *
+ * <p>The value can reach a method without being passed to it, through a field in which it was stored or a method that
+ * returns it. Such fields and methods are its <em>sources</em>. {@link #solve} analyzes every method that uses a known
+ * source, which can reveal further sources. The results so far may then be incomplete, so it discards them and starts
+ * another round. Sources are only ever added, so the rounds end: when one finds no new source, or as soon as the use is
+ * strong enough to answer the caller's question.
+ *
+ * <p>Within a round, {@link #run} analyzes a method once for each way in which its arguments relate to the value. A
+ * recursive call counts as doing nothing, which ends the recursion. All rounds share one budget of runs. A method that
+ * is beyond the budget or nested too deeply counts as writing, so that giving up does not hide a change.
  */
 final class VariableFlow implements TrackedVariable {
     /** Limits the time and the stack. A variable that is passed further counts as written. */

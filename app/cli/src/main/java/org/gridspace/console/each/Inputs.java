@@ -50,7 +50,20 @@ public record Inputs(Iterator<Input> all, long count, List<String> names) {
         });
     }
 
-    /** Joins up to {@code size} inputs for each command, as far as its text stays short enough; 0 leaves no arguments. */
+    /**
+     * Joins several inputs for each command, as {@code -n} and {@code -N} ask.
+     *
+     * <p>A group ends after {@code size} inputs, or earlier if the next input would make the command too long for a shell.
+     * The length of an input is known only once it has been read, and an iterator cannot take it back. The input that
+     * does not fit is therefore kept in {@code held}, and starts the next group. A group always accepts its first input,
+     * however long that is, because the input would otherwise be passed on forever.
+     *
+     * <p>Because groups can end early, their number does not follow from the number of inputs. The progress line and a
+     * percentage in {@code --halt} need that number, so all groups are formed at once if the inputs have been counted.
+     * Inputs of unknown number, such as lines from a pipe, are grouped as they arrive.
+     *
+     * @param size the largest number of inputs in a group. With 0, each input runs the command once, without arguments
+     */
     public Inputs grouped(int size, Template command) {
         var groups = new Iterator<Input>() {
             private @Nullable Input held;
