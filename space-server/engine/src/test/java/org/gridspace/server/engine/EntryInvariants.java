@@ -78,7 +78,9 @@ record EntryInvariants(SpaceState state) {
             require(store().table().contains(id), "entry %d has attempts, but does not exist", id);
             require(row.failedAttempts() > 0 || row.isDelayed(), "entry %d has a needless row", id);
             require(row.failedAttempts() == 0 || !row.reason().isEmpty(), "entry %d failed without a reason", id);
-            require(row.isReady() || row.dueMillis() > state.context().nowMillis(), "entry %d is overdue", id);
+            long earliest = state.context().nowMillis()
+                    + (attempts.retrying().contains(id) ? 0 : 1); // a retry can be made due now
+            require(row.isReady() || row.dueMillis() >= earliest, "entry %d is overdue", id);
             require(!store().typeOf(id).isJobEntry(), "the job entry %d has attempts", id);
             bytes += 128 + (reasons.add(row.reason()) ? 112 + 2L * row.reason().length() : 0);
             delayed += row.isDelayed() ? 1 : 0;

@@ -95,7 +95,7 @@ final class ReferenceClaims {
         Item next;
         while ((next = claim.groupField() < 0 ? firstOpen(claim) : firstOffered(claim)) != null
                 && space.templates.hasRoom(items, wait.most, next)
-                && (items.isEmpty() || space.deals.size() < space.limits.transactions())
+                && (items.isEmpty() || space.deals.size() + space.deciding < space.limits.transactions())
                 && (items.size() < claim.count() || mayClaimAhead(items, next))) {
             throttles.spend(next);
             Deal deal = space.newDeal(wait.client, Long.MAX_VALUE);
@@ -114,7 +114,8 @@ final class ReferenceClaims {
         long bytes = Stream.concat(before.stream(), Stream.of(item))
                 .mapToLong(each -> ReferenceTemplates.found(each).bytes())
                 .sum();
-        boolean hasRoom = space.deals.size() < space.limits.transactions() / 2.0 && bytes <= 4 * 1024 * 1024;
+        boolean hasRoom =
+                space.deals.size() + space.deciding < space.limits.transactions() / 2.0 && bytes <= 4 * 1024 * 1024;
         return item.failures == 0
                 && !item.isBarred
                 && !throttles.isLimited(item)

@@ -43,6 +43,9 @@ final class ReferenceSpace {
     final List<EntryType> types = new ArrayList<>(List.of(EntryType.ANY));
     final TreeMap<Long, Item> items = new TreeMap<>();
     final TreeMap<Long, Deal> deals = new TreeMap<>();
+    /** The transactions that are missing from {@code deals} only while their entries are offered. They still count toward the limit. */
+    int deciding;
+
     final TreeMap<Long, Client> clients = new TreeMap<>();
     final List<Waiting> waiting = new ArrayList<>();
     final ReferenceTemplates templates;

@@ -156,11 +156,13 @@ final class ReferenceVotes {
     void decide(Deal deal, boolean commit) {
         Votes votes = votes(deal);
         dropStrangers(votes);
+        space.deciding++;
         if (commit) {
             transactions.makeSo(deal, List.of());
         } else {
             transactions.undo(deal);
         }
+        space.deciding--;
         deal.state = commit ? State.COMMITTED : State.ABORTED;
         space.deals.put(deal.id, deal);
         votes.until = commit ? Long.MAX_VALUE : space.later(A_MINUTE);
