@@ -327,6 +327,16 @@ final class HostedRaftGroup implements RatisLog.Group {
     }
 
     @Override
+    public boolean hasOtherLeader() {
+        try {
+            RaftPeerId leader = division().getInfo().getLeaderId();
+            return leader != null && !leader.equals(host.peerId());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Override
     public void prove(Runnable proven) {
         try {
             host.ratis().proof(id).verify(host.peerId(), division().getRaftConf(), proven);

@@ -26,6 +26,7 @@ final class Journal implements CommandLog.Replica {
     private final List<String> told = new ArrayList<>();
     private List<CommandLog.Member> members = List.of();
     private boolean leads;
+    private boolean hasSeenLeader;
     private int level = 1;
     private int restored;
     private @Nullable CountDownLatch slowImages;
@@ -148,6 +149,15 @@ final class Journal implements CommandLog.Replica {
     @Override
     public synchronized void members(List<CommandLog.Member> newMembers) {
         members = newMembers;
+    }
+
+    @Override
+    public synchronized void seesLeader() {
+        hasSeenLeader = true;
+    }
+
+    synchronized boolean hasSeenLeader() {
+        return hasSeenLeader;
     }
 
     synchronized boolean isLeading() {

@@ -1,5 +1,8 @@
 package org.gridspace.server.replication;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +12,7 @@ import java.util.concurrent.Executor;
 import org.gridspace.server.log.CommandLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the log contract against a Ratis log with a single host. */
@@ -38,6 +42,15 @@ class RatisLogContractTest extends LogContract {
     @AfterEach
     void end() {
         places.forEach(Place::close);
+    }
+
+    @Test
+    void seesLeader_isCalledOnlyOnFollowers() {
+        await().until(() -> places.get(0).journal().isLeading());
+        await().until(() ->
+                places.stream().skip(1).allMatch(place -> place.journal().hasSeenLeader()));
+
+        assertThat(places.get(0).journal().hasSeenLeader()).isFalse();
     }
 
     @Override

@@ -61,6 +61,11 @@ class UncertainLogTest {
         }
 
         @Override
+        public boolean hasOtherLeader() {
+            return false;
+        }
+
+        @Override
         public void prove(Runnable proven) {
             questions.add(proven);
         }
