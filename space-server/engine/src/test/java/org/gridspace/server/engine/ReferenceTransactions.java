@@ -148,9 +148,20 @@ final class ReferenceTransactions {
         if (deal.votes != null) {
             voting.decide(deal, false);
         } else {
-            undo(deal);
+            applyDecision(deal, false);
         }
         return ReferenceSpace.kept(client, request, new Outcome.Done());
+    }
+
+    /** Commits or aborts a transaction, which counts toward the limit until blocked requests have got its entries. */
+    void applyDecision(Deal deal, boolean commit) {
+        space.deciding++;
+        if (commit) {
+            makeSo(deal, List.of());
+        } else {
+            undo(deal);
+        }
+        space.deciding--;
     }
 
     /** Commits all operations of a transaction. */

@@ -107,11 +107,7 @@ final class ReferenceVotes {
             return refused(Refusal.CANNOT_COMMIT);
         }
         if (deal.votes == null) {
-            if (settle.commit()) {
-                transactions.makeSo(deal, List.of());
-            } else {
-                transactions.undo(deal);
-            }
+            transactions.applyDecision(deal, settle.commit());
             TransactionState end = settle.commit() ? TransactionState.COMMITTED : TransactionState.ABORTED;
             return ReferenceSpace.kept(client, settle, new Outcome.Settled(end, true));
         }
@@ -156,13 +152,7 @@ final class ReferenceVotes {
     void decide(Deal deal, boolean commit) {
         Votes votes = votes(deal);
         dropStrangers(votes);
-        space.deciding++;
-        if (commit) {
-            transactions.makeSo(deal, List.of());
-        } else {
-            transactions.undo(deal);
-        }
-        space.deciding--;
+        transactions.applyDecision(deal, commit);
         deal.state = commit ? State.COMMITTED : State.ABORTED;
         space.deals.put(deal.id, deal);
         votes.until = commit ? Long.MAX_VALUE : space.later(A_MINUTE);
