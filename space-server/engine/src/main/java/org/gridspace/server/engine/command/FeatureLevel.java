@@ -26,8 +26,8 @@ package org.gridspace.server.engine.command;
  *       limited and paused. A claim made ahead uses no attempt when its session expires, and such claims are limited in
  *       number and size.
  *   <li>The space stores how its time relates to the wall clock. Delays count the time of pauses and sleep, and a write
- *       can name the time of day at which it is due. Templates, conditions and groups compare whole numbers by value
- *       across the versions of a class.
+ *       can name the time of day at which it is due. Groups compare whole numbers by value across the versions of a
+ *       class. So do the templates that have the flag {@code EntryType.ANY_WIDTH}, and their conditions.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.
