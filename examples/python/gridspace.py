@@ -1,7 +1,9 @@
 """A worker for `gridspace consume --stream`, and a producer. Copy this file; it needs only the standard library."""
 
 import contextlib
+import datetime
 import json
+import numbers
 import os
 import subprocess
 import sys
@@ -14,7 +16,15 @@ class Reject(Exception):
 
 
 class Postpone(Exception):
-    """Raised by a handler to get its entry again later, without using an attempt. The argument is a delay such as "30s"."""
+    """Raised by a handler to get its entry again later, without using an attempt.
+
+    The delay is a number of seconds, a datetime.timedelta, or a text with a unit such as "30s".
+    """
+
+    def __init__(self, delay):
+        if isinstance(delay, datetime.timedelta):
+            delay = delay.total_seconds()
+        super().__init__(f"{max(0, round(delay * 1000))}ms" if isinstance(delay, numbers.Number) else delay)
 
 
 def entry(class_name, fields, **members):

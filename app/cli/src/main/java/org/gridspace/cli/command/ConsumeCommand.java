@@ -56,6 +56,7 @@ import picocli.CommandLine.Parameters;
             "With --stream, COMMAND stays running. Each line of its input is an entry with the further members attempt and ticket."
                     + " COMMAND answers with one line of JSON, which it must flush. The answer repeats ticket, and has one of"
                     + " \"results\": [ENTRY, ...], \"fail\": \"reason\", \"reject\": \"reason\" and \"postpone\": \"30s\"."
+                    + " Lines before its first answer are passed on as messages."
                     + " After any other line, an exit or a timeout, the attempt has failed and COMMAND is restarted.",
             "Ctrl-C ends the running commands at once. SIGTERM lets them finish.",
             "COMMAND runs on this machine with your rights and without a sandbox, unless --policy is given."

@@ -1,7 +1,10 @@
 package org.gridspace.cli.command;
 
+import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,6 +72,24 @@ sealed interface StreamAnswer extends CommandOutcome.Answer {
             return of(answer);
         } catch (IllegalArgumentException e) {
             throw new Malformed(e);
+        }
+    }
+
+    /**
+     * Returns the position in a line at which an answer starts, be it valid or not, or -1 if the whole line is a message. An answer
+     * has the entry's ticket, or is a JSON object with one of the members of an answer. A message that lacks its line end
+     * may precede the ticket's object.
+     */
+    static int startIn(byte[] line, String ticket) throws IOException {
+        String text = new String(line, StandardCharsets.ISO_8859_1); // one character for each byte
+        boolean hasTicket = text.contains(ticket);
+        try {
+            Map<?, ?> object = new JsonLines(new ByteArrayInputStream(line)).next();
+            boolean hasMember = object != null
+                    && (object.containsKey("ticket") || KINDS.stream().anyMatch(object::containsKey));
+            return hasTicket || hasMember ? 0 : -1;
+        } catch (IllegalArgumentException | CharConversionException notJson) {
+            return hasTicket ? Math.max(0, text.indexOf('{')) : -1;
         }
     }
 

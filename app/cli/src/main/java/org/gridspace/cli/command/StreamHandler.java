@@ -1,5 +1,7 @@
 package org.gridspace.cli.command;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,9 +32,14 @@ import org.jspecify.annotations.Nullable;
 final class StreamHandler implements EntryHandler<byte[]> {
     private static final long POLL_MILLIS = 100;
     private static final long EXIT_MILLIS = 2_000;
+
+    /** The number of lines that a command may print before its first answer. The limit ends a command that only prints. */
+    private static final int MAX_MESSAGES = 10_000;
+
     private static final Backoff START_DELAY_MILLIS = new Backoff(100, 5_000);
-    private static final String BUFFERING = "a command must read one line at a time, and flush each answer,"
-            + " as Python does with print(..., flush=True) and jq with --unbuffered";
+    private static final String BUFFERING =
+            "a command must read one line at a time, and flush each answer with its ticket,"
+                    + " as Python does with print(..., flush=True) and jq with --unbuffered";
 
     private final PipedCommand command;
     private final StartTimes startTimes;
@@ -89,6 +96,7 @@ final class StreamHandler implements EntryHandler<byte[]> {
         } finally {
             if (outcome instanceof StreamAnswer) {
                 hasAnswered = true;
+                process.forgetErrors();
                 idle.addFirst(process);
             } else {
                 process.close();
@@ -99,10 +107,10 @@ final class StreamHandler implements EntryHandler<byte[]> {
     private CommandOutcome ask(LineProcess process, boolean isNew, byte[] entry) throws Exception {
         String ticket = Long.toHexString(ThreadLocalRandom.current().nextLong());
         process.send(request(entry, ticket));
-        LineProcess.Output output = await(process, isNew);
+        LineProcess.Output output = await(process, isNew, ticket);
         if (output instanceof LineProcess.Line line) {
             try {
-                return StreamAnswer.parse(line.bytes(), ticket);
+                return StreamAnswer.parse(new ByteArrayInputStream(line.bytes()), ticket);
             } catch (StreamAnswer.Malformed e) {
                 return new Failure("the command's answer is invalid: " + e.getMessage(), false);
             } catch (IllegalArgumentException e) {
@@ -138,12 +146,18 @@ final class StreamHandler implements EntryHandler<byte[]> {
         return line;
     }
 
-    /** Returns the command's next output, or null after the timeout. */
-    private LineProcess.@Nullable Output await(LineProcess process, boolean isNew) throws InterruptedException {
+    /** Returns the command's next output, or null after the timeout. Passes on the messages of a new command instead. */
+    private LineProcess.@Nullable Output await(LineProcess process, boolean isNew, String ticket)
+            throws InterruptedException, IOException {
         long sentNanos = System.nanoTime();
         long untimedMillis = 0;
+        int messagesLeft = isNew ? MAX_MESSAGES : 0;
         while (true) {
             LineProcess.Output output = process.poll(POLL_MILLIS);
+            if (output instanceof LineProcess.Line line && messagesLeft > 0) {
+                messagesLeft--;
+                output = withoutMessage(process, line, ticket);
+            }
             if (output != null) {
                 return output;
             }
@@ -160,6 +174,17 @@ final class StreamHandler implements EntryHandler<byte[]> {
                         + BUFFERING);
             }
         }
+    }
+
+    /** Passes on the part of a line that is a message, and returns the answer that follows it, if there is one. */
+    private static LineProcess.@Nullable Line withoutMessage(LineProcess process, LineProcess.Line line, String ticket)
+            throws IOException {
+        byte[] bytes = line.bytes();
+        int start = StreamAnswer.startIn(bytes, ticket);
+        if (start != 0) {
+            process.passOn(line, start < 0 ? bytes.length : start);
+        }
+        return start < 0 ? null : new LineProcess.Line(Arrays.copyOfRange(bytes, start, bytes.length));
     }
 
     /** Ends the input of the idle commands, and gives them a moment to exit. */

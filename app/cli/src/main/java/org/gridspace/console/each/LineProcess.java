@@ -7,6 +7,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -40,7 +41,8 @@ public final class LineProcess implements AutoCloseable {
     public sealed interface Output {}
 
     /** The command has printed this line, which lacks its line end. */
-    public record Line(InputStream bytes) implements Output {}
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Line(byte[] bytes) implements Output {}
 
     /** The command has printed more bytes without a line end than a line may have. */
     public record Overflow(int limitBytes) implements Output {}
@@ -100,14 +102,23 @@ public final class LineProcess implements AutoCloseable {
     /** Returns the next output, or null if there is none within the given time. */
     public @Nullable Output poll(long millis) throws InterruptedException {
         Output output = outputs.poll(millis, TimeUnit.MILLISECONDS);
-        if (output instanceof Line) {
-            errorEnd.set(new byte[0]);
-        }
         if (output != null || process.isAlive()) {
             return output;
         }
         // The last line may be on its way, and a process that the command has left behind may keep the output open.
         return Objects.requireNonNullElse(outputs.poll(EXIT_MILLIS, TimeUnit.MILLISECONDS), new End());
+    }
+
+    /** Treats the first bytes of a line as a line that the command has printed to standard error. */
+    public void passOn(Line line, int length) throws IOException {
+        byte[] message = Arrays.copyOf(line.bytes(), length + 1);
+        message[length] = '\n';
+        PipedCommand.forward(new ByteArrayInputStream(message), errorEnd);
+    }
+
+    /** Keeps what the command has printed so far out of the reason for a later failure. */
+    public void forgetErrors() {
+        errorEnd.set(new byte[0]);
     }
 
     private void forwardErrors() {
@@ -136,7 +147,7 @@ public final class LineProcess implements AutoCloseable {
                 for (int i = 0; i < count; i++) {
                     if (buffer[i] == '\n') {
                         line.write(buffer, start, i - start);
-                        outputs.put(new Line(new ByteArrayInputStream(line.toByteArray())));
+                        outputs.put(new Line(line.toByteArray()));
                         line = new ByteArrayOutputStream();
                         start = i + 1;
                     }
@@ -164,7 +175,7 @@ public final class LineProcess implements AutoCloseable {
                         : "exit code " + process.exitValue());
     }
 
-    /** Adds the end of what the command has printed to standard error since its last line of output. */
+    /** Adds the end of what the command has printed to standard error since {@link #forgetErrors}. */
     public String withErrors(String failure) {
         return PipedCommand.reason(failure, Objects.requireNonNull(errorEnd.get()));
     }

@@ -205,13 +205,16 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
     static boolean forward(InputStream errors, AtomicReference<byte[]> end) throws IOException {
         byte[] buffer = new byte[PIPE_BYTES];
         for (int count = errors.read(buffer); count >= 0; count = errors.read(buffer)) {
-            byte[] before = Objects.requireNonNull(end.get());
-            byte[] all = Arrays.copyOf(before, before.length + count);
-            System.arraycopy(buffer, 0, all, before.length, count);
-            end.set(Arrays.copyOfRange(all, Math.max(0, all.length - REASON_BYTES), all.length));
+            end.accumulateAndGet(Arrays.copyOf(buffer, count), PipedCommand::endOfBoth);
             System.err.write(buffer, 0, count);
             System.err.flush();
         }
         return true;
+    }
+
+    private static byte[] endOfBoth(byte[] first, byte[] second) {
+        byte[] all = Arrays.copyOf(first, first.length + second.length);
+        System.arraycopy(second, 0, all, first.length, second.length);
+        return Arrays.copyOfRange(all, Math.max(0, all.length - REASON_BYTES), all.length);
     }
 }

@@ -111,7 +111,7 @@ class StreamHandlerIT {
             kill -KILL $$                   | exit code 137
             printf '{'; exit 0              | exited without an answer
             exec >&-                        | closed its standard output
-            echo working; answer            | not an answer: malformed JSON
+            echo $ticket; answer            | not an answer
             answer $'x\\42,\\42reject\\42:\\42y' | answer is invalid
             ticket=1; answer                | ticket
             yes                             | not an answer
@@ -164,6 +164,55 @@ class StreamHandlerIT {
         assertThat(List.of(failure("answer"), failure("answer"))).containsOnly("exit code 1: no model");
 
         assertThat(Files.readAllLines(folder.resolve("starts"))).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "echo loading the model; echo; echo '[1/2] done'",
+                "echo '{\"level\":\"info\"}'",
+                "printf '\\377\\376\\0\\n\\351\\n'",
+                "printf 'loading without a line end'"
+            })
+    void handle_messagesBeforeTheFirstAnswer_runsEachEntryOnceInOneProcess(String banner) throws Exception {
+        start(banner + "; " + WORKER, 0, StartTimes.DEFAULT);
+
+        long first = answeringProcess("echo >> runs; answer");
+
+        assertThat(answeringProcess("echo >> runs; answer")).isEqualTo(first);
+        assertThat(Files.readAllLines(folder.resolve("runs"))).hasSize(2);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void handle_messageAfterTheFirstAnswer_runsTheEntryInANewCommand() throws Exception {
+        start();
+        long first = answeringProcess("answer");
+
+        assertThat(answeringProcess("echo working; answer")).isNotEqualTo(first);
+
+        assertThat(warnings).singleElement().asString().contains("not an answer: malformed JSON", "standard error");
+    }
+
+    @Test
+    void handle_messageAndThenAnExit_hasTheMessageInTheReason() throws Exception {
+        start("echo no model; exit 1", 0, StartTimes.DEFAULT);
+
+        assertThat(failure("answer")).isEqualTo("exit code 1: no model");
+    }
+
+    @Test
+    void handle_messagesWithoutAnAnswer_timesOut() throws Exception {
+        start("read -r line; while sleep 0.02; do echo working; done", 300, StartTimes.DEFAULT);
+
+        assertThat(failure("answer")).contains("timed out", "working");
+    }
+
+    @Test
+    void handle_firstAnswerWithoutATicket_failsAtOnce() throws Exception {
+        start("read -r line; echo '{\"results\":[]}'; read -r line", 0, StartTimes.DEFAULT);
+
+        assertThat(failure("answer")).contains("does not repeat the \"ticket\"");
     }
 
     @Test

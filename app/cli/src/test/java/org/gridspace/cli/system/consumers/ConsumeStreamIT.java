@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -129,6 +130,24 @@ class ConsumeStreamIT extends ShopWithCommands {
 
         await().atMost(LONG).until(() -> space.contents(DONE).count() == 2);
         assertThat(space.contents(DONE)).containsExactlyInAnyOrder(new Done(1, 1), new Done(2, 2));
+    }
+
+    @Test
+    void stream_bannerAndDelaysWithoutAUnit_usesNoAttempt() throws Exception {
+        Files.writeString(
+                folder.resolve("worker.py"), "import datetime\nprint('loading the model', flush=True)\n" + WORKER);
+        String postpone = "if not os.path.exists('seen%1$d'): os.mkdir('seen%1$d'); raise gridspace.Postpone(%2$s)";
+        List<String> delays = List.of("1", "0.05", "-1", "datetime.timedelta(milliseconds=20)");
+        for (int i = 0; i < delays.size(); i++) {
+            space.write(new Work(i, String.format(Locale.ROOT, postpone, i, delays.get(i))), TypedSpace.FOREVER);
+        }
+
+        Launched consumer = consumeWithWorker("--attempts=1", "-j1");
+
+        await().atMost(LONG)
+                .until(() -> space.dead(WORK).count() + space.contents(DONE).count() == delays.size());
+        assertThat(space.dead(WORK)).isEmpty();
+        consumer.awaitErr("loading the model");
     }
 
     @Test
