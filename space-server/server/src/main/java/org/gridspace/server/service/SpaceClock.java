@@ -110,6 +110,11 @@ final class SpaceClock {
                     .map(passed -> Math.max(0, passed))
                     .min()
                     .orElse(0);
+            // A wall clock that was set back long ago may have been corrected while this host was down.
+            long withoutStepsMillis = wallMillis - logged.pausedMillis() - lastStampMillis;
+            if (Math.abs(withoutStepsMillis) < assumedMillis) {
+                assumedMillis = Math.max(0, withoutStepsMillis);
+            }
             set(lastStampMillis + assumedMillis);
             sleptMillis();
             long skewMillis = ownAhead - logged.wallAheadMillis();

@@ -56,6 +56,8 @@ final class ClockSimulation implements ReplyChannel {
     private long sessions;
     private long sequence;
     private int entries;
+    /** How far lasting steps have set the wall clocks back, or ahead if it is negative. */
+    private long setBackMillis;
 
     enum Kind {
         LEASE,
@@ -176,6 +178,7 @@ final class ClockSimulation implements ReplyChannel {
         for (int i = 0; i < skewMillis.length; i++) {
             skewMillis[i] += aheadMillis;
         }
+        setBackMillis -= aheadMillis;
         setWallClocks(0);
         for (Expectation each : withTimeOfDay()) {
             long earliest = Math.max(followsWallAt(each) - EARLY_MILLIS, each.earliestMillis - aheadMillis);
@@ -207,6 +210,20 @@ final class ClockSimulation implements ReplyChannel {
         hosts.forEach(host -> host.setWallAhead(EPOCH_MILLIS + skewMillis[host.number()] + aheadMillis));
     }
 
+    /** Kills all hosts, sets their wall clocks ahead by as much as they have been set back, and starts them again. */
+    void correctClocksWhileDown() {
+        note("wall clocks are corrected by " + setBackMillis + " while all hosts are down");
+        hosts.forEach(SimulatedHost::kill);
+        for (int i = 0; i < skewMillis.length; i++) {
+            skewMillis[i] += setBackMillis;
+        }
+        setBackMillis = 0;
+        setWallClocks(0);
+        hosts.forEach(this::start);
+        elect(0);
+        run(MINUTE + WAKING_MILLIS);
+    }
+
     /** Kills all hosts, and starts them again after some time. */
     void restartAll(long downMillis, int nextLeader) {
         note("all hosts are down for " + downMillis);
@@ -217,7 +234,11 @@ final class ClockSimulation implements ReplyChannel {
         long skews = Math.abs(skewMillis[nextLeader] - skewMillis[0])
                 + Math.abs(skewMillis[hosts.size() - 1] - skewMillis[0]);
         allowLate(downMillis + 2 * LOST_PER_TERM_MILLIS < HOUR ? 0 : 2 * skews, Kind.values());
-        run(hosts.size() == 1 ? 1 : MINUTE + WAKING_MILLIS); // lost time looks like a step of the wall clock
+        long behindMillis = Math.max(0, setBackMillis + skewMillis[0] - skewMillis[nextLeader]);
+        long doubtedMillis = Math.min(downMillis, behindMillis); // the clock may have been corrected instead
+        allowLate(doubtedMillis, Kind.values());
+        // Lost time looks like a step of the wall clock.
+        run(hosts.size() == 1 && doubtedMillis < WAKING_MILLIS ? 1 : MINUTE + WAKING_MILLIS);
     }
 
     /** Kills one of several hosts. It starts again after the others have a leader. */

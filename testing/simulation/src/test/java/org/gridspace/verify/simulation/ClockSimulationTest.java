@@ -67,6 +67,20 @@ class ClockSimulationTest {
         assertThat(space.waiting()).isEqualTo(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void wallClockAYearBehind_thatIsCorrectedWhileTheHostsAreDown_endsNothing(int hosts) {
+        ClockSimulation space = withHosts(4, hosts);
+        writeEachKind(space, 30 * MINUTE);
+
+        space.stepClocks(-YEAR);
+        space.correctClocksWhileDown();
+
+        assertThat(space.waiting()).isEqualTo(3);
+        space.run(30 * MINUTE);
+        assertThat(space.waiting()).isZero();
+    }
+
     @Test
     void randomEvents_endNothingEarlyOrLate() {
         for (int seed = 1; seed <= Integer.getInteger("seeds", RandomizedTestRuns.runs(300)); seed++) {
