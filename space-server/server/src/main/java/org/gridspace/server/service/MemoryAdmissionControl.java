@@ -47,8 +47,17 @@ final class MemoryAdmissionControl {
     private final MemoryEstimator weights = new MemoryEstimator();
     private final MemoryEstimate weight = new MemoryEstimate();
     private long inFlightBytes;
+    private long inFlightLocks;
+    private long inFlightTransactions;
     private boolean warned;
     private long nextWarningNanos = System.nanoTime();
+
+    /**
+     * What a command that has not been applied yet may add.
+     *
+     * @param bytes the size of its entries or its reason
+     */
+    record InFlight(long bytes, long locks, long transactions) {}
 
     MemoryAdmissionControl(String space, JvmHeapBudget heapBudget) {
         this.name = space;
@@ -114,12 +123,18 @@ final class MemoryAdmissionControl {
                 claim.groupField());
     }
 
-    /** Counts no more locks than the space has entries, although a request that waits may get more. */
+    /**
+     * Counts the requests in flight too, but no more locks than the space has entries, although a request that waits may get
+     * more.
+     */
     private boolean hasRoomForLocks(MemoryEstimate more, SpaceUsage space) {
+        if (more.locks <= 0 && more.transactions <= 0) {
+            return true;
+        }
         long most = Math.max(1, space.entries());
-        long bytes = bytesOfLocks(Math.min(more.locks, most), Math.min(more.transactions, most));
-        return bytes <= 0
-                || bytesOfLocks(space.lockedEntries(), space.transactions()) + bytes
+        long bytes = bytesOfLocks(
+                Math.min(more.locks + inFlightLocks, most), Math.min(more.transactions + inFlightTransactions, most));
+        return bytesOfLocks(space.lockedEntries(), space.transactions()) + bytes
                         <= heapBudget.boundBytes() / LOCKS_DIVISOR
                 || hasWorkingMemory(space, bytes);
     }
@@ -282,23 +297,31 @@ final class MemoryAdmissionControl {
         return (bytes + MEBIBYTE / 2) / MEBIBYTE;
     }
 
-    /** Records that a command is in flight to the engine, and returns the size of its entries or its reason in bytes. */
-    long submitted(Command command) {
+    /** Records that a command is in flight to the engine. */
+    InFlight submitted(Command command) {
+        MemoryEstimate more = weights.of(command, weight);
         long bytes = command instanceof Command.OfSession asked && asked.request() instanceof Release release
                 ? SpaceUsage.bytesOfReason(release.reason())
-                : weights.of(command, weight).entries;
-        inFlightBytes += bytes;
-        return bytes;
+                : more.entries;
+        var added = new InFlight(bytes, Math.max(0, more.locks), Math.max(0, more.transactions));
+        inFlightBytes += added.bytes();
+        inFlightLocks += added.locks();
+        inFlightTransactions += added.transactions();
+        return added;
     }
 
-    /** Records that entries of the given size have reached the engine. */
-    void applied(long bytes) {
-        inFlightBytes -= bytes;
+    /** Records that a command has reached the engine. */
+    void applied(InFlight added) {
+        inFlightBytes -= added.bytes();
+        inFlightLocks -= added.locks();
+        inFlightTransactions -= added.transactions();
     }
 
-    /** Resets the number of bytes in flight. */
+    /** Forgets the commands in flight. */
     void reset() {
         inFlightBytes = 0;
+        inFlightLocks = 0;
+        inFlightTransactions = 0;
     }
 
     /**

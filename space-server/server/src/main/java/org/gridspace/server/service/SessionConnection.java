@@ -347,10 +347,10 @@ public final class SessionConnection {
 
     private void submit(Command command, CommandLog.Receiver receiver) {
         inFlight++;
-        long bytes = service.admission().submitted(command);
+        MemoryAdmissionControl.InFlight added = service.admission().submitted(command);
         service.submit(command, counted(command, (outcome, now) -> {
             inFlight--;
-            service.admission().applied(bytes);
+            service.admission().applied(added);
             receiver.applied(outcome, now);
         }));
     }

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.server.access.SpaceAccessControl;
+import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
+import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.MemoryLog;
 import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.vocabulary.AttemptedEntry;
@@ -42,9 +45,11 @@ class FullSpaceTest {
 
     private final MadeUpHeap heap = new MadeUpHeap();
     private final List<Runnable> timers = new ArrayList<>();
+    private final List<Runnable> inFlight = new ArrayList<>();
+    private boolean isLogSlow;
     private final SpaceService service = new SpaceService(
             new EngineFactory(1, EngineLimits.DEFAULT, Polling.DEFAULT),
-            MemoryLog::new,
+            this::slowLog,
             HostClock.of(() -> 1_000_000, () -> 0),
             (delay, task) -> {
                 timers.add(task);
@@ -68,6 +73,41 @@ class FullSpaceTest {
         public void end(CloseReason reason, String detail) {
             throw new AssertionError(detail);
         }
+    }
+
+    /** Returns a log that keeps commands in flight while {@link #isLogSlow} is set, as a log on disk does. */
+    private CommandLog slowLog(CommandLog.Replica replica) {
+        var log = new MemoryLog(replica);
+        return new CommandLog() {
+            @Override
+            public void start() {
+                log.start();
+            }
+
+            @Override
+            public void submit(Command command, long nowMillis, Receiver receiver) {
+                if (isLogSlow) {
+                    inFlight.add(() -> log.submit(command, nowMillis, receiver));
+                } else {
+                    log.submit(command, nowMillis, receiver);
+                }
+            }
+
+            @Override
+            public void confirmLeadership(Runnable task) {
+                log.confirmLeadership(task);
+            }
+
+            @Override
+            public boolean isDurable() {
+                return false;
+            }
+
+            @Override
+            public void close() {
+                log.close();
+            }
+        };
     }
 
     @BeforeEach
@@ -228,6 +268,27 @@ class FullSpaceTest {
 
         assertThat(claims).hasSizeBetween(5, 20);
         assertThat(reply).asString().contains("LIMIT", "too full to lock", "had no effect", "-Xmx");
+        ask(new Request.Commit(++sequence, claims.get(0).transaction(), List.of()));
+        assertThat(claim().entry().entryId()).isEqualTo(claims.size() + 1);
+    }
+
+    @Test
+    void claims_thatAreInFlightTogether_shareTheMemoryForLocks() throws Exception {
+        writeSmall(100);
+        fill(1);
+        replies.clear();
+
+        isLogSlow = true;
+        for (int i = 0; i < 20; i++) {
+            client.handle(new ClaimRequest.Claim(++sequence, any(), 0, new RetryPolicy(2, 0, 0), 4, 96));
+        }
+        isLogSlow = false;
+        inFlight.forEach(Runnable::run);
+
+        List<AttemptedEntry> claims = replies.stream()
+                .flatMap(reply -> reply instanceof Reply.Attempted claimed ? claimed.entries().stream() : Stream.of())
+                .toList();
+        assertThat(claims).hasSizeBetween(5, 20);
         ask(new Request.Commit(++sequence, claims.get(0).transaction(), List.of()));
         assertThat(claim().entry().entryId()).isEqualTo(claims.size() + 1);
     }
