@@ -29,7 +29,6 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
         order = order != 0 ? order : Integer.compare(field, other.field);
         order = order != 0 ? order : Boolean.compare(pattern.anyVersion(), other.pattern.anyVersion());
         order = order != 0 ? order : Boolean.compare(pattern.anyWidth(), other.pattern.anyWidth());
-        order = order != 0 ? order : Boolean.compare(pattern.anyWidth(), other.pattern.anyWidth());
         order = order != 0 ? order : Arrays.compare(pattern.fields(), other.pattern.fields());
         order = order != 0 ? order : Integer.compare(mine.size(), theirs.size());
         for (int i = 0; order == 0 && i < mine.size(); i++) {

@@ -110,7 +110,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         if (refusal != null) {
             return refusal;
         } else if (request.delayMillis() < 0) {
-            return refused(Refusal.BAD_REQUEST, "the delay or the time of an entry is negative");
+            return refused(Refusal.BAD_REQUEST, "the delay of an entry is negative");
         }
         long id = write(session)
                 .apply(null, List.of(new ConditionalEntry(entry, request.delayMillis(), List.of(), null)))[0];
@@ -293,7 +293,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             return refused(Refusal.BAD_REQUEST, "a time of day requires feature level " + FeatureLevel.CLOCK);
         }
         return refusal == null && (entry.delayMillis() < 0 || entry.timeMillis() < 0)
-                ? refused(Refusal.BAD_REQUEST, "the delay of an entry is negative")
+                ? refused(Refusal.BAD_REQUEST, "the delay or the time of an entry is negative")
                 : refusal;
     }
 
