@@ -17,14 +17,12 @@ import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryHandler;
-import org.gridspace.client.Postpone;
 import org.gridspace.client.Query;
-import org.gridspace.client.Reject;
 import org.gridspace.client.Retry;
 import org.gridspace.client.Write;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.codec.ConditionText;
 import org.gridspace.common.DurationParser;
-import org.gridspace.common.StackTraces;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ResolvableType;
@@ -138,9 +136,7 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
 
     /** The consumer logs a stack trace only for an entry's last attempt, which may be a day away. */
     private void traceOnce(Exception failure, Set<Class<?>> traced) {
-        boolean isDecision = StackTraces.causes(failure).stream()
-                .anyMatch(cause -> cause instanceof Reject || cause instanceof Postpone);
-        if (!isDecision && traced.add(failure.getClass())) {
+        if (Verdict.decidedBy(failure) == null && traced.add(failure.getClass())) {
             System.getLogger(SpaceListener.class.getName())
                     .log(
                             Level.WARNING,

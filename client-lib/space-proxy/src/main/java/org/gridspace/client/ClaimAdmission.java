@@ -9,13 +9,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.client.consumer.EntryReturns;
-import org.gridspace.client.consumer.HandlerRunner.Failed;
-import org.gridspace.client.consumer.HandlerRunner.Postponed;
-import org.gridspace.client.consumer.HandlerRunner.Returned;
-import org.gridspace.client.consumer.HandlerRunner.Verdict;
 import org.gridspace.client.consumer.SoloGate;
 import org.gridspace.client.consumer.StepAsideRule;
 import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.consumer.Verdict;
+import org.gridspace.client.consumer.Verdict.Failed;
+import org.gridspace.client.consumer.Verdict.Postponed;
+import org.gridspace.client.consumer.Verdict.Returned;
 import org.gridspace.common.LruMap;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
@@ -108,7 +108,7 @@ final class ClaimAdmission<T> {
         } else if (gate.isBarred() || gate.hasTurn()) {
             return RETURNED;
         }
-        String unusable = claim.unpack(unpacker);
+        Failed unusable = claim.unpack(unpacker);
         if (unusable != null) {
             return verdictOnUnusable(claim, unusable);
         }
@@ -130,21 +130,21 @@ final class ClaimAdmission<T> {
                 claim.isLast() && rule.sparesLastAttempts() ? spared.next(claim.entryId(), now) : OptionalLong.empty();
         if (delayMillis.isPresent()) {
             return new Postponed(
-                    "a consumer that keeps failing leaves the last attempt to others", delayMillis.getAsLong());
+                    "a consumer that keeps failing leaves the last attempt to others", delayMillis.getAsLong(), false);
         }
         return rule.tryHandle(now) ? null : RETURNED;
     }
 
-    private Verdict verdictOnUnusable(SessionClaim<T> claim, String reason) throws InterruptedException {
+    private Verdict verdictOnUnusable(SessionClaim<T> claim, Failed failure) throws InterruptedException {
         failedType = claim.typeId();
         OptionalLong delayMillis = review(ConsumerCore.TICK_NANOS).consumers() > 1
                 ? unreadable.next(claim.entryId(), consumer.clock.getAsLong())
                 : OptionalLong.empty();
         if (delayMillis.isEmpty()) {
-            return new Failed(reason, null);
+            return failure;
         }
         onFailure(claim);
-        return new Postponed("left to other consumers: " + reason, delayMillis.getAsLong());
+        return new Postponed("left to other consumers: " + failure.reason(), delayMillis.getAsLong(), false);
     }
 
     void onFailure(SessionClaim<T> claim) {

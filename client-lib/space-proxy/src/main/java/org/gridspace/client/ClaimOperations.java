@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.RequestDenied;
@@ -102,9 +103,9 @@ final class ClaimOperations {
             if (found.isEmpty()) {
                 return Optional.empty();
             }
-            String unusable = found.get().unpack(QuerySet.of(query));
+            Verdict.Failed unusable = found.get().unpack(QuerySet.of(query));
             if (unusable != null) {
-                RemoteTypedSpace.await(found.get().fail(unusable));
+                RemoteTypedSpace.await(found.get().fail(SessionClaim.storedReason(unusable)));
             } else if (found.get().hasFaultAt(TestHooks.Point.BEFORE_HANDLER)) {
                 found.get().release();
             } else {

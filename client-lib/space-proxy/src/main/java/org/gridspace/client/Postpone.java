@@ -2,14 +2,17 @@ package org.gridspace.client;
 
 import java.time.Duration;
 import java.util.Objects;
+import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.argument.JiniDurations;
+import org.gridspace.client.consumer.Verdict;
 
 /**
  * Thrown by a {@linkplain EntryHandler handler} to get its entry again later, without using an attempt. An entry can be postponed
  * any number of times. This exception also counts as the cause of another.
  */
 @PublicApi
-public final class Postpone extends RuntimeException {
+public final class Postpone extends RuntimeException implements Verdict.Decision {
     private static final long serialVersionUID = 1L;
 
     private final Duration delay;
@@ -28,5 +31,12 @@ public final class Postpone extends RuntimeException {
     /** Returns the time after which the entry is available again. */
     public Duration delay() {
         return delay;
+    }
+
+    /** Returns the postponement in the consumer's own form. */
+    @Internal
+    @Override
+    public Verdict verdict(Throwable thrown) {
+        return new Verdict.Postponed(String.valueOf(getMessage()), JiniDurations.millis(delay), true);
     }
 }

@@ -1,7 +1,9 @@
 package org.gridspace.client;
 
 import java.util.Objects;
+import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.common.StackTraces;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * counts as the cause of another exception.
  */
 @PublicApi
-public final class Reject extends RuntimeException {
+public final class Reject extends RuntimeException implements Verdict.Decision {
     private static final long serialVersionUID = 1L;
 
     /** Creates a rejection with the {@linkplain DeadEntry#reason reason} of the dead entry. */
@@ -24,5 +26,12 @@ public final class Reject extends RuntimeException {
                 Objects.requireNonNull(reason, "reason must not be null")
                         + (cause == null ? "" : ": " + StackTraces.summary(cause)),
                 cause);
+    }
+
+    /** Returns the rejection in the consumer's own form. */
+    @Internal
+    @Override
+    public Verdict verdict(Throwable thrown) {
+        return new Verdict.Rejected(String.valueOf(getMessage()), thrown);
     }
 }

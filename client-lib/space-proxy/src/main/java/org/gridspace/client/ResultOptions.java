@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.client.argument.JiniDurations;
+import org.gridspace.client.consumer.Verdict;
 
 /**
  * Determines how a consumer writes the entries that its handler returns. Immutable.
@@ -18,15 +19,15 @@ import org.gridspace.client.argument.JiniDurations;
 @PublicApi
 public final class ResultOptions {
     /** The entries never expire, and only trusted workers run the handler. */
-    public static final ResultOptions DEFAULT = new ResultOptions(Long.MAX_VALUE, Set.of(), results -> results);
+    public static final ResultOptions DEFAULT = new ResultOptions(Long.MAX_VALUE, Set.of(), UnaryOperator.identity());
 
     private final long leaseMillis;
     private final Set<Class<?>> accepted;
 
-    private final UnaryOperator<Collection<?>> encoder;
+    private final UnaryOperator<Verdict> reviewer;
 
-    private ResultOptions(long leaseMillis, Set<Class<?>> accepted, UnaryOperator<Collection<?>> encoder) {
-        this.encoder = encoder;
+    private ResultOptions(long leaseMillis, Set<Class<?>> accepted, UnaryOperator<Verdict> reviewer) {
+        this.reviewer = reviewer;
         this.leaseMillis = leaseMillis;
         this.accepted = accepted;
     }
@@ -37,7 +38,7 @@ public final class ResultOptions {
      * @param lease the maximum time for which each entry stays in the space; must be positive
      */
     public ResultOptions lease(Duration lease) {
-        return new ResultOptions(JiniDurations.lease(lease), accepted, encoder);
+        return new ResultOptions(JiniDurations.lease(lease), accepted, reviewer);
     }
 
     /**
@@ -56,7 +57,7 @@ public final class ResultOptions {
             }
             more.add(type);
         }
-        return new ResultOptions(leaseMillis, Set.copyOf(more), encoder);
+        return new ResultOptions(leaseMillis, Set.copyOf(more), reviewer);
     }
 
     /** Returns the classes that {@link #acceptFromUntrusted} has named. */
@@ -64,12 +65,17 @@ public final class ResultOptions {
         return accepted;
     }
 
-    ResultOptions encodedBy(UnaryOperator<Collection<?>> other) {
+    ResultOptions reviewedBy(UnaryOperator<Verdict> other) {
         return new ResultOptions(leaseMillis, accepted, other);
+    }
+
+    /** Returns the verdict that takes effect in place of the given one. */
+    Verdict review(Verdict verdict) {
+        return reviewer.apply(verdict);
     }
 
     /** Prepares the commit of what a handler has returned. */
     CommitCall commitOf(Collection<?> results) {
-        return CommitCall.of(encoder.apply(results), leaseMillis);
+        return CommitCall.of(results, leaseMillis);
     }
 }

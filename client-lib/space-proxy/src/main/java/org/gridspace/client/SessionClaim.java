@@ -12,6 +12,8 @@ import java.util.function.Supplier;
 import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.consumer.Verdict.Cause;
+import org.gridspace.client.consumer.Verdict.Failed;
 import org.gridspace.client.session.Session;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.PackedEntry;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Claim} as a transaction of the session that made the claim. Thread-safe. */
 final class SessionClaim<T> implements Claim<T> {
+    /** The start of the reason for an attempt that has run out of memory. It is stored, so it must not change. */
+    private static final String OUT_OF_MEMORY = "java.lang.OutOfMemoryError";
+
     private final Session session;
     private final @Nullable Guards guards;
     private final AttemptedEntry claimed;
@@ -45,15 +50,17 @@ final class SessionClaim<T> implements Claim<T> {
         this.retry = retry;
     }
 
-    /** Deserializes the entry, which {@link #entry} requires. Returns the reason why that has failed, or null. */
+    /** Deserializes the entry, which {@link #entry} requires. Returns null unless that has failed. */
     @SuppressWarnings("checkstyle:IllegalCatch") // the program's constructors and deserialization methods run
     @Nullable
-    String unpack(QuerySet<T> query) {
+    Failed unpack(QuerySet<T> query) {
         try {
             entry = query.unpack(packed);
             return null;
         } catch (RuntimeException | Error e) {
-            return e instanceof EntryUnusable ? String.valueOf(e.getMessage()) : "cannot unpack the entry: " + e;
+            String reason =
+                    e instanceof EntryUnusable ? String.valueOf(e.getMessage()) : "cannot unpack the entry: " + e;
+            return new Failed(reason, null, Cause.of(e));
         }
     }
 
@@ -91,9 +98,23 @@ final class SessionClaim<T> implements Claim<T> {
      * @param sharesHeap whether the handlers run in this process
      */
     boolean isSuspectedOfCrashes(boolean sharesHeap) {
-        return (claimed.failedAttempts() >= 2 || isLast())
+        return claimed.failedAttempts() >= (isLast() ? 1 : 2)
                 && (claimed.reason().startsWith(AttemptedEntry.SESSION_EXPIRED)
-                        || sharesHeap && claimed.reason().contains(OutOfMemoryError.class.getName()));
+                        || sharesHeap && claimed.reason().startsWith(OUT_OF_MEMORY));
+    }
+
+    /**
+     * Returns the reason that the space stores for a failure. The space keeps nothing else of an attempt, so the start of this text
+     * encodes what {@link #isSuspectedOfCrashes} needs. A handler's text that happens to have such a start is escaped.
+     */
+    static String storedReason(Failed failed) {
+        String reason = cleaned(failed.reason());
+        if (failed.cause() == Cause.OUT_OF_MEMORY) {
+            return reason.startsWith(OUT_OF_MEMORY) ? reason : OUT_OF_MEMORY + ": " + reason;
+        }
+        return reason.startsWith(OUT_OF_MEMORY) || reason.startsWith(AttemptedEntry.SESSION_EXPIRED)
+                ? "the handler reports: " + reason
+                : reason;
     }
 
     @Override

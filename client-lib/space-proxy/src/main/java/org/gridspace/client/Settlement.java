@@ -4,16 +4,13 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.gridspace.client.argument.JiniDurations;
-import org.gridspace.client.consumer.HandlerRunner;
-import org.gridspace.client.consumer.HandlerRunner.Verdict;
 import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.client.session.ReplyFuture;
 import org.gridspace.common.Backoff;
 import org.gridspace.common.ExitDrain;
 import org.gridspace.common.StackTraces;
 import org.gridspace.failure.EntryUnusable;
-import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.LeaseExpired;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
@@ -56,43 +53,54 @@ final class Settlement<T> {
         this.claim = claim;
         this.isAwaited = isAwaited;
         this.reply = send(verdict);
-        if (!(verdict instanceof HandlerRunner.Returned || verdict instanceof HandlerRunner.Postponed)) {
+        if (verdict instanceof Verdict.Postponed later ? later.isRequested() : !(verdict instanceof Verdict.Returned)) {
             consumer.window.onFinished(consumer.slots(), commit == null ? 0 : commit.bytes(), reply);
         }
     }
 
     private CompletableFuture<Void> send(Verdict verdict) {
         if (consumer.isLost(claim)) {
-            if (claim.isLost() && !(verdict instanceof HandlerRunner.Returned)) {
+            if (claim.isLost() && !(verdict instanceof Verdict.Returned)) {
                 warnOfLoss("its session has ended");
             }
             return claim.abort();
-        } else if (verdict instanceof HandlerRunner.Handled handled) {
+        }
+        Verdict reviewed = review(verdict);
+        if (reviewed instanceof Verdict.Handled handled) {
             return commit(handled.results());
-        } else if (verdict instanceof HandlerRunner.Threw threw) {
-            return decide(threw.thrown(), threw.place());
-        } else if (verdict instanceof HandlerRunner.Failed failed) {
-            return fail(failed.reason(), failed.thrown());
-        } else if (verdict instanceof HandlerRunner.Postponed postponed) {
+        } else if (reviewed instanceof Verdict.Failed failed) {
+            return fail(failed);
+        } else if (reviewed instanceof Verdict.Rejected rejected) {
+            return release(Release.Kind.REJECTED, rejected.reason(), rejected.thrown());
+        } else if (reviewed instanceof Verdict.Postponed postponed) {
             return postpone(postponed);
         }
         return claim.abort();
     }
 
-    @SuppressWarnings("checkstyle:IllegalCatch") // the program's accessors and serialization methods run
-    private CompletableFuture<Void> commit(@Nullable Collection<?> results) {
-        if (results == null) {
-            return fail("the handler returned null; return List.of() to write nothing", null);
+    @SuppressWarnings("checkstyle:IllegalCatch") // converting a command's output can use up the heap or the stack
+    private Verdict review(Verdict verdict) {
+        try {
+            return consumer.options.results().review(verdict);
+        } catch (RuntimeException | Error e) {
+            return unwritable(e);
         }
+    }
+
+    private static Verdict.Failed unwritable(Throwable why) {
+        String reason = why instanceof EntryUnusable
+                ? String.valueOf(why.getMessage())
+                : "cannot write the handler's results: " + why;
+        return new Verdict.Failed(reason, null, Verdict.Cause.of(why));
+    }
+
+    @SuppressWarnings("checkstyle:IllegalCatch") // the program's accessors and serialization methods run
+    private CompletableFuture<Void> commit(Collection<?> results) {
         CommitCall call;
         try {
             call = consumer.options.results().commitOf(results);
-        } catch (EntryUnusable e) {
-            return fail(String.valueOf(e.getMessage()), null);
-        } catch (GridUnavailable e) {
-            return postpone(new HandlerRunner.Postponed(String.valueOf(e.getMessage())));
         } catch (RuntimeException | Error e) {
-            return fail("cannot write the handler's results: " + e, null);
+            return fail(unwritable(e));
         }
         if (claim.hasFaultAt(TestHooks.Point.BEFORE_COMMIT)) {
             return claim.abort();
@@ -103,43 +111,17 @@ final class Settlement<T> {
         return claim.send(call, isAwaited);
     }
 
-    private CompletableFuture<Void> decide(Throwable thrown, String place) {
-        RuntimeException decision = decisionIn(thrown);
-        if (decision instanceof Postpone later) { // after a delay of zero, the entry would keep all others waiting
-            long delayMillis = Math.max(1, JiniDurations.millis(later.delay()));
-            return claim.send(Release.Kind.POSTPONED, delayMillis, String.valueOf(later.getMessage()));
-        } else if (decision != null) {
-            return release(Release.Kind.REJECTED, String.valueOf(decision.getMessage()), thrown);
-        }
-        return fail(StackTraces.summary(thrown, ThreadConsumer.class) + place, thrown);
-    }
-
-    /** Returns the outermost {@link Reject} or {@link Postpone} among an exception and its causes, or null. */
-    @SuppressWarnings("checkstyle:IllegalCatch") // a program's exception may override its methods
-    private static @Nullable RuntimeException decisionIn(Throwable thrown) {
-        try {
-            for (Throwable each : StackTraces.causes(thrown)) {
-                if (each instanceof Reject || each instanceof Postpone) {
-                    return (RuntimeException) each;
-                }
-            }
-            return null;
-        } catch (RuntimeException | StackOverflowError e) {
-            return null;
-        }
-    }
-
     /** While the JVM exits, other shutdown hooks close what the handler needs, so a failure is not the entry's fault. */
-    private CompletableFuture<Void> fail(String reason, @Nullable Throwable thrown) {
+    private CompletableFuture<Void> fail(Verdict.Failed failed) {
         if (ExitDrain.isExiting()) {
             consumer.stop(null);
             consumer.log.warn(
                     "returns " + claim + " without using an attempt, because it has failed while the program exits: "
-                            + SessionClaim.cleaned(reason));
+                            + SessionClaim.cleaned(failed.reason()));
             return claim.abort();
         }
         consumer.admission.onFailure(claim);
-        return release(Release.Kind.FAILED, reason, thrown);
+        return release(Release.Kind.FAILED, SessionClaim.storedReason(failed), failed.thrown());
     }
 
     private CompletableFuture<Void> release(Release.Kind kind, String reason, @Nullable Throwable thrown) {
@@ -155,9 +137,12 @@ final class Settlement<T> {
         return claim.send(kind, 0, reason);
     }
 
-    private CompletableFuture<Void> postpone(HandlerRunner.Postponed verdict) {
-        consumer.log.warn("postpones " + claim + ": " + SessionClaim.cleaned(verdict.reason()));
-        return claim.send(Release.Kind.POSTPONED, verdict.delayMillis(), verdict.reason());
+    private CompletableFuture<Void> postpone(Verdict.Postponed verdict) {
+        if (!verdict.isRequested()) {
+            consumer.log.warn("postpones " + claim + ": " + SessionClaim.cleaned(verdict.reason()));
+        }
+        // After a delay of zero, the entry would keep all others waiting.
+        return claim.send(Release.Kind.POSTPONED, Math.max(1, verdict.delayMillis()), verdict.reason());
     }
 
     private void warnOfLoss(String why) {
@@ -227,7 +212,7 @@ final class Settlement<T> {
             pauseNanos = REFUSAL_PAUSE_NANOS.first();
         } else if (sentNanos - firstRefusedNanos >= (consumer.isStopping() ? LAST_REFUSAL_NANOS : REFUSAL_NANOS)) {
             commit = null;
-            reply = postpone(new HandlerRunner.Postponed("the handler's results are discarded: " + why));
+            reply = postpone(new Verdict.Postponed("the handler's results are discarded: " + why));
         } else if (now - sentNanos >= pauseNanos) {
             sentNanos = now;
             pauseNanos = REFUSAL_PAUSE_NANOS.after(pauseNanos);

@@ -12,9 +12,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.RunningAttempt;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.ExitDrain;
@@ -190,11 +192,23 @@ public final class SpaceClients {
     /**
      * Returns the options for a consumer whose handler returns something other than entries.
      *
-     * @param encoder converts what the handler has returned into packed entries, or {@linkplain Write writes} of such; {@code EntryUnusable} fails the attempt with its message, and
-     *     {@code GridUnavailable} postpones the entry
+     * @param reviewer gets each verdict in the consuming program, and returns the one that takes effect. The results of that
+     *     verdict are packed entries, or {@linkplain Write writes} of such
      */
+    public static ResultOptions reviewing(ResultOptions options, UnaryOperator<Verdict> reviewer) {
+        return options.reviewedBy(reviewer);
+    }
+
+    /**
+     * Returns options that convert the results of a handler.
+     *
+     * @deprecated Use {@link #reviewing}. This method stays because a release has frozen it.
+     */
+    @Deprecated
     public static ResultOptions encoding(ResultOptions options, Function<Collection<?>, List<?>> encoder) {
-        return options.encodedBy(encoder::apply);
+        return options.reviewedBy(verdict -> verdict instanceof Verdict.Handled handled
+                ? new Verdict.Handled(encoder.apply(handled.results()))
+                : verdict);
     }
 
     /** Returns an identity's view of the locks of a space. */

@@ -15,9 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.gridspace.client.ClaimAdmission.Pace;
 import org.gridspace.client.consumer.ClaimWindow;
-import org.gridspace.client.consumer.HandlerRunner;
-import org.gridspace.client.consumer.HandlerRunner.Verdict;
 import org.gridspace.client.consumer.SoloGate;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.client.session.Session;
 import org.gridspace.common.TokenBucket;
 import org.jspecify.annotations.Nullable;
@@ -214,10 +213,10 @@ final class ThreadConsumer<T> extends ConsumerCore<T> {
             try {
                 setInHandler(claimed);
                 return isLost(claimed)
-                        ? new HandlerRunner.Returned()
-                        : new HandlerRunner.Handled(claimed.running().call(() -> handler.handle(claimed.entry())));
+                        ? new Verdict.Returned()
+                        : Verdict.ofReturned(claimed.running().call(() -> handler.handle(claimed.entry())));
             } catch (Throwable thrown) {
-                return new HandlerRunner.Threw(thrown, "");
+                return Verdict.ofThrown(thrown, ThreadConsumer.class);
             } finally {
                 setInHandler(null);
                 Thread.interrupted(); // an interrupt concerns only the attempt

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -17,7 +18,10 @@ import org.gridspace.client.EntryConsumer.State;
 import org.gridspace.failure.EntryUnusable;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
+import org.gridspace.vocabulary.AttemptedEntry;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that only an entry's own fault makes it dead, and that a bad entry still does. */
 class InnocentEntriesTest extends ConsumerRig {
@@ -27,6 +31,21 @@ class InnocentEntriesTest extends ConsumerRig {
     private final AtomicInteger failures = new AtomicInteger();
 
     record Other(int number) {}
+
+    /** An exception whose text is that of another service. */
+    private static final class Quote extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Quote(String text) {
+            super(text);
+        }
+
+        @Override
+        @SuppressWarnings("OverrideThrowableToString") // the reason must start with the text
+        public String toString() {
+            return String.valueOf(getMessage());
+        }
+    }
 
     private Collection<?> broken(Work work) {
         failures.incrementAndGet();
@@ -86,6 +105,39 @@ class InnocentEntriesTest extends ConsumerRig {
         int before = postponements.get();
         await().atMost(Duration.ofSeconds(25)).until(() -> postponements.get() > before + 3);
         permits.release();
+    }
+
+    /** Fails the first of an entry's two attempts, and returns whether the second is then suspected of crashes. */
+    private boolean isSuspectAfter(Exception failure) throws Exception {
+        write(0, 1);
+        var consumer = new CompletableFuture<EntryConsumer>();
+        consumer.complete(space.consume(WORK, atOnce(2), 1, work -> {
+            consumer.get().close();
+            throw failure;
+        }));
+        consumer.get().await();
+        try (Claim<Work> claim = space.claim(WORK, atOnce(2), LONG).orElseThrow()) {
+            assertThat(claim.attempt()).isEqualTo(2);
+            return ((SessionClaim<Work>) claim).isSuspectedOfCrashes(true);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "java.lang.OutOfMemoryError: Java heap space",
+                " java.lang.OutOfMemoryError",
+                "HTTP 500: java.lang.OutOfMemoryError",
+                AttemptedEntry.SESSION_EXPIRED
+            })
+    void entry_whoseFailureOnlyQuotesACrash_isNoSuspect(String text) throws Exception {
+        assertThat(isSuspectAfter(new Quote(text))).isFalse();
+    }
+
+    @Test
+    void entry_whoseFailureIsCausedByALackOfMemory_isASuspect() throws Exception {
+        assertThat(isSuspectAfter(new IllegalStateException("x".repeat(100), new OutOfMemoryError())))
+                .isTrue();
     }
 
     @Test

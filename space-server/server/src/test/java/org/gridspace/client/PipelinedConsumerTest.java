@@ -13,6 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.client.EntryConsumer.State;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.RunningAttempt;
+import org.gridspace.client.consumer.Verdict.Handled;
+import org.gridspace.client.consumer.Verdict.Returned;
 import org.gridspace.failure.GridException;
 import org.junit.jupiter.api.Test;
 

@@ -3,15 +3,14 @@ package org.gridspace.cli.command;
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.cli.outcome.FailureReport;
-import org.gridspace.console.each.CommandOutcome;
-import org.gridspace.failure.EntryUnusable;
-import org.gridspace.failure.GridUnavailable;
+import org.gridspace.client.consumer.Verdict;
 import org.jspecify.annotations.Nullable;
 
-/** Converts what a command of {@code consume} has returned to entries, or to the exception that fails its attempt. Thread-safe. */
+/** Reviews the verdicts on the command of {@code consume}, and converts its output to entries. Thread-safe. */
 final class CommandResults {
     private final WriteTerms terms;
     private final Runnable stopConsumer;
@@ -24,27 +23,22 @@ final class CommandResults {
         this.stopConsumer = stopConsumer;
     }
 
-    List<Object> entriesOf(CommandOutcome outcome, EntryAssembler assembler) {
-        if (outcome instanceof CommandOutcome.Failure failure) {
-            throw failure(failure);
-        }
-        hasStarted = true;
-        if (outcome instanceof StreamAnswer.Failed failed) {
-            throw new EntryUnusable(failed.reason(), null);
-        }
-        return outcome instanceof StreamAnswer.Results answer
-                ? entriesOfAnswer(answer, assembler)
-                : entriesOfOutput(((CommandOutcome.Output) outcome).bytes(), assembler);
-    }
-
     /** Stops the consumer if the command cannot start. Once it has succeeded, the entry is the likelier cause. */
-    private RuntimeException failure(CommandOutcome.Failure failure) {
-        if (hasStarted || !failure.cannotStart()) {
-            return new EntryUnusable(failure.reason(), null);
+    Verdict review(Verdict verdict, EntryAssembler assembler) {
+        if (verdict instanceof Verdict.Handled handled) {
+            hasStarted = true;
+            Collection<?> results = handled.results();
+            return !results.isEmpty() && results.iterator().next() instanceof byte[] output
+                    ? entriesOfOutput(output, assembler)
+                    : entriesOfAnswer(results, assembler);
+        } else if (!hasStarted
+                && verdict instanceof Verdict.Failed failed
+                && failed.cause() == Verdict.Cause.CANNOT_START) {
+            startFailure = failed.reason();
+            stopConsumer.run();
+            return new Verdict.Postponed("the command cannot start");
         }
-        startFailure = failure.reason();
-        stopConsumer.run();
-        return new GridUnavailable("the command cannot start", null); // postpones the entry
+        return verdict;
     }
 
     /** Throws a usage error if the consumer was stopped because the command cannot start. */
@@ -55,7 +49,7 @@ final class CommandResults {
         }
     }
 
-    private List<Object> entriesOfOutput(byte[] output, EntryAssembler assembler) {
+    private Verdict entriesOfOutput(byte[] output, EntryAssembler assembler) {
         List<Object> entries = new ArrayList<>();
         JsonLines lines = null;
         try {
@@ -63,31 +57,29 @@ final class CommandResults {
             for (Map<?, ?> object = lines.next(); object != null; object = lines.next()) {
                 entries.add(assembler.assemble(JsonEntry.of(object, null), terms));
             }
-            return entries;
+            return new Verdict.Handled(entries);
         } catch (Exception e) {
-            throw translate(e, "line " + (lines == null ? 1 : lines.line()) + " of the command's output");
+            return translate(e, "line " + (lines == null ? 1 : lines.line()) + " of the command's output");
         }
     }
 
-    private List<Object> entriesOfAnswer(StreamAnswer.Results answer, EntryAssembler assembler) {
+    private Verdict entriesOfAnswer(Collection<?> objects, EntryAssembler assembler) {
         List<Object> entries = new ArrayList<>();
         try {
-            for (Map<?, ?> object : answer.entries()) {
-                entries.add(assembler.assemble(JsonEntry.of(object, null), terms));
+            for (Object object : objects) {
+                entries.add(assembler.assemble(JsonEntry.of((Map<?, ?>) object, null), terms));
             }
-            return entries;
+            return new Verdict.Handled(entries);
         } catch (Exception e) {
-            throw translate(e, "result " + (entries.size() + 1) + " of the command's answer");
+            return translate(e, "result " + (entries.size() + 1) + " of the command's answer");
         }
     }
 
     /** A failure that the output has not caused postpones the entry. */
-    private static RuntimeException translate(Exception e, String place) {
+    private static Verdict translate(Exception e, String place) {
         return e instanceof IllegalArgumentException || e instanceof CharConversionException
-                ? new EntryUnusable(place + ": " + e.getMessage(), e)
-                : new GridUnavailable(
-                        "cannot look up the classes of the command's output: "
-                                + FailureReport.of(e).line(),
-                        e);
+                ? new Verdict.Failed(place + ": " + e.getMessage())
+                : new Verdict.Postponed("cannot look up the classes of the command's output: "
+                        + FailureReport.of(e).line());
     }
 }

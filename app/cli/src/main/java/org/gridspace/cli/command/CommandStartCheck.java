@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.outcome.FailureReport;
-import org.gridspace.console.each.CommandOutcome;
 import org.gridspace.console.each.PipedCommand;
 import org.gridspace.grid.GridExecutor;
 
@@ -25,11 +24,11 @@ final class CommandStartCheck {
     private CommandStartCheck() {}
 
     private interface Runner {
-        CommandOutcome run(PipedCommand check) throws Exception;
+        boolean run(PipedCommand check) throws Exception;
     }
 
     private static boolean succeeds(Runner runner, String script, String argument) throws Exception {
-        return runner.run(PipedCommand.ofScript(script, argument)) instanceof CommandOutcome.Output;
+        return runner.run(PipedCommand.ofScript(script, argument));
     }
 
     /** Checks a command that runs without a sandbox. */

@@ -26,8 +26,8 @@ import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.common.ExitDrain;
-import org.gridspace.console.each.CommandOutcome;
 import org.gridspace.console.each.PipedCommand;
 import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.OrphanKiller;
@@ -74,9 +74,6 @@ public final class ConsumeCommand extends BaseCommand {
 
     private static final int MAX_NEW_CLASSES = 32;
     private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(5);
-
-    /** The time within which a signal that has ended a command also reaches this process. */
-    private static final long SIGNAL_MILLIS = 100;
 
     private final CountDownLatch exiting = new CountDownLatch(1);
     private final CompletableFuture<EntryConsumer> started = new CompletableFuture<>();
@@ -329,12 +326,11 @@ public final class ConsumeCommand extends BaseCommand {
                         new ConditionChecker(client, known, className, wanted, force.doubts(), this::warn).template();
             }
             var assembler = new EntryAssembler(() -> lookup.connect(space), this::warn, MAX_NEW_CLASSES);
-            ResultOptions results = SpaceClients.encoding(
+            ResultOptions results = SpaceClients.reviewing(
                     leaseMillis == null
                             ? ResultOptions.DEFAULT
                             : ResultOptions.DEFAULT.lease(Duration.ofMillis(leaseMillis)),
-                    returned -> output.entriesOf(
-                            (CommandOutcome) returned.iterator().next(), assembler));
+                    verdict -> output.review(verdict, assembler));
             var builder = ConsumeOptions.builder().retry(retry).threads(jobs).results(results);
             if (claimsNoneAhead) {
                 builder.claimAhead(false);
@@ -355,20 +351,17 @@ public final class ConsumeCommand extends BaseCommand {
 
     /**
      * A terminal sends Ctrl-C to the commands too, and they may then exit with any code. Such an outcome is dropped, so that
-     * no attempt counts.
+     * no attempt counts. A {@link StreamHandler} waits for the signal itself, because it need not after an answer.
      */
     private Collection<?> runHere(EntryHandler<byte[]> handler, byte[] entry) throws Exception {
-        boolean hasFailed = true;
+        boolean mayHaveSignal = true;
         try {
             Collection<?> returned = handler.handle(entry);
-            Object outcome = returned.iterator().next();
-            hasFailed = outcome instanceof CommandOutcome.Failure;
-            if (outcome instanceof StreamAnswer answer) {
-                answer.throwIfDecided();
-            }
+            mayHaveSignal =
+                    handler instanceof PipedCommand && !(Verdict.ofReturned(returned) instanceof Verdict.Handled);
             return returned;
         } finally {
-            if (exiting.await(hasFailed ? SIGNAL_MILLIS : 0, TimeUnit.MILLISECONDS)) {
+            if (exiting.await(mayHaveSignal ? PipedCommand.SIGNAL_MILLIS : 0, TimeUnit.MILLISECONDS)) {
                 new CountDownLatch(1).await(); // until the consumer gives the entry up
             }
         }

@@ -5,46 +5,23 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gridspace.client.Postpone;
-import org.gridspace.client.Reject;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.common.DurationParser;
-import org.gridspace.console.each.CommandOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** The line with which a command of {@code consume --stream} answers an entry. */
-sealed interface StreamAnswer extends CommandOutcome.Answer {
+/** Reads the line with which a command of {@code consume --stream} answers an entry. */
+final class StreamAnswer {
     /** The members of which an answer has exactly one. */
-    List<String> KINDS = List.of("results", "fail", "reject", "postpone");
+    private static final List<String> KINDS = List.of("results", "fail", "reject", "postpone");
 
-    /** These entries, in their JSON form, replace the entry. */
-    record Results(List<Map<?, ?>> entries) implements StreamAnswer {}
-
-    /** The attempt has failed. */
-    record Failed(String reason) implements StreamAnswer {}
-
-    /** The entry is dead at once. */
-    record Rejected(String reason) implements StreamAnswer {
-        @Override
-        public void throwIfDecided() {
-            throw new Reject(reason);
-        }
-    }
-
-    /** The entry returns later, without using an attempt. */
-    record Postponed(Duration delay) implements StreamAnswer {
-        @Override
-        public void throwIfDecided() {
-            throw new Postpone(delay, "the command has postponed the entry");
-        }
-    }
+    private StreamAnswer() {}
 
     /** Refuses a line that has the entry's ticket, and therefore belongs to no other entry. */
-    final class Malformed extends IllegalArgumentException {
+    static final class Malformed extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
 
         Malformed(IllegalArgumentException cause) {
@@ -52,15 +29,12 @@ sealed interface StreamAnswer extends CommandOutcome.Answer {
         }
     }
 
-    /** Throws the exception with which a handler rejects or postpones its entry, if this answer does so. */
-    default void throwIfDecided() {}
-
     /**
-     * Reads the answer to the entry that was sent with the given ticket.
+     * Reads the answer to the entry that was sent with the given ticket. Its results are entries in their JSON form.
      *
      * @throws IllegalArgumentException if the line is anything else
      */
-    static StreamAnswer parse(InputStream line, String ticket) throws IOException {
+    static Verdict parse(InputStream line, String ticket) throws IOException {
         var objects = new JsonLines(line);
         Map<?, ?> answer = objects.next();
         if (answer == null || objects.next() != null) {
@@ -93,7 +67,7 @@ sealed interface StreamAnswer extends CommandOutcome.Answer {
         }
     }
 
-    private static StreamAnswer of(Map<?, ?> answer) {
+    private static Verdict of(Map<?, ?> answer) {
         List<String> kinds = new ArrayList<>(KINDS);
         kinds.removeIf(kind -> answer.get(kind) == null);
         if (kinds.size() != 1) {
@@ -101,15 +75,19 @@ sealed interface StreamAnswer extends CommandOutcome.Answer {
         }
         String kind = kinds.get(0);
         if (kind.equals("results")) {
-            return new Results(entries(answer.get(kind)));
+            return new Verdict.Handled(entries(answer.get(kind)));
         }
         if (!(answer.get(kind) instanceof String text)) {
             throw new IllegalArgumentException("\"" + kind + "\" must be a string");
         }
         return switch (kind) {
-            case "fail" -> new Failed(text);
-            case "reject" -> new Rejected(text);
-            default -> new Postponed(DurationParser.parse(text));
+            case "fail" -> new Verdict.Failed(text);
+            case "reject" -> new Verdict.Rejected(text, null);
+            default ->
+                new Verdict.Postponed(
+                        "the command has postponed the entry",
+                        DurationParser.parse(text).toMillis(),
+                        true);
         };
     }
 

@@ -18,16 +18,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.consumer.RunningAttempt;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.common.Backoff;
-import org.gridspace.console.each.CommandOutcome;
-import org.gridspace.console.each.CommandOutcome.Failure;
 import org.gridspace.console.each.LineProcess;
 import org.gridspace.console.each.PipedCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The handler of {@code consume --stream}. It sends each entry to an idle command, and starts one if there is none. Its one result
- * is a {@link StreamAnswer}, or a {@link Failure}, after which that command has been ended. Thread-safe.
+ * The handler of {@code consume --stream}. It sends each entry to an idle command, and starts one if there is none. It returns its
+ * {@link Verdict}. A command that has not answered is ended. Thread-safe.
  */
 final class StreamHandler implements EntryHandler<byte[]> {
     private static final long POLL_MILLIS = 100;
@@ -59,6 +58,20 @@ final class StreamHandler implements EntryHandler<byte[]> {
         static final StartTimes DEFAULT = new StartTimes(Duration.ofMinutes(1), Duration.ofSeconds(10));
     }
 
+    /** Tells how a command has reacted to an entry. */
+    private enum Reaction {
+        ANSWERED,
+        FAILED,
+        /** It has failed, possibly before this entry reached it. */
+        FAILED_MAYBE_EARLIER
+    }
+
+    private record Exchange(Verdict verdict, Reaction reaction) {
+        static Exchange failedMaybeEarlier(String reason) {
+            return new Exchange(new Verdict.Failed(reason), Reaction.FAILED_MAYBE_EARLIER);
+        }
+    }
+
     StreamHandler(PipedCommand command, StartTimes startTimes, Consumer<String> warnings) {
         this.command = command;
         this.startTimes = startTimes;
@@ -67,34 +80,40 @@ final class StreamHandler implements EntryHandler<byte[]> {
 
     /** A command may exit or print a further line just after an answer. That must not cost the next entry an attempt. */
     @Override
-    public List<CommandOutcome> handle(byte[] entry) throws Exception {
+    public List<Verdict> handle(byte[] entry) throws Exception {
         LineProcess used = idle.pollFirst();
-        CommandOutcome outcome = used == null ? null : exchange(used, false, entry);
-        if (outcome instanceof Failure failure && failure.mayBeLate()) {
-            warnings.accept("restarting the command without using an attempt: " + failure.reason());
-            outcome = null;
+        Exchange exchange = used == null ? null : exchange(used, false, entry);
+        if (exchange != null
+                && exchange.reaction() == Reaction.FAILED_MAYBE_EARLIER
+                && exchange.verdict() instanceof Verdict.Failed failed) {
+            warnings.accept("restarting the command without using an attempt: " + failed.reason());
+            exchange = null;
         }
-        if (outcome == null) {
+        if (exchange == null) {
             TimeUnit.MILLISECONDS.sleep(startDelayMillis.get());
-            outcome = exchange(new LineProcess(command), true, entry);
+            exchange = exchange(new LineProcess(command), true, entry);
         }
-        return List.of(outcome);
+        if (exchange.reaction() != Reaction.ANSWERED) {
+            TimeUnit.MILLISECONDS.sleep(PipedCommand.SIGNAL_MILLIS); // if Ctrl-C was the cause, no attempt must count
+        }
+        return List.of(exchange.verdict());
     }
 
-    /** Returns an answer and keeps the command, or returns a failure and ends it. */
-    private CommandOutcome exchange(LineProcess process, boolean isNew, byte[] entry) throws Exception {
-        CommandOutcome outcome = null;
+    /** Keeps the command if it answers, and ends it otherwise. */
+    private Exchange exchange(LineProcess process, boolean isNew, byte[] entry) throws Exception {
+        boolean isAnswered = false;
         try {
-            outcome = isNew || process.poll(0) == null
+            Exchange exchange = isNew || process.poll(0) == null
                     ? ask(process, isNew, entry)
-                    : new Failure("the command has exited or printed a line while it had no entry", true);
+                    : Exchange.failedMaybeEarlier("the command has exited or printed a line while it had no entry");
+            isAnswered = exchange.reaction() == Reaction.ANSWERED;
             if (isNew) { // slows the restarts of a command that fails before it reads anything
-                boolean hasStarted = outcome instanceof StreamAnswer || process.hasRead();
+                boolean hasStarted = isAnswered || process.hasRead();
                 startDelayMillis.updateAndGet(delay -> hasStarted ? 0 : START_DELAY_MILLIS.after(delay));
             }
-            return outcome;
+            return exchange;
         } finally {
-            if (outcome instanceof StreamAnswer) {
+            if (isAnswered) {
                 hasAnswered = true;
                 process.forgetErrors();
                 idle.addFirst(process);
@@ -104,31 +123,34 @@ final class StreamHandler implements EntryHandler<byte[]> {
         }
     }
 
-    private CommandOutcome ask(LineProcess process, boolean isNew, byte[] entry) throws Exception {
+    private Exchange ask(LineProcess process, boolean isNew, byte[] entry) throws Exception {
         String ticket = Long.toHexString(ThreadLocalRandom.current().nextLong());
         process.send(request(entry, ticket));
         LineProcess.Output output = await(process, isNew, ticket);
         if (output instanceof LineProcess.Line line) {
             try {
-                return StreamAnswer.parse(new ByteArrayInputStream(line.bytes()), ticket);
+                return new Exchange(
+                        StreamAnswer.parse(new ByteArrayInputStream(line.bytes()), ticket), Reaction.ANSWERED);
             } catch (StreamAnswer.Malformed e) {
-                return new Failure("the command's answer is invalid: " + e.getMessage(), false);
+                return new Exchange(
+                        new Verdict.Failed("the command's answer is invalid: " + e.getMessage()), Reaction.FAILED);
             } catch (IllegalArgumentException e) {
-                return new Failure(
-                        "the command has printed a line that is not an answer: " + e.getMessage()
-                                + "; print messages to standard error",
-                        true);
+                return Exchange.failedMaybeEarlier("the command has printed a line that is not an answer: "
+                        + e.getMessage() + "; print messages to standard error");
             }
         } else if (output instanceof LineProcess.Overflow overflow) {
-            return new Failure(
-                    "the command has printed a line of more than " + (overflow.limitBytes() >> 20) + " MiB", true);
+            return Exchange.failedMaybeEarlier(
+                    "the command has printed a line of more than " + (overflow.limitBytes() >> 20) + " MiB");
         }
         String reason = output == null ? process.withErrors(timeoutReason()) : process.endReason();
-        boolean hasRead = process.hasRead();
-        if (isNew || hasRead) {
-            process.throwIfDecided(reason);
+        if (!isNew && !process.hasRead()) {
+            return Exchange.failedMaybeEarlier(reason);
         }
-        return new Failure(reason, !hasRead, output != null && process.cannotStart());
+        Verdict verdict = process.verdict(reason);
+        // Any answer has shown that the command can start.
+        return new Exchange(
+                hasAnswered && verdict instanceof Verdict.Failed ? new Verdict.Failed(reason) : verdict,
+                Reaction.FAILED);
     }
 
     private String timeoutReason() {

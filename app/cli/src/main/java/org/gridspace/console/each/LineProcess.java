@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.disk.ProcessTree;
 import org.jspecify.annotations.Nullable;
@@ -180,16 +181,9 @@ public final class LineProcess implements AutoCloseable {
         return PipedCommand.reason(failure, Objects.requireNonNull(errorEnd.get()));
     }
 
-    /** Returns whether the command has exited because its program cannot be found or executed. */
-    public boolean cannotStart() {
-        return PipedCommand.cannotStart(process);
-    }
-
-    /** Throws {@code Reject} or {@code Postpone} if the command has exited with a code that has this meaning. */
-    public void throwIfDecided(String reason) {
-        if (!process.isAlive()) {
-            command.codes().throwIfDecided(process.exitValue(), reason);
-        }
+    /** Returns the verdict on a command that has not answered, which depends on its exit code if it has one. */
+    public Verdict verdict(String reason) {
+        return command.codes().verdictOn(process, reason);
     }
 
     /** Closes the command's standard input. The future completes when it has exited, and its messages have been passed on. */

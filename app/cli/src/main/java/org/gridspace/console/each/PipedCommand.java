@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -19,18 +18,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.gridspace.client.EntryHandler;
-import org.gridspace.client.Postpone;
-import org.gridspace.client.Reject;
 import org.gridspace.client.consumer.RunningAttempt;
+import org.gridspace.client.consumer.Verdict;
+import org.gridspace.client.consumer.Verdict.Cause;
 import org.gridspace.common.SelfContained;
-import org.gridspace.console.each.CommandOutcome.Failure;
-import org.gridspace.console.each.CommandOutcome.Output;
 import org.gridspace.disk.ProcessTree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer's handler that runs a program with the entry as its standard input. Its one result is an {@link Output} or a
- * {@link Failure}. Immutable.
+ * A consumer's handler that runs a program with the entry as its standard input. It returns its {@link Verdict}, whose
+ * only result is the program's standard output as a byte array. Immutable.
  *
  * @param timeoutMillis 0 for no limit
  * @param variables changes to the environment, in which an empty value removes a variable
@@ -47,6 +44,9 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
     /** An input of this size fits into a pipe, so writing it cannot block. */
     static final int PIPE_BYTES = 4096;
 
+    /** The time within which a signal that has ended a command also reaches this process. */
+    public static final long SIGNAL_MILLIS = 100;
+
     private static final long POLL_MILLIS = 100;
     private static final long END_OF_OUTPUT_MILLIS = 5_000;
 
@@ -58,23 +58,30 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
 
         private static final long serialVersionUID = 1L;
 
-        void throwIfDecided(int code, String reason) {
-            if (rejecting.contains(code)) {
-                throw new Reject(reason);
-            } else if (postponing.contains(code)) {
-                throw new Postpone(Duration.ofMillis(delayMillis), reason);
+        /** Returns the verdict on a command that has failed or, if its shell is still alive, is about to be ended. */
+        Verdict verdictOn(Process shell, String reason) {
+            if (shell.isAlive()) {
+                return new Verdict.Failed(reason);
             }
+            int code = shell.exitValue();
+            if (rejecting.contains(code)) {
+                return new Verdict.Rejected(reason, null);
+            } else if (postponing.contains(code)) {
+                return new Verdict.Postponed(reason, delayMillis, true);
+            }
+            return new Verdict.Failed(
+                    reason, null, START_FAILURE_CODES.contains(code) ? Cause.CANNOT_START : Cause.ORDINARY);
         }
     }
 
-    /** A task that runs a command without input. */
+    /** A task that runs a command without input, and returns whether it has succeeded. */
     @SelfContained
-    public record Once(PipedCommand command) implements Callable<CommandOutcome>, Serializable {
+    public record Once(PipedCommand command) implements Callable<Boolean>, Serializable {
         private static final long serialVersionUID = 1L;
 
         @Override
-        public CommandOutcome call() throws Exception {
-            return command.handle(new byte[0]).get(0);
+        public Boolean call() throws Exception {
+            return command.handle(new byte[0]).get(0) instanceof Verdict.Handled;
         }
     }
 
@@ -94,11 +101,6 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
         return new PipedCommand("set -- " + ShellText.quote(argument) + "; " + script, 0, Map.of(), ExitCodes.NONE);
     }
 
-    /** Returns whether a shell has exited with one of the codes for a program that cannot be found or executed. */
-    static boolean cannotStart(Process shell) {
-        return !shell.isAlive() && START_FAILURE_CODES.contains(shell.exitValue());
-    }
-
     /** Starts a shell that runs the command once it has read an empty line. */
     ProcessTree startShell(@Nullable RunningAttempt attempt) throws IOException {
         var builder = new ProcessBuilder();
@@ -111,7 +113,7 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
     }
 
     @Override
-    public List<CommandOutcome> handle(byte[] input) throws Exception {
+    public List<Verdict> handle(byte[] input) throws Exception {
         var errorEnd = new AtomicReference<>(new byte[0]);
         try (ProcessTree tree = startShell(RunningAttempt.ofThisThread())) {
             Process process = tree.shell();
@@ -119,14 +121,10 @@ public record PipedCommand(String line, long timeoutMillis, Map<String, String> 
             FutureTask<Boolean> errors = start(() -> forward(process.getErrorStream(), errorEnd));
             String failure = await(process, output);
             isDoneSoon(errors, failure == null || process.isAlive() ? POLL_MILLIS : END_OF_OUTPUT_MILLIS);
-            if (failure == null) {
-                return List.of(new Output(output.get()));
-            }
-            String reason = reason(failure, Objects.requireNonNull(errorEnd.get()));
-            if (!process.isAlive()) {
-                codes.throwIfDecided(process.exitValue(), reason);
-            }
-            return List.of(new Failure(reason, false, cannotStart(process)));
+            return List.of(
+                    failure == null
+                            ? new Verdict.Handled(List.of(output.get()))
+                            : codes.verdictOn(process, reason(failure, Objects.requireNonNull(errorEnd.get()))));
         }
     }
 

@@ -14,9 +14,8 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.gridspace.cli.command.StreamHandler.StartTimes;
-import org.gridspace.client.Reject;
 import org.gridspace.client.consumer.RunningAttempt;
-import org.gridspace.console.each.CommandOutcome;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.console.each.PipedCommand;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -65,13 +64,13 @@ class StreamHandlerIT {
         start(WORKER, 0, StartTimes.DEFAULT);
     }
 
-    private CommandOutcome handle(String action) throws Exception {
+    private Verdict handle(String action) throws Exception {
         byte[] entry = ("{\"action\":\"" + action + "\"}\n").getBytes(StandardCharsets.UTF_8);
         return new RunningAttempt(1, false).call(() -> handler.handle(entry)).get(0);
     }
 
     private String failure(String action) throws Exception {
-        return ((CommandOutcome.Failure) handle(action)).reason();
+        return ((Verdict.Failed) handle(action)).reason();
     }
 
     private FutureTask<Object> handling(String action) {
@@ -80,8 +79,8 @@ class StreamHandlerIT {
 
     private long answeringProcess(String action) throws Exception {
         Object outcome = handle(action);
-        assertThat(outcome).isInstanceOf(StreamAnswer.Failed.class);
-        return Long.parseLong(((StreamAnswer.Failed) outcome).reason());
+        assertThat(outcome).isInstanceOf(Verdict.Failed.class);
+        return Long.parseLong(((Verdict.Failed) outcome).reason());
     }
 
     private static void awaitEnd(long pid) {
@@ -216,10 +215,20 @@ class StreamHandlerIT {
     }
 
     @Test
-    void handle_exitCodeThatRejects_throwsReject() {
+    void handle_exitCodeThatRejects_rejectsTheEntry() throws Exception {
         start();
 
-        assertThatThrownBy(() -> handle("exit 65")).isInstanceOf(Reject.class);
+        assertThat(handle("exit 65")).isEqualTo(new Verdict.Rejected("exit code 65", null));
+    }
+
+    @Test
+    void handle_exitCodeOfAMissingProgram_meansThatItCannotStartOnlyBeforeAnyAnswer() throws Exception {
+        start();
+        assertThat(handle("exit 127")).isEqualTo(new Verdict.Failed("exit code 127", null, Verdict.Cause.CANNOT_START));
+
+        answeringProcess("answer");
+
+        assertThat(handle("exit 127")).isEqualTo(new Verdict.Failed("exit code 127"));
     }
 
     @Test
@@ -245,7 +254,7 @@ class StreamHandlerIT {
         await().atMost(LONG).until(() -> !warnings.isEmpty() || outcome.isDone());
         Files.createFile(folder.resolve("go"));
 
-        assertThat(outcome.get()).isInstanceOf(StreamAnswer.class);
+        assertThat(((Verdict.Failed) outcome.get()).reason()).containsOnlyDigits();
         assertThat(warnings).singleElement().asString().contains("3 s", "flush=True");
     }
 

@@ -1,17 +1,13 @@
 package org.gridspace.grid.consume;
 
-import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.gridspace.client.EntryHandler;
-import org.gridspace.client.Postpone;
 import org.gridspace.client.Reject;
-import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.RunningAttempt;
-import org.gridspace.common.StackTraces;
+import org.gridspace.client.consumer.Verdict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,41 +19,56 @@ public record HandlerTask<T>(
         EntryHandler<? super T> handler, @Nullable T entry, int attempt, boolean isLast)
         implements Callable<@Nullable Object> {
 
-    /**
-     * Returns the results as an array, so that the program runs no code of a collection that a worker has chosen. A {@link Reject}
-     * becomes a list with its reason, and a {@link Postpone} one with its reason and delay. A program can read these from any worker,
-     * and the job does not count them as failures.
-     */
+    /** Returns the handler's verdict in its {@linkplain #encode encoded form}, or throws the exception that fails the attempt. */
     @Override
     @SuppressWarnings("checkstyle:IllegalCatch") // a decision may be the cause of any exception
-    public @Nullable Object call() throws Exception {
+    public Object call() throws Exception {
         try {
-            Collection<?> results =
-                    new RunningAttempt(attempt, isLast).call(() -> handler.handle(Objects.requireNonNull(entry)));
-            return results == null ? null : results.toArray();
+            return encode(Verdict.ofReturned(
+                    new RunningAttempt(attempt, isLast).call(() -> handler.handle(Objects.requireNonNull(entry)))));
         } catch (Exception thrown) {
-            for (Throwable each : StackTraces.causes(thrown)) {
-                if (each instanceof Postpone later) {
-                    return List.of(
-                            String.valueOf(later.getMessage()), later.delay().toString());
-                } else if (each instanceof Reject) {
-                    return List.of(String.valueOf(each.getMessage()));
-                }
+            Verdict decided = Verdict.decidedBy(thrown);
+            if (decided == null) {
+                throw thrown;
             }
-            throw thrown;
+            return encode(decided);
         }
     }
 
-    /** Converts what {@link #call} has returned. */
-    static HandlerRunner.Verdict verdictOf(@Nullable Object value) {
-        if (!(value instanceof List<?> parts)) {
-            return new HandlerRunner.Handled(value instanceof Object[] results ? Arrays.asList(results) : null);
+    /**
+     * Encodes results as an array, so that the program runs no code of a collection that a worker has chosen. Any other verdict
+     * becomes a list of its kind and components. A program can read that from any worker, and the job does not count it as a failure.
+     */
+    private static Object encode(Verdict verdict) {
+        if (verdict instanceof Verdict.Failed failed) {
+            return List.of("failed", failed.reason(), failed.cause().name());
+        } else if (verdict instanceof Verdict.Rejected rejected) {
+            return List.of("rejected", rejected.reason());
+        } else if (verdict instanceof Verdict.Postponed postponed) {
+            return List.of("postponed", postponed.reason(), Long.toString(postponed.delayMillis()));
         }
-        String reason = String.valueOf(parts.get(0));
-        RuntimeException decision = parts.size() == 1
-                ? new Reject(reason)
-                : new Postpone(Duration.parse(String.valueOf(parts.get(1))), reason);
-        decision.setStackTrace(new StackTraceElement[0]); // these frames are not the handler's
-        return new HandlerRunner.Threw(decision, "");
+        return ((Verdict.Handled) verdict).results().toArray();
+    }
+
+    /** Decodes what {@link #call} has returned. */
+    static Verdict verdictOf(@Nullable Object value) {
+        if (!(value instanceof List<?> parts)) {
+            return value instanceof Object[] results
+                    ? new Verdict.Handled(Arrays.asList(results))
+                    : Verdict.ofReturned(null);
+        }
+        String reason = String.valueOf(parts.get(1));
+        return switch (String.valueOf(parts.get(0))) {
+            case "rejected" -> rejection(reason);
+            case "postponed" -> new Verdict.Postponed(reason, Long.parseLong(String.valueOf(parts.get(2))), true);
+            default -> new Verdict.Failed(reason, null, Verdict.Cause.valueOf(String.valueOf(parts.get(2))));
+        };
+    }
+
+    /** Gives the listener for failures an exception, as it gets from a handler on a thread. */
+    private static Verdict rejection(String reason) {
+        var reject = new Reject(reason);
+        reject.setStackTrace(new StackTraceElement[0]); // these frames are not the handler's
+        return new Verdict.Rejected(reason, reject);
     }
 }

@@ -18,6 +18,11 @@ import java.util.stream.Stream;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.RunningAttempt;
+import org.gridspace.client.consumer.Verdict;
+import org.gridspace.client.consumer.Verdict.Cause;
+import org.gridspace.client.consumer.Verdict.Failed;
+import org.gridspace.client.consumer.Verdict.Postponed;
+import org.gridspace.client.consumer.Verdict.Returned;
 import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.StackTraces;
@@ -257,7 +262,9 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
             } catch (GridException e) {
                 end(future, new Postponed(String.valueOf(e.getMessage())));
             } catch (RuntimeException | Error e) {
-                end(future, new Failed("cannot send the entry to a worker: " + StackTraces.summary(e), null));
+                end(
+                        future,
+                        new Failed("cannot send the entry to a worker: " + StackTraces.summary(e), null, Cause.of(e)));
             }
         }
 
@@ -265,9 +272,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
             Throwable failure = future.failure();
             boolean isTrusted = areAllTrusted || future.isResultTrusted();
             if (future.isCancelled()) {
-                end(
-                        future,
-                        context.lifecycle().isShutdown() ? new Returned() : new Failed("its task was cancelled", null));
+                end(future, context.lifecycle().isShutdown() ? new Returned() : new Failed("its task was cancelled"));
             } else if (failure != null) {
                 end(future, verdictOn(future, failure, isTrusted));
             } else if (isTrusted || isAccepted(future.join())) {
@@ -297,7 +302,8 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         private Verdict verdictOn(TaskFuture<?> future, Throwable failure, boolean isTrusted) {
             if (future.hasTaskThrown()) {
                 String place = future.machine().isEmpty() ? "" : " (on machine " + future.machine() + ")";
-                return new Failed(StackTraces.summary(failure, HandlerTask.class) + place, isTrusted ? failure : null);
+                String reason = StackTraces.summary(failure, HandlerTask.class) + place;
+                return isTrusted ? new Failed(reason, failure, Cause.of(failure)) : new Failed(reason);
             } else if (context.lifecycle().abortCause() != null) {
                 return new Returned();
             }
@@ -309,7 +315,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
                     || future.hasResult(ResultEntry.Kind.FAILED) && isStorageFailure(reason);
             boolean wasNeverQueued =
                     !future.hasResult() && (failure instanceof RequestDenied || failure instanceof PolicyDenied);
-            return wasNeverQueued || isWorkersFault && isTrusted ? new Postponed(reason) : new Failed(reason, null);
+            return wasNeverQueued || isWorkersFault && isTrusted ? new Postponed(reason) : new Failed(reason);
         }
     }
 }

@@ -1,36 +1,11 @@
 package org.gridspace.client.consumer;
 
-import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.failure.GridException;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the handler of one consumer outside the consumer's thread, which is the only caller unless a method says otherwise. */
 public interface HandlerRunner<T> {
-    /** The outcome of running the handler for one entry. */
-    sealed interface Verdict {}
-
-    /** The handler has returned these entries, or null. */
-    record Handled(@Nullable Collection<?> results) implements Verdict {}
-
-    /** The attempt has failed. {@code thrown} is the handler's exception, if there is one. */
-    record Failed(String reason, @Nullable Throwable thrown) implements Verdict {}
-
-    /** The handler has thrown, and has thereby made a decision about the entry or failed. {@code place} ends the reason. */
-    record Threw(Throwable thrown, String place) implements Verdict {}
-
-    /** The handler cannot run at present, through no fault of the entry. */
-    record Postponed(String reason, long delayMillis) implements Verdict {
-        /** Creates a postponement of ten seconds. */
-        public Postponed(String reason) {
-            this(reason, 10_000);
-        }
-    }
-
-    /** The entry returns to the space at once, and no attempt counts. */
-    record Returned() implements Verdict {}
-
     /** The consumer's side of one attempt. */
     interface Receiver {
         /** Accepts the verdict. Called once, by any thread. */
@@ -39,7 +14,7 @@ public interface HandlerRunner<T> {
         /** Returns whether the results could no longer be committed, so that the handler is to be ended. */
         boolean isLost();
 
-        /** Returns whether the entry is to be {@link Returned} now, provided that its handler has not started. */
+        /** Returns whether the entry is to be {@linkplain Verdict.Returned returned} now, provided that its handler has not started. */
         boolean isRecalled();
     }
 
