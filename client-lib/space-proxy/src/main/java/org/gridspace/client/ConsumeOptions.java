@@ -140,7 +140,7 @@ public final class ConsumeOptions {
         }
 
         /**
-         * Sets whether entries are claimed ahead of quick handlers while there is a backlog. That is many times faster, but an
+         * Sets whether entries are claimed ahead of quick handlers while there is a backlog. That raises the throughput, but an
          * urgent entry can start later, and more handlers can run again after a crash. The default is true, or the system property
          * {@code gridspace.consumer.claim-ahead}.
          */
