@@ -124,7 +124,8 @@ class FullSpaceStartIT {
     private void failUploads() throws InterruptedException {
         for (int last = -1; ; ) {
             Claim<Upload> claim = claimUpload().orElseThrow();
-            claim.reject("no such tenant");
+            claim.reject(
+                    ("no tenant " + claim.entry().number() + " ").repeat(40)); // equal reasons would be stored once
             if (claim.entry().number() == last) {
                 return;
             }
