@@ -293,9 +293,9 @@ public final class SpaceEngine {
         return terminations.nextDeadlineMillis();
     }
 
-    /** Returns the time at which the next lease of an entry ends, or {@link Long#MAX_VALUE} if there is none. */
-    public long nextLeaseEndMillis() {
-        return state.store().deadlines().next();
+    /** Returns how many of the user's entries and keys expire by the given time. It may visit all entries. */
+    public int leasesEndingBy(long millis) {
+        return state.store().leasesEndingBy(millis);
     }
 
     /** Returns the state of the last {@link ServiceCommand.SetClock}. */

@@ -62,6 +62,17 @@ class EngineClockTest extends EngineScenario {
     }
 
     @Test
+    void leasesEndingBy_countsTheEntriesThatExpireByThen() {
+        write(500, base, "soon", "b");
+        write(5_000, base, "later", "b");
+        write(base, "never", "b");
+
+        assertThat(engine.leasesEndingBy(now + 499)).isZero();
+        assertThat(engine.leasesEndingBy(now + 500)).isOne();
+        assertThat(engine.leasesEndingBy(now + 5_000)).isEqualTo(2);
+    }
+
+    @Test
     void pause_refillsARateLimit() {
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.CLOCK));
         apply(origin().asks(n -> new ClaimRequest.Throttle(n, "Base", ClaimRequest.Throttle.Kind.LIMIT, 1, 5_000)));

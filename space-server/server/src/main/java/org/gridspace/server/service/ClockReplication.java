@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.common.Texts;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.ClockState;
 import org.gridspace.server.engine.command.Command;
@@ -18,6 +19,8 @@ final class ClockReplication {
     /** The longest time without a command while replicas have deadlines. A restarted follower sets its clock by the last one. */
     private static final long MAX_SILENCE_MILLIS = 10_000;
 
+    /** The downtime from which expired leases are worth a warning, because a wrong clock may have feigned it. */
+    private static final long LONG_DOWNTIME_MILLIS = TimeUnit.MINUTES.toMillis(10);
     /** The time in which a restarted follower may apply only old commands, which would give it a wrong offset. */
     private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(MAX_SILENCE_MILLIS);
 
@@ -57,11 +60,13 @@ final class ClockReplication {
         submitted = engine.clock();
         OptionalLong ownOffset = engine.nowMillis() == 0 ? OptionalLong.empty() : log.storedClockOffset();
         long assumedMillis = clock.lead(engine.nowMillis(), submitted, ownOffset);
-        if (assumedMillis > 0 && engine.nextLeaseEndMillis() <= clock.nowMillis()) {
+        int ended = assumedMillis == 0 ? 0 : engine.leasesEndingBy(clock.nowMillis());
+        if (ended > 0) {
             LOG.log(
-                    Level.INFO,
-                    "Space " + space + ": assuming from this machine's clock that " + assumedMillis / 1_000
-                            + " s have passed since the last operation. Some leases have ended in that time");
+                    assumedMillis < LONG_DOWNTIME_MILLIS ? Level.INFO : Level.WARNING,
+                    "Space " + space + ": by this machine's clock, the space was down for " + assumedMillis / 1_000
+                            + " s, so " + Texts.counted(ended, "entry or key has", "entries or keys have")
+                            + " expired. If the clock is wrong, restore a backup");
         }
     }
 

@@ -360,7 +360,8 @@ public final class SpacePoller implements AutoCloseable {
         List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values());
         if (!schedules.isEmpty()) {
             long timeOfDay = get(space.onlooker().timeOfDayMillis(figures.nowMillis()));
-            problems.addAll(ScheduleSummary.alerts(schedules, timeOfDay));
+            // A schedule can follow its program's clock, so it is not late by the host's clock alone.
+            problems.addAll(ScheduleSummary.alerts(schedules, Math.min(timeOfDay, System.currentTimeMillis())));
         }
         otherAlerts = List.copyOf(problems);
         jobs = found;

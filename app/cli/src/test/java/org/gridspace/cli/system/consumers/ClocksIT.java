@@ -73,6 +73,13 @@ class ClocksIT extends SecuredShop {
 
         assertKept(space, "before", 0);
         assertKept(space, "after", 1);
+
+        hosts.values().forEach(Launched::kill);
+        setClocks(20);
+        NAMES.forEach(this::startHost);
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(hosts.values().stream().flatMap(host -> host.err().stream()))
+                        .anyMatch(line -> line.contains("was down for") && line.contains("4 entries or keys")));
     }
 
     private static void writeEachKind(TypedSpace space, String id) {

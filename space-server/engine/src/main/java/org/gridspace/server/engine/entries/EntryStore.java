@@ -218,6 +218,16 @@ public final class EntryStore {
         });
     }
 
+    /** Returns how many of the user's entries expire by the given time. */
+    public int leasesEndingBy(long millis) {
+        int[] count = {0};
+        if (deadlines.next() <= millis) {
+            table.forEachId(id -> count[0] +=
+                    table.expiresAtMillis(id) <= millis && !typeOf(id).isJobEntry() ? 1 : 0);
+        }
+        return count[0];
+    }
+
     /** Lets the time of a pause pass for delays and rate limits, and that of a step of the wall clock for times of day. */
     public void setClock(ClockState clock, long nowMillis) {
         long pausedBefore = attempts.clock().pausedMillis();
