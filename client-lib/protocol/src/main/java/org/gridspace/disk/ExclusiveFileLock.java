@@ -1,16 +1,12 @@
 package org.gridspace.disk;
 
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.lang.System.Logger.Level;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,12 +46,12 @@ public final class ExclusiveFileLock implements AutoCloseable {
      * Files that a copy of this class in another class loader has locked. They stay open because closing one would
      * release that lock.
      */
-    private static final List<RandomAccessFile> LEFT_OPEN = new ArrayList<>();
+    private static final List<OpenLockFile> LEFT_OPEN = new ArrayList<>();
 
     /** The text of the last file whose owner did not answer, so that a test and an acquisition wait only once. */
     private static String unanswered = ""; // guarded by the class
 
-    private final RandomAccessFile open; // unlike a channel, an interrupt does not close it
+    private final OpenLockFile open;
     private final Object key;
     private final @Nullable LockOwner owner;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
@@ -65,7 +61,7 @@ public final class ExclusiveFileLock implements AutoCloseable {
     private char answer = 'a';
     private boolean closed;
 
-    private ExclusiveFileLock(RandomAccessFile open, Object key, FileLock lastByte, @Nullable LockOwner owner) {
+    private ExclusiveFileLock(OpenLockFile open, Object key, FileLock lastByte, @Nullable LockOwner owner) {
         this.open = open;
         this.key = key;
         this.lastByte = lastByte;
@@ -95,9 +91,9 @@ public final class ExclusiveFileLock implements AutoCloseable {
         if (isLockedByThisProcess(file)) {
             return Optional.empty();
         }
-        RandomAccessFile open = open(file, true);
+        OpenLockFile open = OpenLockFile.open(file, true);
         try {
-            FileChannel channel = open.getChannel();
+            FileChannel channel = open.channel();
             FileLock lastByte =
                     channel.tryLock(0, RENEWED_BYTE, false) == null ? null : channel.tryLock(RENEWED_BYTE, 1, false);
             if (lastByte == null || hasOwner(file, open)) {
@@ -105,8 +101,8 @@ public final class ExclusiveFileLock implements AutoCloseable {
                 return Optional.empty();
             }
             String text = owner == null ? Long.toString(ProcessHandle.current().pid()) : owner.text();
-            open.setLength(0);
-            open.write(text.getBytes(StandardCharsets.US_ASCII));
+            open.truncate(0);
+            open.write(0, text);
             var claim = new ExclusiveFileLock(open, key(file), lastByte, owner);
             LOCKED_FILES.add(claim.key);
             return Optional.of(claim);
@@ -126,9 +122,9 @@ public final class ExclusiveFileLock implements AutoCloseable {
         } else if (isLockedByThisProcess(file)) {
             return true;
         }
-        RandomAccessFile open = open(file, false);
+        OpenLockFile open = OpenLockFile.open(file, false);
         try {
-            boolean isLocked = open.getChannel().tryLock(0, Long.MAX_VALUE, true) == null || hasOwner(file, open);
+            boolean isLocked = open.channel().tryLock(0, Long.MAX_VALUE, true) == null || hasOwner(file, open);
             open.close();
             return isLocked;
         } catch (OverlappingFileLockException e) {
@@ -147,28 +143,16 @@ public final class ExclusiveFileLock implements AutoCloseable {
         if (isLockedByThisProcess(file)) {
             return " (pid " + ProcessHandle.current().pid() + ")";
         }
-        try (RandomAccessFile open = open(file, false)) {
-            String text = LockOwner.read(open);
+        try (OpenLockFile open = OpenLockFile.open(file, false)) {
+            String text = open.read();
             String pid = text.substring(0, Math.min(text.length(), LockOwner.PID_BYTES));
             return pid.isEmpty() ? "" : " (pid " + pid.stripTrailing() + ")";
         }
     }
 
-    private static RandomAccessFile open(Path file, boolean writes) throws IOException {
-        try {
-            return new RandomAccessFile(file.toFile(), writes ? "rw" : "r");
-        } catch (FileNotFoundException e) { // a channel throws an exception whose class tells the reason
-            Set<StandardOpenOption> options = writes
-                    ? Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                    : Set.of(StandardOpenOption.READ);
-            FileChannel.open(file, options).close();
-            throw e;
-        }
-    }
-
     /** Returns whether a file that the caller has just locked belongs to a process that has yet to renew its lock. */
-    private static boolean hasOwner(Path file, RandomAccessFile open) throws IOException {
-        String text = LockOwner.read(open);
+    private static boolean hasOwner(Path file, OpenLockFile open) throws IOException {
+        String text = open.read();
         LockOwner named = LockOwner.parse(text).orElse(null);
         if (named == null) {
             return false;
@@ -180,7 +164,7 @@ public final class ExclusiveFileLock implements AutoCloseable {
         };
     }
 
-    private static boolean awaitAnswer(RandomAccessFile open, String before) throws IOException {
+    private static boolean awaitAnswer(OpenLockFile open, String before) throws IOException {
         boolean isInterrupted = false;
         try {
             for (long waited = 0; waited < ANSWER_NANOS; ) {
@@ -188,7 +172,7 @@ public final class ExclusiveFileLock implements AutoCloseable {
                 long start = System.nanoTime();
                 LockSupport.parkNanos(POLL_NANOS);
                 waited += Math.min(POLL_NANOS, System.nanoTime() - start); // a longer pause may stop the owner too
-                String now = LockOwner.read(open);
+                String now = open.read();
                 if (!now.equals(before)) {
                     return LockOwner.parse(now).isPresent();
                 }
@@ -222,18 +206,17 @@ public final class ExclusiveFileLock implements AutoCloseable {
     }
 
     private boolean isNamed(LockOwner self) throws IOException {
-        return LockOwner.read(open).startsWith(self.text());
+        return open.read().startsWith(self.text());
     }
 
     private void renew(LockOwner self) throws IOException {
         if (lastByte != null) {
             lastByte.release();
         }
-        lastByte = open.getChannel().tryLock(RENEWED_BYTE, 1, false);
+        lastByte = open.channel().tryLock(RENEWED_BYTE, 1, false);
         if (lastByte == null) {
             answer = answer == 'z' ? 'a' : (char) (answer + 1);
-            open.seek(self.text().length());
-            open.write(answer);
+            open.write(self.text().length(), String.valueOf(answer));
         }
     }
 
@@ -278,7 +261,7 @@ public final class ExclusiveFileLock implements AutoCloseable {
         LOCKED_FILES.remove(key);
         try (open) {
             if (owner != null && isNamed(owner)) {
-                open.setLength(owner.pidLength());
+                open.truncate(owner.pidLength());
             }
         }
     }

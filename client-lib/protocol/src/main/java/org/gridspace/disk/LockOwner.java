@@ -1,13 +1,10 @@
 package org.gridspace.disk;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
@@ -23,7 +20,6 @@ record LockOwner(long pid, String namespace, String token) {
     /** Earlier releases show this many bytes of a lock file as the process ID. */
     static final int PID_BYTES = 20;
 
-    private static final int MAX_BYTES = 256;
     private static final String UNKNOWN = "unknown";
     private static final Path PROC = Path.of("/proc");
 
@@ -42,14 +38,6 @@ record LockOwner(long pid, String namespace, String token) {
                 ProcessHandle.current().pid(),
                 ownNamespace(),
                 Long.toHexString(ThreadLocalRandom.current().nextLong()));
-    }
-
-    /** Returns the beginning of a lock file. */
-    static String read(RandomAccessFile file) throws IOException {
-        var bytes = new byte[MAX_BYTES];
-        file.seek(0);
-        int count = Math.max(0, file.read(bytes));
-        return new String(Arrays.copyOf(bytes, count), StandardCharsets.US_ASCII);
     }
 
     /** Returns the owner that the text of a lock file names. A file with only a process ID has none. */
