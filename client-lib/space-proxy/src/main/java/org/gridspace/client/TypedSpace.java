@@ -422,7 +422,8 @@ public interface TypedSpace {
 
     /**
      * Returns the matching dead entries, oldest first even with {@link Query#orderBy}. They are fetched in pages as the
-     * stream is consumed.
+     * stream is consumed. The stream includes entries that this process cannot deserialize, for which only
+     * {@link DeadEntry#entry} fails.
      */
     default <T> Stream<DeadEntry<T>> dead(Query<T> query) {
         return new ClaimOperations(this).dead(query);

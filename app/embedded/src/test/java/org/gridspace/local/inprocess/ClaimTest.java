@@ -140,6 +140,25 @@ class ClaimTest {
     }
 
     @Test
+    void dead_afterAnEntryThatCannotBeUnpacked_listsRevivesAndRemovesTheOthers() throws Exception {
+        Query<Fragile> all = Query.of(Fragile.class);
+        for (int number = 1; number <= 3; number++) {
+            space.write(new Fragile(number), TypedSpace.FOREVER);
+            space.claim(all, TWICE, LONG).orElseThrow().reject("declined " + number);
+        }
+        Fragile.breaks = true;
+
+        List<DeadEntry<Fragile>> dead = space.dead(all).toList();
+
+        assertThat(dead).extracting(DeadEntry::reason).containsExactly("declined 1", "declined 2", "declined 3");
+        assertThat(dead.get(0)).asString().contains("Fragile", "declined 1");
+        assertThatThrownBy(dead.get(0)::entry).isInstanceOf(EntryUnusable.class);
+        assertThat(dead.get(1).entry()).isEqualTo(new Fragile(2));
+        assertThat(space.revive(all.where("number").is(2))).isEqualTo(1);
+        assertThat(space.removeDead(all)).isEqualTo(2);
+    }
+
+    @Test
     void writeAfter_leaseShorterThanTheDelay_reachesAWaitingTake() throws Exception {
         space.writeAfter(new Order(1), Duration.ofHours(1), TypedSpace.FOREVER);
         CompletableFuture<Optional<Order>> taken = space.takeAsync(ORDERS, LONG);
