@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Logger;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.engine.command.Command;
@@ -391,5 +392,25 @@ class ServiceTermTest {
         log.replica.leads();
         log.commit();
         assertThat(service.nowMillis()).isEqualTo(1_000_000);
+    }
+
+    @Test
+    void fullHeap_isReportedWhenFollowingALeader_butNotWithoutOne() throws Exception {
+        var warnings = new ArrayList<String>();
+        Logger logger = Logger.getLogger(MemoryAdmissionControl.class.getName());
+        logger.setFilter(record -> !warnings.add(record.getMessage()));
+        try {
+            heap.isFilled(0.9);
+            lead();
+            open(new Port(), 1).handle(new Request.Begin(2, 0, LEASE));
+            log.lose(true); // applies the request without leading, as the replay at a start does
+            assertThat(warnings).isEmpty();
+
+            log.replica.seesLeader();
+            log.replica.apply(new ServiceCommand.Tick(), wallMillis);
+            assertThat(warnings).singleElement().asString().contains("nearly full of replicated data");
+        } finally {
+            logger.setFilter(null);
+        }
     }
 }
