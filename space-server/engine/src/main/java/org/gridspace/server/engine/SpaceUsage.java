@@ -14,6 +14,7 @@ import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeTree;
 import org.gridspace.server.engine.session.LeasedQueryTable;
+import org.gridspace.server.engine.session.MatchSet;
 import org.gridspace.server.engine.session.NamedLock;
 import org.gridspace.server.engine.session.Registration;
 import org.gridspace.server.engine.session.Session;
@@ -62,6 +63,7 @@ public final class SpaceUsage {
     private final RequestValidator validator;
     private final SharedHeapTable heaps;
     private final LeasedQueryTable<Registration> registrations;
+    private final LeasedQueryTable<MatchSet> matchSets;
 
     /** Creates a view of the given engine. */
     public SpaceUsage(SpaceEngine engine) {
@@ -73,6 +75,7 @@ public final class SpaceUsage {
         validator = state.validator();
         heaps = state.heaps();
         registrations = state.registrations().grants();
+        matchSets = state.matchSets().grants();
     }
 
     /** Returns the number of entries, including those held by transactions. */
@@ -135,6 +138,12 @@ public final class SpaceUsage {
     /** Returns the number of entries that transactions have written, taken or read. */
     public int lockedEntries() {
         return store.lockCount();
+    }
+
+    /** Returns whether reading a page locks its entries, which it does if the match set has a transaction. */
+    public boolean locksEntries(Request.ReadContents page) {
+        MatchSet set = matchSets.get(page.contents());
+        return set != null && set.transaction() != null;
     }
 
     /** Returns the number of unfinished transactions, including claims. */
@@ -237,7 +246,8 @@ public final class SpaceUsage {
 
     /**
      * Returns whether a write is one without which a program could not start to consume: the declaration of a schedule, or an
-     * entry with which handlers run as tasks. The results of handlers must not be able to use up the room for these.
+     * entry with which handlers run as tasks. The entries that handlers return get no share of the room for these. A commit
+     * that follows a take does get it if it writes only job entries of up to 32 KiB each, so small results of tasks can use it up.
      */
     public boolean isNeededByConsumer(Command command) {
         Session session = sessions.get(command.session());

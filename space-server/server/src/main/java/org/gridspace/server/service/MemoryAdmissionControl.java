@@ -70,7 +70,7 @@ final class MemoryAdmissionControl {
         if (!(command instanceof Command.OfSession request)) {
             return null;
         }
-        MemoryEstimate more = weights.of(request, weight);
+        MemoryEstimate more = estimate(request, space);
         if (!hasRoomForLocks(more, space) && !space.isKnown(request.origin())) {
             warnOfRefusal();
             return "the space is too full to lock more entries or to start a transaction: transactions hold "
@@ -92,6 +92,16 @@ final class MemoryAdmissionControl {
         }
         warnOfRefusal();
         return full("full");
+    }
+
+    private MemoryEstimate estimate(Command command, SpaceUsage space) {
+        MemoryEstimate more = weights.of(command, weight);
+        if (command instanceof Command.OfSession asked
+                && asked.request().asked() instanceof Request.ReadContents page
+                && space.locksEntries(page)) {
+            more.locks = page.count();
+        }
+        return more;
     }
 
     /** Returns a claim or a batch take for as many of its entries as there is memory to lock, and any other command unchanged. */
@@ -298,8 +308,8 @@ final class MemoryAdmissionControl {
     }
 
     /** Records that a command is in flight to the engine. */
-    InFlight submitted(Command command) {
-        MemoryEstimate more = weights.of(command, weight);
+    InFlight submitted(Command command, SpaceUsage space) {
+        MemoryEstimate more = estimate(command, space);
         long bytes = command instanceof Command.OfSession asked && asked.request() instanceof Release release
                 ? SpaceUsage.bytesOfReason(release.reason())
                 : more.entries;

@@ -206,10 +206,9 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         return other(sum, bytes(request.templates()));
     }
 
-    /** Assumes that the match set has a transaction, which the request does not tell. */
+    /** {@link MemoryAdmissionControl} counts its locks, because only the match set tells whether there is a transaction. */
     @Override
     public MemoryEstimate readContents(Request.ReadContents request, MemoryEstimate sum) {
-        sum.locks = request.count();
         return sum;
     }
 

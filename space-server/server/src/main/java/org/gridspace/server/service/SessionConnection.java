@@ -347,7 +347,7 @@ public final class SessionConnection {
 
     private void submit(Command command, CommandLog.Receiver receiver) {
         inFlight++;
-        MemoryAdmissionControl.InFlight added = service.admission().submitted(command);
+        MemoryAdmissionControl.InFlight added = service.admission().submitted(command, service.usage());
         service.submit(command, counted(command, (outcome, now) -> {
             inFlight--;
             service.admission().applied(added);

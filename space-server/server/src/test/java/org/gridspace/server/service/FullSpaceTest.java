@@ -307,6 +307,32 @@ class FullSpaceTest {
     }
 
     @Test
+    void nextPage_inAFullHeap_needsMemoryForLocksOnlyUnderATransaction() throws Exception {
+        writeSmall(1_000);
+        long plain = openContents(0);
+        long locking = openContents(begin());
+        fill(1);
+
+        assertThat(ask(new Request.ReadContents(++sequence, locking, 1, 1_000)))
+                .asString()
+                .contains("too full to lock");
+        isLogSlow = true;
+        client.handle(new Request.ReadContents(++sequence, plain, 1, 1_000));
+        isLogSlow = false;
+        assertThat(claim().entry().entryId()).as("while the page is in flight").isEqualTo(2);
+        inFlight.forEach(Runnable::run);
+        assertThat(replies.get(replies.size() - 1))
+                .isInstanceOfSatisfying(
+                        Reply.ContentsPage.class,
+                        page -> assertThat(page.entries()).hasSize(998));
+    }
+
+    private long openContents(long transaction) throws Exception {
+        var open = new Request.OpenContents(++sequence, transaction, List.of(any()), 1_000, Long.MAX_VALUE, 1);
+        return ((Reply.ContentsPage) ask(open)).contents();
+    }
+
+    @Test
     void largeRequest_intoFullSpace_isReceivedIfItsSessionHasTakenAsMuch() throws Exception {
         write(0, LARGE / 2);
         fill(0.86);
