@@ -16,6 +16,7 @@ import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.Verdict.Handled;
 import org.gridspace.client.consumer.Verdict.Returned;
 import org.gridspace.failure.GridException;
+import org.gridspace.vocabulary.RequestLimits;
 import org.junit.jupiter.api.Test;
 
 /** Tests the consumer of an executor against workers that the test plays. */
@@ -166,16 +167,17 @@ class PipelinedConsumerTest extends ConsumerRig {
 
     @Test
     void commits_refusedForAWhile_endTheClaimingAndAreSentAgain() {
-        workers.quickBelow = 1_000;
-        write(0, 1_000);
+        int count = 3 * RequestLimits.CLAIMED_ENTRIES; // more than the consumer can claim before it notices a refusal
+        workers.quickBelow = count;
+        write(0, count);
         isFull = true;
         consume();
 
         await().until(() -> refusals.get() >= 20 && space.contents(WORK).count() > 0);
         isFull = false;
 
-        awaitDone(1_000);
-        assertThat(workers.starts).hasValue(1_000);
+        awaitDone(count);
+        assertThat(workers.starts).hasValue(count);
     }
 
     @Test
