@@ -131,9 +131,7 @@ public final class ReleaseComparison {
                         data)) {
             List<Side> sides = new ArrayList<>(
                     List.of(new Side(current, current.client()), new Side(baseline, baseline.client())));
-            for (Line line : lines) {
-                warmUp(sides, line);
-            }
+            warmUp(sides, lines);
             Map<String, Map<PeerName, Double>> millis = new LinkedHashMap<>();
             for (int turn = 0; turn < effort.turns(); turn++) {
                 for (Line line : lines) {
@@ -153,12 +151,14 @@ public final class ReleaseComparison {
         }
     }
 
-    private void warmUp(List<Side> sides, Line line) throws InterruptedException, MeasurementFailedException {
+    private void warmUp(List<Side> sides, List<Line> lines) throws InterruptedException, MeasurementFailedException {
         var compilers = new JitActivityMonitor();
         int left = effort.equals(CallCounts.FULL) ? MAX_WARM_UPS : 1;
         do {
-            for (Side side : sides) {
-                side.client().run(line.request().with("times", effort.warmCalls()));
+            for (Line line : lines) { // each equally often, because a take needs the entries of a write
+                for (Side side : sides) {
+                    side.client().run(line.request().with("times", effort.warmCalls()));
+                }
             }
         } while (--left > 0 && !compilers.areDone());
     }
