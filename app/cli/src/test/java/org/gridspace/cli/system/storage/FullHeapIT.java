@@ -147,7 +147,9 @@ class FullHeapIT {
         })) {
             assertThat(failures.await(3, MINUTES)).as("%s", consumer).isTrue();
         }
-        space.write(new Load(0), TypedSpace.FOREVER);
+        await().atMost(1, MINUTES) // the host's last measurement of its heap may include the consumer's requests
+                .ignoreException(RequestDenied.class)
+                .until(() -> space.write(new Load(0), TypedSpace.FOREVER) != null);
         first.kill();
 
         host("-Xmx64m").awaitReady();
