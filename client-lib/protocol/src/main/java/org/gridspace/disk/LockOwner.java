@@ -26,7 +26,7 @@ record LockOwner(long pid, String namespace, String token) {
     /** The last character, which is optional, is the owner's answer to another process. */
     private static final Pattern FORMAT = Pattern.compile("(\\d{1,18}) *\n(.+)\n(\\p{XDigit}+)\n[a-z]?");
 
-    /** What the operating system reveals about an owner. */
+    /** The state of an owner's process, as far as the operating system reveals it. */
     enum State {
         PRESENT,
         GONE,

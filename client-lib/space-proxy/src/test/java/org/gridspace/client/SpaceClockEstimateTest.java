@@ -16,7 +16,7 @@ class SpaceClockEstimateTest {
         clock.measure(0, 5_010, 900 * MILLI); // a slow reply
         assertThat(clock.toMicros(-9 * MILLI)).isEqualTo(5_000_500);
 
-        clock.measure(1_000 * MILLI, 4_000, 1_001 * MILLI); // the space's clock has stood still
+        clock.measure(1_000 * MILLI, 4_000, 1_001 * MILLI); // the space's clock has stopped
         assertThat(clock.toMicros(1_000 * MILLI)).isEqualTo(4_001_000);
     }
 }

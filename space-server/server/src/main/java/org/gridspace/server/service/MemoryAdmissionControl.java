@@ -53,7 +53,7 @@ final class MemoryAdmissionControl {
     private long nextWarningNanos = System.nanoTime();
 
     /**
-     * What a command that has not been applied yet may add.
+     * The amounts that a command may add once it is applied.
      *
      * @param bytes the size of its entries or its reason
      */

@@ -6,7 +6,7 @@ import org.gridspace.server.engine.command.ClockState;
 
 /**
  * Keeps space time on one replica, in milliseconds. Space time starts at the wall clock of a space's first leader, and then
- * follows the monotonic clock. It stands still during pauses and sleep, and ignores steps of the wall clock. The
+ * follows the monotonic clock. It stops during pauses and sleep, and ignores steps of the wall clock. The
  * {@link ClockState} records these differences, and the leader logs it whenever it changes.
  *
  * <p>A follower sets its clock by each command that it applies. As the next leader, it continues from there, so the wall

@@ -28,7 +28,7 @@ final class SimulatedHost {
     private final EngineLimits limits;
     private final int number;
     private long wallAheadMillis;
-    /** The total time for which the machine has slept, in which its monotonic clock stood still. */
+    /** The total time for which the machine has slept, in which its monotonic clock was stopped. */
     private long sleptMillis;
 
     private long unreportedSleepMillis;
@@ -135,7 +135,7 @@ final class SimulatedHost {
         frozenUntilMillis = kernel.nowMillis() + millis;
     }
 
-    /** Like {@link #pause}, but the monotonic clock stands still too. */
+    /** Like {@link #pause}, but the monotonic clock stops too. */
     void sleep(long millis, boolean isReported) {
         pause(millis);
         sleptMillis += millis;

@@ -3,7 +3,7 @@ package org.gridspace.server.engine.command;
 /**
  * Relates space time to real time and to the leader's wall clock. All values are in milliseconds. Immutable.
  *
- * @param pausedMillis the total time that has passed during pauses and sleep, in which space time stood still
+ * @param pausedMillis the total time that has passed during pauses and sleep, in which space time was stopped
  * @param steppedMillis the total of the steps by which the wall clock was set ahead, and which have lasted
  * @param wallAheadMillis how far the wall clock is ahead of space time; negative if it is behind
  * @param trustedAheadMillis the same distance without a recent step of the wall clock, which may still be taken back
