@@ -13,9 +13,4 @@ import org.gridspace.disk.Os;
 public record HostClock(LongSupplier wallMillis, LongSupplier nanoTime, LongSupplier uptimeMillis) {
     /** The clocks of this machine. */
     public static final HostClock SYSTEM = new HostClock(System::currentTimeMillis, System::nanoTime, Os::uptimeMillis);
-
-    /** Returns the clocks of a machine that does not report its sleep. */
-    public static HostClock of(LongSupplier wallMillis, LongSupplier nanoTime) {
-        return new HostClock(wallMillis, nanoTime, () -> 0);
-    }
 }

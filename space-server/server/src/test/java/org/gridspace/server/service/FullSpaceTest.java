@@ -50,7 +50,7 @@ class FullSpaceTest {
     private final SpaceService service = new SpaceService(
             new EngineFactory(1, EngineLimits.DEFAULT, Polling.DEFAULT),
             this::slowLog,
-            HostClock.of(() -> 1_000_000, () -> 0),
+            new HostClock(() -> 1_000_000, () -> 0, () -> 0),
             (delay, task) -> {
                 timers.add(task);
                 return () -> timers.remove(task);

@@ -38,7 +38,7 @@ class ServiceTermTest {
     private final SpaceService service = new SpaceService(
             new EngineFactory(1, EngineLimits.DEFAULT, Polling.DEFAULT),
             this::log,
-            HostClock.of(() -> wallMillis + nanos / 1_000_000, () -> nanos),
+            new HostClock(() -> wallMillis + nanos / 1_000_000, () -> nanos, () -> 0),
             this::alarm,
             new LeadershipListener() {
                 @Override

@@ -36,7 +36,7 @@ class SpaceServiceTest {
     private final SpaceService service = new SpaceService(
             new EngineFactory(1, EngineLimits.DEFAULT, Polling.DEFAULT),
             MemoryLog::new,
-            HostClock.of(() -> START + nanos / 1_000_000, () -> nanos),
+            new HostClock(() -> START + nanos / 1_000_000, () -> nanos, () -> 0),
             this::alarm,
             LeadershipListener.NONE);
 

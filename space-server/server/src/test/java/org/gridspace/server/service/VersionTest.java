@@ -26,7 +26,7 @@ class VersionTest {
     private final SpaceService service = new SpaceService(
             new EngineFactory(1, EngineLimits.DEFAULT, Polling.DEFAULT),
             this::log,
-            HostClock.of(() -> 1_000, () -> 0),
+            new HostClock(() -> 1_000, () -> 0, () -> 0),
             (delay, task) -> () -> {},
             LeadershipListener.NONE);
 
