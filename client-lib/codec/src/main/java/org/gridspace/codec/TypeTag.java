@@ -1,6 +1,7 @@
 package org.gridspace.codec;
 
 import org.gridspace.entry.EnumValues;
+import org.gridspace.entry.WholeNumbers;
 
 /**
  * Defines the tags that identify the type of an encoded value in its first byte. The numbers are part of the format and
@@ -13,11 +14,11 @@ final class TypeTag {
     static final int NULL = 0x01;
     static final int FALSE = 0x02;
     static final int TRUE = 0x03;
-    static final int BYTE = 0x04;
-    static final int SHORT = 0x05;
+    static final int BYTE = WholeNumbers.BYTE_TAG;
+    static final int SHORT = WholeNumbers.SHORT_TAG;
     static final int CHARACTER = 0x06;
-    static final int INTEGER = 0x07;
-    static final int LONG = 0x08;
+    static final int INTEGER = WholeNumbers.INT_TAG;
+    static final int LONG = WholeNumbers.LONG_TAG;
     static final int FLOAT = 0x09;
     static final int DOUBLE = 0x0a;
     static final int BIG_INTEGER = 0x0b;

@@ -13,10 +13,14 @@ public final class WholeNumbers {
     /** The first feature level, and protocol version, with {@link EntryType#ANY_WIDTH}. */
     public static final int COMPARED_BY_VALUE_SINCE = 8;
 
-    private static final int BYTE_TAG = 0x04;
-    private static final int SHORT_TAG = 0x05;
-    private static final int INT_TAG = 0x07;
-    private static final int LONG_TAG = 0x08;
+    /** The first byte of an encoded {@code byte}. */
+    public static final int BYTE_TAG = 0x04;
+    /** The first byte of an encoded {@code short}. */
+    public static final int SHORT_TAG = 0x05;
+    /** The first byte of an encoded {@code int}. */
+    public static final int INT_TAG = 0x07;
+    /** The first byte of an encoded {@code long}. */
+    public static final int LONG_TAG = 0x08;
 
     private WholeNumbers() {}
 

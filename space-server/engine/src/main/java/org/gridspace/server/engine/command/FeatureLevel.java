@@ -1,5 +1,7 @@
 package org.gridspace.server.engine.command;
 
+import org.gridspace.entry.WholeNumbers;
+
 /**
  * The feature levels of a space, which let replicas of different releases behave identically. All replicas apply the
  * same commands, so the outcome of a command may change only at a log position that they all share: a
@@ -54,7 +56,7 @@ public final class FeatureLevel {
     public static final int WAITING_ENTRIES = 7;
 
     /** The first level at which groups compare whole numbers by value, also across versions of a class. */
-    public static final int GROUPS_BY_VALUE = 8;
+    public static final int GROUPS_BY_VALUE = WholeNumbers.COMPARED_BY_VALUE_SINCE;
 
     /** The first level at which a session with too many unacknowledged outcomes can still abort a transaction. */
     public static final int ABORT_WHEN_FULL = 7;

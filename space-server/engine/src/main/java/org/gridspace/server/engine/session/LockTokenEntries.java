@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.WholeNumbers;
 
 /**
  * Encodes the token entries that show clients which locks are currently owned. A token entry is an
@@ -17,17 +18,13 @@ public final class LockTokenEntries {
             List.of(new EntryType.Field("name", "java.lang.String"), new EntryType.Field("token", "java.lang.Long")))));
 
     private static final byte TEXT = 0x10;
-    private static final byte NUMBER = 0x08;
     private static final int MAX_BYTES_PER_CHAR = 3;
 
     private LockTokenEntries() {}
 
     /** Returns the packed fields of the token entry for the given lock name and fencing token. */
     public static byte[] fields(String name, long token) {
-        byte[] number = ByteBuffer.allocate(1 + Long.BYTES)
-                .put(NUMBER)
-                .putLong(token ^ Long.MIN_VALUE)
-                .array();
+        byte[] number = WholeNumbers.encodeNearest(token, Long.BYTES);
         return PackedFields.pack(new byte[][] {text(name), number});
     }
 
