@@ -49,6 +49,11 @@ final class ClockReplication {
         isReplicated = replicas > 1;
     }
 
+    /** Returns whether the space has other replicas and has had a leader since this host replayed its own log. */
+    boolean hasJoinedReplicas() {
+        return isReplicated && clock.hasSeenLeader();
+    }
+
     /** Sets a follower's clock by a command that it has applied, which had found the space at the given feature level. */
     void follow(Command command, int level, SpaceEngine engine) {
         boolean isContinuous = level >= FeatureLevel.CLOCK && !(command instanceof ServiceCommand.BeginTerm);
@@ -100,7 +105,7 @@ final class ClockReplication {
 
     /** Stores this host's own offset if it has changed. The log has only that of the leader, whose wall clock may differ. */
     void storeOffset() {
-        if (!isReplicated || !clock.hasSeenLeader()) {
+        if (!hasJoinedReplicas()) {
             return;
         }
         long now = host.nanoTime().getAsLong();

@@ -57,9 +57,6 @@ public final class SpaceService {
     /** Incremented whenever this replica gains or loses leadership, so that earlier callbacks can be ignored. */
     private long leadershipEpoch;
 
-    /** Whether another replica has led, which tells following from the replay of this host's own log. */
-    private boolean hasSeenLeader;
-
     private boolean leads;
     private boolean open;
     private final Long2ObjectOpenHashMap<SessionConnection> attached = new Long2ObjectOpenHashMap<>();
@@ -448,7 +445,7 @@ public final class SpaceService {
         }
         if (!leads) {
             clockReplication.follow(command, level, engine);
-            if (hasSeenLeader) {
+            if (clockReplication.hasJoinedReplicas()) {
                 admission.warnIfFollowerIsFull(usage);
             }
         }
@@ -517,7 +514,6 @@ public final class SpaceService {
 
         @Override
         public void seesLeader() {
-            hasSeenLeader = true;
             clock.sawLeader();
         }
     }

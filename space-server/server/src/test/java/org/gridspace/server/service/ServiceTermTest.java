@@ -401,11 +401,17 @@ class ServiceTermTest {
         logger.setFilter(record -> !warnings.add(record.getMessage()));
         try {
             heap.isFilled(0.9);
+            List<CommandLog.Member> replicas =
+                    List.of(new CommandLog.Member("a", 1, false), new CommandLog.Member("b", 1, false));
+            log.replica.members(replicas);
+            log.replica.apply(new ServiceCommand.Tick(), wallMillis); // the replay at a start
+            log.replica.members(replicas.subList(0, 1));
             lead();
             open(new Port(), 1).handle(new Request.Begin(2, 0, LEASE));
-            log.lose(true); // applies the request without leading, as the replay at a start does
+            log.lose(true); // the only host applies the request without leading
             assertThat(warnings).isEmpty();
 
+            log.replica.members(replicas);
             log.replica.seesLeader();
             log.replica.apply(new ServiceCommand.Tick(), wallMillis);
             assertThat(warnings).singleElement().asString().contains("nearly full of replicated data");
