@@ -1,5 +1,7 @@
 package org.gridspace.server.service;
 
+import org.gridspace.server.engine.SpaceUsage;
+import java.util.function.Supplier;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.HeapChangeSizeEstimator;
@@ -19,7 +21,7 @@ import org.gridspace.wire.Request;
 
 /**
  * Estimates how much memory a request adds to a space. There is one method per request type, so that a new type cannot
- * be added without an estimate. Immutable.
+ * be added without an estimate. Confined to the service's thread.
  */
 final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, MemoryEstimate> {
     /** Overhead of an entry in addition to its fields: the field array, the row, and slots in tables and indexes. */
@@ -32,6 +34,11 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
     private static final int OTHER_BYTES = 512;
 
     private final OperationHandlers<MemoryEstimate, MemoryEstimate> all = new OperationHandlers<>(this);
+    private final Supplier<SpaceUsage> space;
+
+    MemoryEstimator(Supplier<SpaceUsage> space) {
+        this.space = space;
+    }
 
     /** Stores the estimate for a command in {@code sum} and returns {@code sum}. */
     MemoryEstimate of(Command command, MemoryEstimate sum) {
@@ -124,7 +131,7 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         return request.timeoutMillis() == 0 ? sum : blocking(sum, bytes(request.template()));
     }
 
-    /** Not counted, because a release is never refused. {@link MemoryAdmissionControl} makes it fit instead. */
+    /** Not counted, because a release is never refused. {@link ReleaseFitter} makes it fit instead. */
     @Override
     public MemoryEstimate release(ClaimRequest.Release request, MemoryEstimate sum) {
         return sum;
@@ -206,9 +213,9 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
         return other(sum, bytes(request.templates()));
     }
 
-    /** {@link MemoryAdmissionControl} counts its locks, because only the match set tells whether there is a transaction. */
     @Override
     public MemoryEstimate readContents(Request.ReadContents request, MemoryEstimate sum) {
+        sum.locks = space.get().locksEntries(request) ? request.count() : 0;
         return sum;
     }
 

@@ -37,7 +37,7 @@ final class QuotaEnforcer {
     private final LongSupplier clock;
     private final QuotaAccount all;
     private final Map<Member, Quota> members = new HashMap<>();
-    private final MemoryEstimator weights = new MemoryEstimator();
+    private final MemoryEstimator weights;
     private final MemoryEstimate weight = new MemoryEstimate();
 
     /** Throttled connections, longest waiting first. */
@@ -49,6 +49,7 @@ final class QuotaEnforcer {
     QuotaEnforcer(SpaceAccessControl permits, SpaceUsage space, TimerScheduler timer, LongSupplier clock) {
         this.permits = permits;
         this.space = space;
+        this.weights = new MemoryEstimator(() -> space);
         this.timer = timer;
         this.clock = clock;
         this.all = new QuotaAccount(null, permits, space);

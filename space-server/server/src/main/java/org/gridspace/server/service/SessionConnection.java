@@ -220,7 +220,7 @@ public final class SessionConnection {
         } else if (request instanceof ClaimRequest.Release release) {
             release(release, true);
         } else {
-            performIfAdmitted(request.sequence(), service.admission().fitted(command, service.usage()));
+            performIfAdmitted(request.sequence(), service.admission().fitted(command));
         }
         if (request instanceof Request.CloseSession || request instanceof Request.AbandonSession) {
             close();
@@ -238,7 +238,7 @@ public final class SessionConnection {
         String refusal = sequence == 0
                 ? null
                 : service.admission()
-                        .refusalOf(new Command.Origin(session, sequence), bytes, hasStartedJob, service.usage());
+                        .refusalOf(new Command.Origin(session, sequence), bytes, hasStartedJob);
         if (refusal != null) {
             refuse(sequence, Refusal.LIMIT, refusal);
         }
@@ -286,7 +286,7 @@ public final class SessionConnection {
      * keeps consumers from failing on that entry at full speed, and lets them reach the entries behind it.
      */
     private void release(ClaimRequest.Release release, boolean mayPause) {
-        ClaimRequest.Release fitted = service.admission().fitted(session, release, service.usage());
+        ClaimRequest.Release fitted = new ReleaseFitter(service.memory()).fitted(session, release);
         if (fitted == null && mayPause && pausedClaims.add(release.transaction())) {
             service.schedule(RELEASE_PAUSE_MILLIS, () -> {
                 pausedClaims.remove(release.transaction());
@@ -302,7 +302,7 @@ public final class SessionConnection {
 
     private void performIfAdmitted(long sequence, Command command) {
         hasStartedJob |= service.usage().startsJob(command);
-        String refusal = service.admission().refusalOf(command, service.usage());
+        String refusal = service.admission().refusalOf(command);
         if (refusal == null && quota != null) {
             refusal = quota.refusalOf(command);
         }
@@ -347,10 +347,10 @@ public final class SessionConnection {
 
     private void submit(Command command, CommandLog.Receiver receiver) {
         inFlight++;
-        MemoryAdmissionControl.InFlight added = service.admission().submitted(command, service.usage());
+        SpaceMemory.InFlight added = service.memory().submitted(command);
         service.submit(command, counted(command, (outcome, now) -> {
             inFlight--;
-            service.admission().applied(added);
+            service.memory().applied(added);
             receiver.applied(outcome, now);
         }));
     }

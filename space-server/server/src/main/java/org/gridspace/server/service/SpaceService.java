@@ -49,6 +49,7 @@ public final class SpaceService {
     private final ClockReplication clockReplication;
     private final TimerScheduler timer;
     private final LeadershipListener leadershipListener;
+    private final SpaceMemory memory;
     private final MemoryAdmissionControl admission;
     private final InspectionScheduler inspections;
     private final DeadlineTimer deadlines;
@@ -113,12 +114,13 @@ public final class SpaceService {
             SpaceAccessControl permits,
             JvmHeapBudget room) {
         this.permits = permits;
-        this.admission = new MemoryAdmissionControl(permits.space(), room);
+        this.memory = new SpaceMemory(room, this::usage);
+        this.admission = new MemoryAdmissionControl(permits.space(), room, memory);
         this.inspections = new InspectionScheduler(timer, this::nowMillis, this::timeOfDayMillis, room);
         this.engineFactory = engineFactory;
         this.engine = engineFactory.empty();
         this.usage = new SpaceUsage(engine);
-        engine.limitIndexes(admission.indexMemory(usage));
+        engine.limitIndexes(new IndexAdmission(memory));
         this.clock = new SpaceClock(hostClock);
         this.deadlines = new DeadlineTimer(
                 clock,
@@ -287,6 +289,10 @@ public final class SpaceService {
         return now + clock.observe(now).trustedAheadMillis();
     }
 
+    SpaceMemory memory() {
+        return memory;
+    }
+
     MemoryAdmissionControl admission() {
         return admission;
     }
@@ -392,7 +398,7 @@ public final class SpaceService {
     /** Starts a term as the leader. Clients are served once the engine has applied the start of the term. */
     private void begin() {
         leads = true;
-        admission.reset();
+        memory.reset();
         inspections.clients().beginTerm();
         authorizers = null;
         quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);
@@ -446,7 +452,7 @@ public final class SpaceService {
         if (!leads) {
             clockReplication.follow(command, level, engine);
             if (clockReplication.hasJoinedReplicas()) {
-                admission.warnIfFollowerIsFull(usage);
+                admission.warnIfFollowerIsFull();
             }
         }
         clockReplication.storeOffset();
@@ -482,7 +488,7 @@ public final class SpaceService {
             clock.follow(engine.nowMillis(), engine.clock(), false);
             permits.update(engine.access());
             usage = new SpaceUsage(engine);
-            engine.limitIndexes(admission.indexMemory(usage));
+            engine.limitIndexes(new IndexAdmission(memory));
             inspections.begin(engine);
         }
 
