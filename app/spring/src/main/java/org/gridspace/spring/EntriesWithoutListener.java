@@ -43,14 +43,17 @@ final class EntriesWithoutListener implements SmartLifecycle {
     @Override
     public void start() {
         var started = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("gridspace-listener-check"));
-        var unused = started.scheduleWithFixedDelay(this::look, FIRST_LOOK_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
         thread = started;
+        var unused = started.scheduleWithFixedDelay(this::look, FIRST_LOOK_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Logs the classes that have due entries and no listener now. */
+    /** Logs the classes that have due entries and no listener now. Stops looking if the space is remote. */
     void look() {
         GridConnection.Link link = connection.link();
-        if (link == null || !(link.grid() instanceof EmbeddedGrid)) {
+        if (link == null) {
+            return;
+        } else if (!(link.grid() instanceof EmbeddedGrid)) {
+            stop();
             return;
         }
         try {

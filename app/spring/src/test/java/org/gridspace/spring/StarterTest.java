@@ -152,6 +152,11 @@ class StarterTest {
                         space.write(new Order(id), FOREVER);
                         assertThat(space.take(SHIPMENTS, LONG)).contains(new Shipment(id));
                         assertThat(space.take(Query.of(Tick.class), LONG)).isPresent();
+                        EntriesWithoutListener check = context.getBean(EntriesWithoutListener.class);
+                        check.look();
+                        assertThat(check.isRunning())
+                                .as("looks at a remote space")
+                                .isFalse();
                     }
                     await().atMost(LONG).until(() -> health(context).getStatus().equals(Status.DOWN));
                     assertThatThrownBy(() -> space.write(Write.of(new Order(3))))
