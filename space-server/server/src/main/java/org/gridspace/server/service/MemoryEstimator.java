@@ -1,8 +1,8 @@
 package org.gridspace.server.service;
 
-import org.gridspace.server.engine.SpaceUsage;
-import java.util.function.Supplier;
 import java.util.List;
+import java.util.function.Supplier;
+import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.HeapChangeSizeEstimator;
 import org.gridspace.server.engine.entries.AttemptTable;

@@ -52,7 +52,6 @@ final class ReleaseFitter {
     /** A short reason is worth as much as a result, so it may use the allowance of a write that follows a take. */
     private boolean fits(String reason, int divisor) {
         long bytes = SpaceUsage.bytesOfReason(reason);
-        return memory.hasRoomForReason(bytes, divisor)
-                && memory.hasCapacity(bytes, divisor == SHORT_REASONS_DIVISOR);
+        return memory.hasRoomForReason(bytes, divisor) && memory.hasCapacity(bytes, divisor == SHORT_REASONS_DIVISOR);
     }
 }

@@ -237,8 +237,7 @@ public final class SessionConnection {
     public boolean refuses(long sequence, int bytes) {
         String refusal = sequence == 0
                 ? null
-                : service.admission()
-                        .refusalOf(new Command.Origin(session, sequence), bytes, hasStartedJob);
+                : service.admission().refusalOf(new Command.Origin(session, sequence), bytes, hasStartedJob);
         if (refusal != null) {
             refuse(sequence, Refusal.LIMIT, refusal);
         }
