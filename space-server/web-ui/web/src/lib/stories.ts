@@ -1,7 +1,7 @@
 import { post } from './api';
 import { address } from './place.svelte';
 import type { Shown, Test } from './types';
-import { lagOf, moment, quotedBlank } from './words';
+import { moment, quotedBlank } from './words';
 
 export interface StoryLine {
   /** 0 if the time is unknown. */
@@ -30,6 +30,7 @@ export interface Stories {
   /** 0 for the creation of the space. */
   since: number;
   now: number;
+  lagMillis: number;
   withheld: string;
   problem: string;
 }
@@ -39,7 +40,7 @@ export function reach(of: Stories): string {
   if (of.problem) {
     return `${of.problem.charAt(0).toUpperCase()}${of.problem.slice(1)}.`;
   }
-  const since: string = of.since ? moment(of.since + lagOf(of.now)) : 'the creation of the space';
+  const since: string = of.since ? moment(of.since + of.lagMillis) : 'the creation of the space';
   return `The history reaches back to ${since}. ${of.withheld}`;
 }
 

@@ -91,6 +91,7 @@ export interface Schedule {
   name: string;
   times: string;
   dueMillis: number;
+  leftMillis: number;
 }
 
 export interface Transaction {
@@ -123,6 +124,8 @@ export interface Shared {
 export interface Overview {
   space: string;
   now: number;
+  /** The difference to add to a space time to get a time of day. */
+  lagMillis: number;
   last: number;
   alerts: Alert[];
   /** Findings that may be harmless. */

@@ -77,12 +77,6 @@ const MOMENT: Intl.DateTimeFormatOptions = {
 const moments: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', MOMENT);
 const momentsWithYear: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', { ...MOMENT, year: 'numeric' });
 
-/** Returns how far a space's clock, which stops while its host is frozen, is behind. Small differences are only delays. */
-export function lagOf(spaceNow: number): number {
-  const lag: number = Date.now() - spaceNow;
-  return lag < 5000 ? 0 : lag;
-}
-
 /** Formats a date and time, with the year unless it is the current one. */
 export function moment(millis: number): string {
   const date: Date = new Date(millis);

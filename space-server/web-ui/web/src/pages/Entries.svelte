@@ -135,6 +135,7 @@
             {space}
             entry={chosen}
             now={frame?.now ?? Date.now()}
+            lag={frame?.lagMillis ?? 0}
             {unlocked}
             {found}
             written={(entry) => {

@@ -70,7 +70,7 @@
     {/if}
   </Headline>
   {#each queued as { name, queues, schedules } (name)}
-    <Queues space={name} title="Queues of {name}" {queues} {schedules} now={grid.now} {unlocked} />
+    <Queues space={name} title="Queues of {name}" {queues} {schedules} {unlocked} />
   {/each}
   {#if computes}<section class="card">
       <header>

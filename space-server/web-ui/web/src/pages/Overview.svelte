@@ -4,7 +4,7 @@
   import { command } from '../lib/commands.svelte';
   import { address, addressOfAlert } from '../lib/place.svelte';
   import type { Overview, Point } from '../lib/types';
-  import { bytes, count, counted, lagOf, rate, time } from '../lib/words';
+  import { bytes, count, counted, rate, time } from '../lib/words';
   import Alert from '../parts/Alert.svelte';
   import Chart from '../parts/Chart.svelte';
   import Previews from '../parts/Previews.svelte';
@@ -108,14 +108,7 @@
         </section>
       {/if}
     </div>
-    <Queues
-      {space}
-      title="Entries by class"
-      queues={frame.queues}
-      schedules={frame.schedules}
-      now={frame.now}
-      {unlocked}
-    >
+    <Queues {space} title="Entries by class" queues={frame.queues} schedules={frame.schedules} {unlocked}>
       {#if frame.queues.length === 0}
         <p class="empty">
           No entries of your own classes yet.
@@ -132,7 +125,7 @@
     </Queues>
     <section class="card">
       <header><h2>Operations per second</h2></header>
-      <Chart {points} lag={lagOf(frame.now + frame.awayMillis)} />
+      <Chart {points} lag={frame.lagMillis} />
     </section>
     {#if frame.shared.length > 0}
       <section class="card">

@@ -3,7 +3,7 @@
   import { closedByEscape } from '../lib/keys';
   import type { Latest } from '../lib/rows.svelte';
   import type { Line, Listing } from '../lib/types';
-  import { bytes, lagOf, moment, quotedBlank, time } from '../lib/words';
+  import { bytes, moment, quotedBlank, time } from '../lib/words';
   import Ask from './Ask.svelte';
   import EntryEditor from './EntryEditor.svelte';
   import EntryStory from './EntryStory.svelte';
@@ -15,6 +15,7 @@
     space: string;
     entry: number;
     now: number;
+    lag: number;
     unlocked: boolean;
     /** Called with the entry whenever it has been loaded. */
     found: (latest: Latest) => void;
@@ -22,8 +23,7 @@
     written: (entry: number) => void;
     close: () => void;
   }
-  let { space, entry, now, unlocked, found, written, close }: Props = $props();
-  const lag: number = $derived(lagOf(now));
+  let { space, entry, now, lag, unlocked, found, written, close }: Props = $props();
 
   let listing = $state.raw<Listing | null>(null);
   let problem: string = $state('');

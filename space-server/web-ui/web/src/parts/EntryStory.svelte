@@ -2,7 +2,6 @@
   import { of } from '../lib/api';
   import { Poll } from '../lib/poll.svelte';
   import { reach, type Stories, type Story, textOf } from '../lib/stories';
-  import { lagOf } from '../lib/words';
   import StoryLines from './StoryLines.svelte';
 
   /** The history in an entry's panel. It includes the last values of an entry that is gone. */
@@ -35,7 +34,7 @@
   {/each}
   <h3>History</h3>
   {#if poll.value}
-    {#if story}<StoryLines {space} lines={story.lines} lag={lagOf(poll.value.now)} />
+    {#if story}<StoryLines {space} lines={story.lines} lag={poll.value.lagMillis} />
     {:else if !poll.value.problem}<p>The history has nothing about this entry.</p>{/if}
     <p class="dim">{reach(poll.value)}</p>
   {/if}

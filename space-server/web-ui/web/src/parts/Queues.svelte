@@ -2,7 +2,7 @@
   import type { Snippet } from 'svelte';
   import { address } from '../lib/place.svelte';
   import type { Queue, Schedule } from '../lib/types';
-  import { lagOf, moment, time } from '../lib/words';
+  import { moment, time } from '../lib/words';
   import Pipeline from './Pipeline.svelte';
   import QueueTable from './QueueTable.svelte';
 
@@ -12,12 +12,10 @@
     title: string;
     queues: Queue[];
     schedules: Schedule[];
-    now: number;
     unlocked: boolean;
     children?: Snippet;
   }
-  let { space, title, queues, schedules, now, unlocked, children }: Props = $props();
-  const timeOfDay: number = $derived(now + lagOf(now));
+  let { space, title, queues, schedules, unlocked, children }: Props = $props();
 </script>
 
 <section class="card" aria-label="Queues">
@@ -34,7 +32,7 @@
       <span class="dim">Schedule</span> <b><bdi>{each.name}</bdi></b>
       <span class="grow dim"><bdi>{each.times}</bdi></span>
       <span class="num">
-        {each.dueMillis > timeOfDay ? `next in ${time(each.dueMillis - timeOfDay)}` : 'due'}
+        {each.leftMillis > 0 ? `next in ${time(each.leftMillis)}` : 'due'}
         <span class="dim">· {moment(each.dueMillis)}</span>
       </span>
     </p>

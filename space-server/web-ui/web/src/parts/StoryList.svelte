@@ -2,7 +2,7 @@
   import { of, post } from '../lib/api';
   import { reach, type Stories, textOf } from '../lib/stories';
   import type { FieldName, Filter } from '../lib/types';
-  import { lagOf, moment } from '../lib/words';
+  import { moment } from '../lib/words';
   import StoryLines from './StoryLines.svelte';
 
   /** Lists the histories of the entries that match a filter, newest first. A search is costly, so it is not repeated. */
@@ -15,7 +15,6 @@
   let { space, filter, choose, learn }: Props = $props();
 
   let answer = $state.raw<Stories | null>(null);
-  let lag: number = $state(0);
   let problem: string = $state('');
   let search: string = $derived(JSON.stringify(filter));
   let stop: AbortController = new AbortController();
@@ -36,7 +35,6 @@
     post<Stories>(of(space, '/stories'), { ...(JSON.parse(wanted) as Filter), before }, signal).then(
       (page): void => {
         answer = earlier ? { ...page, now: earlier.now, stories: [...earlier.stories, ...page.stories] } : page;
-        lag = lagOf(page.now);
         const names: string[] = answer.stories.flatMap((story) => story.fields.map((field) => field.name));
         if (names.length > 0) {
           learn([...new Set(names)].map((name, place): FieldName => ({ name, declared: '', place })));
@@ -53,7 +51,10 @@
   {#if problem}<p class="hint" role="alert">{problem}</p>{/if}
   {#if answer}
     <p class="row reach">
-      <span class="grow dim">{answer.problem ? '' : `As of ${moment(answer.now + lag)}.`} {reach(answer)}</span>
+      <span class="grow dim">
+        {answer.problem ? '' : `As of ${moment(answer.now + answer.lagMillis)}.`}
+        {reach(answer)}
+      </span>
       <button class="btn" onclick={() => load(search)}>Refresh</button>
     </p>
     {#each answer.stories as story (story.entry)}
@@ -69,7 +70,7 @@
             {/each}
           </span>
         </header>
-        <StoryLines {space} lines={story.lines} {lag} />
+        <StoryLines {space} lines={story.lines} lag={answer.lagMillis} />
       </article>
     {:else}
       {#if !answer.problem}<p class="hint">No entry matches. The grid's own classes have no history.</p>{/if}

@@ -30,13 +30,9 @@ final class HistoryPrinter {
     private static final int MAX_HEADING_CHARS = 160;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
-    /** A smaller difference between the space's clock and this one is only a delay. */
-    private static final long MIN_LAG_MILLIS = 5_000;
-
     private final List<Found> entries = new ArrayList<>();
     private final Answer.History last;
     private final boolean hasOlder;
-    /** How far the space's clock, which stops while its host is paused or asleep, is behind. */
     private final long lagMillis;
 
     private record Found(EntryHistory page, Story story) {}
@@ -51,8 +47,7 @@ final class HistoryPrinter {
         }
         last = pages.get(pages.size() - 1).answer();
         hasOlder = last.hasOlder() || all.size() > limit;
-        long lag = System.currentTimeMillis() - last.nowMillis();
-        lagMillis = lag < MIN_LAG_MILLIS ? 0 : lag;
+        lagMillis = pages.get(0).lagMillis();
     }
 
     void print(PrintWriter out, boolean json) {

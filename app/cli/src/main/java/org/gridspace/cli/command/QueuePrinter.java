@@ -72,8 +72,7 @@ final class QueuePrinter {
                             space.space(),
                             each.name(),
                             each.times(),
-                            Instant.ofEpochMilli(each.dueMillis())
-                                    + (each.dueMillis() < System.currentTimeMillis() ? " (due)" : "")));
+                            Instant.ofEpochMilli(each.dueMillis()) + (each.leftMillis() == 0 ? " (due)" : "")));
         }
         if (spaces.stream().allMatch(space -> space.alerts().isEmpty())) {
             out.println("No problem found.");

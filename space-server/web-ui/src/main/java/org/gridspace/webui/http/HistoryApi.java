@@ -22,7 +22,14 @@ final class HistoryApi {
     private final boolean showsRemoved;
 
     /** The response; {@code openapi.json} describes its components. */
-    record Stories(List<Told> stories, boolean hasOlder, long since, long now, String withheld, String problem) {}
+    record Stories(
+            List<Told> stories,
+            boolean hasOlder,
+            long since,
+            long now,
+            long lagMillis,
+            String withheld,
+            String problem) {}
 
     record Told(
             long entry,
@@ -57,6 +64,7 @@ final class HistoryApi {
                 answer.hasOlder(),
                 isKept ? answer.sinceMillis() : 0,
                 answer.nowMillis(),
+                history.lagMillis(),
                 isKept && !answer.showsRemoved() ? EntryHistory.WITHHELD : "",
                 history.problem());
     }

@@ -14,9 +14,10 @@ import org.gridspace.wire.ClaimRequest;
 /**
  * One page of the histories of entries, with the types that it refers to. Immutable.
  *
+ * @param lagMillis the difference to add to a space time to get a time of day
  * @param problem why the space has no history, or an empty string if it has one
  */
-public record EntryHistory(Answer.History answer, Map<Integer, EntryType> types, String problem) {
+public record EntryHistory(Answer.History answer, Map<Integer, EntryType> types, long lagMillis, String problem) {
     /** Says what a user without the right {@code administer} does not get. */
     public static final String WITHHELD =
             "Without the right 'administer', the values of removed entries are neither shown nor matched.";
@@ -27,6 +28,7 @@ public record EntryHistory(Answer.History answer, Map<Integer, EntryType> types,
             return CompletableFuture.completedFuture(new EntryHistory(
                     new Answer.History(List.of(), false, Answer.History.OFF, 0, false),
                     Map.of(),
+                    0,
                     "the space keeps no history, because a host of it runs an older release; upgrade its hosts"));
         }
         return space.onlooker().look(question, Answer.History.class).thenCompose(answer -> {
@@ -38,7 +40,11 @@ public record EntryHistory(Answer.History answer, Map<Integer, EntryType> types,
             String problem = answer.sinceMillis() == Answer.History.OFF
                     ? "the space keeps no history, because its host was started with -Dgridspace.history=0"
                     : "";
-            return space.onlooker().typesOf(numbers).thenApply(types -> new EntryHistory(answer, types, problem));
+            return space.onlooker()
+                    .typesOf(numbers)
+                    .thenCombine(
+                            SpaceTimeLag.readMillis(space),
+                            (types, lag) -> new EntryHistory(answer, types, lag, problem));
         });
     }
 

@@ -23,24 +23,30 @@ import org.gridspace.webui.diagnosis.WaitDiagnosis;
  *
  * @param times the cron expression with its zone, or the period
  * @param dueMillis the next due time, in milliseconds since the epoch; it is in the past while the schedule is late
+ * @param leftMillis the time until then by the space's time of day, or 0 if the schedule is due
  * @param failure why the schedule's function has last failed for that time, or empty
  */
-public record ScheduleSummary(String name, String times, long dueMillis, String failure) {
+public record ScheduleSummary(String name, String times, long dueMillis, long leftMillis, String failure) {
     private static final long LATE_MILLIS = 30_000;
     private static final int MAX_TEXT = 200;
     private static final int MAX_ALERTS = 3;
 
     /** Returns up to 256 schedules by name. */
-    static List<ScheduleSummary> read(SpaceClient space, Collection<EntryType> types) throws Exception {
+    static List<ScheduleSummary> read(SpaceClient space, Collection<EntryType> types, long timeOfDayMillis)
+            throws Exception {
         if (types.stream().noneMatch(type -> type.className().equals(ScheduledTime.class.getName()))) {
             return List.of();
         }
         return RowFields.in(space, RowFields.page(space, ScheduledTime.class, 0, Question.MOST_LINES)).stream()
-                .map(entry -> new ScheduleSummary(
-                        shown(Objects.requireNonNullElse(entry.text("name"), "")),
-                        timesOf(Objects.requireNonNullElse(entry.text("schedule"), "")),
-                        Math.max(0, Objects.requireNonNullElse(entry.number("dueMillis"), 0L)),
-                        failureOf(entry.row().hold())))
+                .map(entry -> {
+                    long due = Math.max(0, Objects.requireNonNullElse(entry.number("dueMillis"), 0L));
+                    return new ScheduleSummary(
+                            shown(Objects.requireNonNullElse(entry.text("name"), "")),
+                            timesOf(Objects.requireNonNullElse(entry.text("schedule"), "")),
+                            due,
+                            Math.max(0, due - timeOfDayMillis),
+                            failureOf(entry.row().hold()));
+                })
                 .sorted(Comparator.comparing(ScheduleSummary::name))
                 .toList();
     }

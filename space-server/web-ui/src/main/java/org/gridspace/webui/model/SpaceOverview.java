@@ -11,6 +11,7 @@ import org.gridspace.webui.diagnosis.WaitDiagnosis;
  *
  * @param space the name of the space
  * @param now space time in milliseconds
+ * @param lagMillis the difference to add to a space time to get a time of day
  * @param last the highest entry ID issued so far
  * @param alerts the current problems, most severe first
  * @param doubts the findings that may be harmless, and raise no alert
@@ -28,6 +29,7 @@ import org.gridspace.webui.diagnosis.WaitDiagnosis;
 public record SpaceOverview(
         String space,
         long now,
+        long lagMillis,
         long last,
         List<Alert> alerts,
         List<Doubt> doubts,

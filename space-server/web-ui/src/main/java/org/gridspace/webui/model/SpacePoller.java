@@ -282,6 +282,7 @@ public final class SpacePoller implements AutoCloseable {
                 : new SpaceOverview(
                         name,
                         last.now(),
+                        last.lagMillis(),
                         last.last(),
                         alerts,
                         List.of(),
@@ -310,6 +311,7 @@ public final class SpacePoller implements AutoCloseable {
         return new SpaceOverview(
                 name,
                 System.currentTimeMillis(),
+                0,
                 0,
                 alerts,
                 List.of(),
@@ -357,12 +359,11 @@ public final class SpacePoller implements AutoCloseable {
         QueueMonitor.Result queued = queues.update(space, figures, types);
         problems.addAll(queued.only(SpaceOverview.Alert.class));
         doubts.addAll(queued.only(SpaceOverview.Doubt.class));
-        List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values());
-        if (!schedules.isEmpty()) {
-            long timeOfDay = get(space.onlooker().timeOfDayMillis(figures.nowMillis()));
-            // A schedule can follow its program's clock, so it is not late by the host's clock alone.
-            problems.addAll(ScheduleSummary.alerts(schedules, Math.min(timeOfDay, System.currentTimeMillis())));
-        }
+        long lagMillis = get(SpaceTimeLag.readMillis(space));
+        long timeOfDay = figures.nowMillis() + lagMillis;
+        List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values(), timeOfDay);
+        // A schedule can follow its program's clock, so it is not late by the host's clock alone.
+        problems.addAll(ScheduleSummary.alerts(schedules, Math.min(timeOfDay, System.currentTimeMillis())));
         otherAlerts = List.copyOf(problems);
         jobs = found;
         List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(
@@ -370,6 +371,7 @@ public final class SpacePoller implements AutoCloseable {
         return new SpaceOverview(
                 name,
                 figures.nowMillis(),
+                lagMillis,
                 figures.lastEntry(),
                 alerts,
                 doubts,
