@@ -17,6 +17,9 @@ public sealed interface ClaimRequest extends Operation {
     /** The first protocol version in which a write can name the time of day at which it is due. */
     int TIME_OF_DAY_SINCE = 8;
 
+    /** The first protocol version in which a claim can allow several entries of a group at a time. */
+    int GROUP_LIMIT_SINCE = 8;
+
     /** The first protocol version and feature level at which a crash uses no attempt of the entries that were claimed ahead. */
     int FREE_AHEAD_SINCE = 7;
 
@@ -33,7 +36,8 @@ public sealed interface ClaimRequest extends Operation {
      * @param count the number of entries that the client can start on at once; may be 0 only without a timeout
      * @param ahead the number of further entries. These end before the first entry that has failed before, or that was
      *     claimed ahead by a session that has expired. From feature level 7, such an expiry uses none of their attempts
-     * @param groupField the index of the field for each of whose values one entry at a time is claimed, or {@link #NO_GROUPS}
+     * @param groupField the index of the field whose values divide the matches into groups, or {@link #NO_GROUPS}
+     * @param groupLimit the number of a group's entries that may be held at a time, up to {@link #MAX_GROUP_LIMIT}; 1 without groups
      */
     record Claim(
             long sequence,
@@ -42,10 +46,26 @@ public sealed interface ClaimRequest extends Operation {
             RetryPolicy retry,
             int count,
             int ahead,
-            int groupField)
+            int groupField,
+            int groupLimit)
             implements ClaimRequest, Searching, Waiting, Acquiring {
         /** The group field of a claim that may get any match. */
         public static final int NO_GROUPS = -1;
+
+        /** The largest limit for a group. */
+        public static final int MAX_GROUP_LIMIT = 10_000;
+
+        /** Creates a claim for one entry at a time per group. */
+        public Claim(
+                long sequence,
+                Template template,
+                long timeoutMillis,
+                RetryPolicy retry,
+                int count,
+                int ahead,
+                int groupField) {
+            this(sequence, template, timeoutMillis, retry, count, ahead, groupField, 1);
+        }
 
         /** Creates a claim without groups. */
         public Claim(long sequence, Template template, long timeoutMillis, RetryPolicy retry, int count, int ahead) {
@@ -54,12 +74,17 @@ public sealed interface ClaimRequest extends Operation {
 
         @Override
         public int since() {
-            return groupField == NO_GROUPS ? SINCE : CONDITIONS_SINCE;
+            return since(groupField, groupLimit);
+        }
+
+        /** Returns the first protocol version with claims that have these groups. */
+        public static int since(int groupField, int groupLimit) {
+            return groupField == NO_GROUPS ? SINCE : groupLimit == 1 ? CONDITIONS_SINCE : GROUP_LIMIT_SINCE;
         }
 
         @Override
         public Claim after(long waitedMillis) {
-            return new Claim(sequence, template, left(waitedMillis), retry, count, ahead, groupField);
+            return new Claim(sequence, template, left(waitedMillis), retry, count, ahead, groupField, groupLimit);
         }
 
         @Override

@@ -48,7 +48,9 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
     @Override
     public WireWriter claim(ClaimRequest.Claim request, WireWriter out) {
         boolean isGrouped = request.groupField() != ClaimRequest.Claim.NO_GROUPS;
-        template(request.template(), out.begin(isGrouped ? Opcode.GROUPED_CLAIM : Opcode.CLAIM, request.sequence()));
+        boolean hasLimit = request.since() >= ClaimRequest.GROUP_LIMIT_SINCE;
+        int opcode = hasLimit ? Opcode.GROUPED_CLAIM_WITH_LIMIT : isGrouped ? Opcode.GROUPED_CLAIM : Opcode.CLAIM;
+        template(request.template(), out.begin(opcode, request.sequence()));
         out.number(request.timeoutMillis());
         out.number(request.retry().attempts());
         out.number(request.retry().firstDelayMillis());
@@ -57,6 +59,9 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
         out.number(request.ahead());
         if (isGrouped) {
             out.number(request.groupField());
+        }
+        if (hasLimit) {
+            out.number(request.groupLimit());
         }
         return out;
     }

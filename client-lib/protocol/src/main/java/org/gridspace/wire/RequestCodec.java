@@ -158,7 +158,7 @@ public final class RequestCodec {
 
     private static Request readClaimRequest(int opcode, long sequence, WireReader in) throws WireFormatException {
         return switch (opcode) {
-            case Opcode.CLAIM, Opcode.GROUPED_CLAIM ->
+            case Opcode.CLAIM, Opcode.GROUPED_CLAIM, Opcode.GROUPED_CLAIM_WITH_LIMIT ->
                 new ClaimRequest.Claim(
                         sequence,
                         readTemplate(in),
@@ -168,7 +168,10 @@ public final class RequestCodec {
                         in.number(RequestLimits.CLAIMED_ENTRIES, "entries to be claimed"),
                         opcode == Opcode.CLAIM
                                 ? ClaimRequest.Claim.NO_GROUPS
-                                : in.number(EntryType.MAX_FIELDS, "field index"));
+                                : in.number(EntryType.MAX_FIELDS, "field index"),
+                        opcode == Opcode.GROUPED_CLAIM_WITH_LIMIT
+                                ? in.number(ClaimRequest.Claim.MAX_GROUP_LIMIT, "claims per group")
+                                : 1);
             case Opcode.RELEASE ->
                 new ClaimRequest.Release(sequence, in.number(), in.constant(RELEASES), in.number(), readReason(in));
             case Opcode.WRITE_AFTER -> new ClaimRequest.WriteAfter(sequence, readEntry(in), in.number());

@@ -196,6 +196,7 @@ final class Samples {
         Map<String, Request> all = new LinkedHashMap<>();
         add(all, new ClaimRequest.WriteIf(59, 5, entries));
         add(all, new Request.Ask(60, new Question.TimeOfDay()));
+        add(all, new ClaimRequest.Claim(61, TEMPLATES.get(0), 0, new RetryPolicy(3, 1, 2), 1, 0, 4, 8));
         return all;
     }
 

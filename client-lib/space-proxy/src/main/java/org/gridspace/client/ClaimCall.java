@@ -20,6 +20,7 @@ final class ClaimCall<T> extends WaitingCall<List<SessionClaim<T>>> {
     private final int count;
     private final int ahead;
     private final int groupField;
+    private final int groupLimit;
 
     /** See {@link ClaimRequest.Claim} for the parameters. */
     ClaimCall(
@@ -38,6 +39,7 @@ final class ClaimCall<T> extends WaitingCall<List<SessionClaim<T>>> {
         this.count = count;
         this.ahead = ahead;
         this.groupField = query.groupField();
+        this.groupLimit = query.groupLimit();
     }
 
     @Override
@@ -52,7 +54,8 @@ final class ClaimCall<T> extends WaitingCall<List<SessionClaim<T>>> {
                                 retry,
                                 count,
                                 ahead,
-                                groupField)),
+                                groupField,
+                                groupLimit)),
                         this::failed);
     }
 

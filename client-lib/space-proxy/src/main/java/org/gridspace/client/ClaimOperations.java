@@ -81,24 +81,34 @@ final class ClaimOperations {
         return session;
     }
 
+    /** Returns why a space whose version is below {@link Query#claimVersion} refuses the claims of a query. */
+    static String upgradeNeededBy(Query<?> query) {
+        return switch (query.claimVersion()) {
+            case ClaimRequest.SINCE -> NEEDS_UPGRADE;
+            case ClaimRequest.CONDITIONS_SINCE -> NEEDS_CONDITIONS;
+            default -> "a host of the space runs a release without atATime";
+        };
+    }
+
+    private Session sessionFor(Query<?> query) {
+        Session session = open(client());
+        if (session.version() < query.claimVersion()) {
+            throw new RequestDenied(upgradeNeededBy(query) + "; upgrade all its hosts first", null);
+        }
+        return session;
+    }
+
     <T> Optional<Claim<T>> claim(Query<T> query, Retry retry, Duration timeout) throws InterruptedException {
         long timeoutMillis = JiniDurations.millis(timeout);
-        boolean isGrouped = query.groupField() != ClaimRequest.Claim.NO_GROUPS;
         long startNanos = System.nanoTime();
         for (long left = timeoutMillis;
                 ;
                 left = Math.max(0, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))) {
             RemoteTypedSpace.requireUninterrupted();
-            Optional<SessionClaim<T>> found = RemoteTypedSpace.await(new ClaimCall<>(
-                                    isGrouped ? sessionWithConditions() : session(),
-                                    space.guards(),
-                                    query,
-                                    retry,
-                                    left,
-                                    1,
-                                    0)
-                            .awaited()
-                            .start())
+            Optional<SessionClaim<T>> found = RemoteTypedSpace.await(
+                            new ClaimCall<>(sessionFor(query), space.guards(), query, retry, left, 1, 0)
+                                    .awaited()
+                                    .start())
                     .map(claims -> claims.get(0));
             if (found.isEmpty()) {
                 return Optional.empty();

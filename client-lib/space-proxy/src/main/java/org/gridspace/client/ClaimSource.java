@@ -22,7 +22,6 @@ import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.vocabulary.Timeout;
-import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +63,7 @@ final class ClaimSource<T> {
     Session session() throws InterruptedException {
         try {
             Session session = ClaimOperations.open(client);
-            boolean isGrouped = consumer.query.groupField() != ClaimRequest.Claim.NO_GROUPS;
-            if (session.version() >= (isGrouped ? ClaimRequest.CONDITIONS_SINCE : ClaimRequest.SINCE)) {
+            if (session.version() >= consumer.query.claimVersion()) {
                 if (session != current) {
                     if (isOfNewSpace(session)) {
                         consumer.options.onNewSpace().run();
@@ -77,8 +75,7 @@ final class ClaimSource<T> {
                 }
                 return session;
             }
-            pause("waits for an upgrade: "
-                    + (isGrouped ? ClaimOperations.NEEDS_CONDITIONS : ClaimOperations.NEEDS_UPGRADE));
+            pause("waits for an upgrade: " + ClaimOperations.upgradeNeededBy(consumer.query));
         } catch (GridException e) {
             onClaimFailed(e);
         }

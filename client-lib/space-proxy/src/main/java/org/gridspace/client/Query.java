@@ -52,6 +52,7 @@ public final class Query<T> {
     private final PackedTemplate template;
     private final @Nullable Function<PackedEntry, T> decoder;
     private final int groupField;
+    private final int groupLimit;
 
     /** Creates a query for a tool that has no entry classes. Conditions cannot be added. */
     Query(PackedTemplate template, Class<T> type, Function<PackedEntry, T> decoder) {
@@ -62,9 +63,11 @@ public final class Query<T> {
         this.template = template;
         this.decoder = decoder;
         this.groupField = ClaimRequest.Claim.NO_GROUPS;
+        this.groupLimit = 1;
     }
 
-    private Query(Query<T> other, byte[] @Nullable [] values, List<Condition> conditions, int groupField) {
+    private Query(
+            Query<T> other, byte[] @Nullable [] values, List<Condition> conditions, int groupField, int groupLimit) {
         this.type = other.type;
         this.packedType = other.packedType;
         this.fieldTypes = other.fieldTypes;
@@ -72,9 +75,10 @@ public final class Query<T> {
         this.template = new PackedTemplate(new PackedEntry(packedType, PackedFields.pack(values)), conditions);
         this.decoder = other.decoder;
         this.groupField = groupField;
+        this.groupLimit = groupLimit;
         if (groupField != ClaimRequest.Claim.NO_GROUPS && template.hasOrder()) {
             throw new IllegalArgumentException(
-                    "a query cannot have both orderBy and oneAtATime, which keeps each group in the order of writing");
+                    "a query cannot have both orderBy and oneAtATime or atATime, which start each group's entries in the order of writing");
         }
     }
 
@@ -91,6 +95,7 @@ public final class Query<T> {
         this.template = new PackedTemplate(new PackedEntry(packedType, PackedFields.pack(values)), conditions);
         this.decoder = null;
         this.groupField = ClaimRequest.Claim.NO_GROUPS;
+        this.groupLimit = 1;
     }
 
     /**
@@ -154,7 +159,7 @@ public final class Query<T> {
         }
         var conditions = new ArrayList<>(template.unordered().conditions());
         conditions.add(Condition.orderBy(index));
-        return new Query<>(this, values, conditions, groupField);
+        return new Query<>(this, values, conditions, groupField, groupLimit);
     }
 
     /**
@@ -162,14 +167,48 @@ public final class Query<T> {
      * writing. The matches with one value are a group. A group offers no entry while one of its entries is held, waits for a
      * retry, is postponed or is dead. An entry whose field is null belongs to no group. Reads and takes ignore groups.
      *
+     * <p>From feature level 8, groups take turns: after a claim, the group's next entry queues behind the groups that are waiting.
+     *
      * @param name the name of a record component or of a public field; it replaces that of an earlier call
      * @throws IllegalArgumentException if the class has no such field, or the query has an {@linkplain #orderBy order}
      */
     public Query<T> oneAtATime(String name) {
-        return new Query<>(this, values, template.conditions(), indexOf(name));
+        return atATime(1, name);
     }
 
-    /** Returns the index of the field of {@link #oneAtATime}, or {@link ClaimRequest.Claim#NO_GROUPS}. */
+    /**
+     * Returns a query with which claims and consumers get at most a number of entries at a time for each value of a field. The
+     * number applies to all consumers together, and includes the entries that they have claimed ahead. The matches with one
+     * value are a group, and groups take turns. An entry whose field is null belongs to no group. Reads and takes ignore groups.
+     *
+     * <p>With a number of 1, this is {@link #oneAtATime}. With a larger number, a group's entries start oldest first, but one that
+     * waits for a retry, is postponed or is dead does not hold up the others. A larger number needs feature level 8: until all hosts
+     * of the space support it, a consumer waits and a single claim throws {@link org.gridspace.failure.RequestDenied}.
+     *
+     * @param claims the number of entries for each value, from 1 to 10,000
+     * @param name the name of a record component or of a public field; it replaces that of an earlier call
+     * @throws IllegalArgumentException if the number is out of range, the class has no such field, or the query has an
+     *     {@linkplain #orderBy order}
+     */
+    public Query<T> atATime(int claims, String name) {
+        if (claims < 1 || claims > ClaimRequest.Claim.MAX_GROUP_LIMIT) {
+            throw new IllegalArgumentException("the number of entries at a time must be between 1 and "
+                    + ClaimRequest.Claim.MAX_GROUP_LIMIT + ", but is " + claims);
+        }
+        return new Query<>(this, values, template.conditions(), indexOf(name), claims);
+    }
+
+    /** Returns the number of {@link #atATime}, or 1 if the query has no groups. */
+    int groupLimit() {
+        return groupLimit;
+    }
+
+    /** Returns the protocol version that a claim with this query needs. */
+    int claimVersion() {
+        return ClaimRequest.Claim.since(groupField, groupLimit);
+    }
+
+    /** Returns the index of the field of {@link #atATime}, or {@link ClaimRequest.Claim#NO_GROUPS}. */
     int groupField() {
         return groupField;
     }
@@ -247,7 +286,7 @@ public final class Query<T> {
             }
             byte[] @Nullable [] more = values.clone();
             more[index] = encoded;
-            return new Query<>(Query.this, more, template.conditions(), groupField);
+            return new Query<>(Query.this, more, template.conditions(), groupField, groupLimit);
         }
 
         /** Returns a query that also requires the field to be non-null and different from the value. */
@@ -297,6 +336,6 @@ public final class Query<T> {
     private Query<T> with(int field, Comparison comparison, byte[] encoded) {
         var more = new ArrayList<>(template.conditions());
         more.add(new Condition(field, comparison, encoded));
-        return new Query<>(this, values, more, groupField);
+        return new Query<>(this, values, more, groupField, groupLimit);
     }
 }

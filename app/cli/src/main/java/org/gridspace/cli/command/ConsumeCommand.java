@@ -111,6 +111,16 @@ public final class ConsumeCommand extends BaseCommand {
     private @Nullable String groupField;
 
     @Option(
+            names = "--at-a-time",
+            paramLabel = "N",
+            description =
+                    "Handle at most N entries at a time for each value of the field that --per names. Default: off.")
+    private @Nullable Integer groupLimit;
+
+    @Option(names = "--per", paramLabel = "FIELD", description = "Field to whose values --at-a-time applies.")
+    private @Nullable String limitedField;
+
+    @Option(
             names = "--retry-for",
             paramLabel = "TIME",
             converter = DurationConverter.class,
@@ -207,6 +217,8 @@ public final class ConsumeCommand extends BaseCommand {
             throw UsageErrors.of("--lease must be at least 1 ms, and --backoff must not be negative");
         } else if (className.equals(EntryType.ANY.className())) {
             throw UsageErrors.of(className + " would match the command's own results; name an entry class");
+        } else if ((groupLimit == null) != (limitedField == null) || groupField != null && groupLimit != null) {
+            throw UsageErrors.of("use either --one-at-a-time FIELD, or --at-a-time N together with --per FIELD");
         } else if (streams && policy != null) {
             throw UsageErrors.of(
                     "--stream cannot be used with --policy, because a sandbox runs one command for each entry;"
@@ -269,6 +281,13 @@ public final class ConsumeCommand extends BaseCommand {
                 : Retry.during(retryFor);
         Duration longest = Collections.max(List.of(backoff, retryFor == null ? LONGEST_BACKOFF : Duration.ofHours(1)));
         return UsageErrors.validate(() -> retry.backoff(backoff, longest));
+    }
+
+    private Query<byte[]> grouped(Query<byte[]> query) {
+        if (groupLimit != null && limitedField != null) {
+            return query.atATime(groupLimit, limitedField);
+        }
+        return groupField == null ? query : query.oneAtATime(groupField);
     }
 
     private PipedCommand.ExitCodes exitCodes() {
@@ -338,10 +357,8 @@ public final class ConsumeCommand extends BaseCommand {
             ConsumeOptions options = (grace == null ? builder : builder.grace(grace)).build();
             TypedSpace typed = grid == null ? lookup.awaitSpace(space).proxy().typed() : grid.typedSpace();
             Query<byte[]> query = SpaceClients.query(template, byte[].class, entry -> EntryJson.line(entry, false));
-            EntryConsumer consumer = UsageErrors.validate(() -> starter.start(
-                    typed,
-                    groupField == null ? query : query.oneAtATime(groupField),
-                    waits ? options : SpaceClients.withOutageLimit(options)));
+            EntryConsumer consumer = UsageErrors.validate(() ->
+                    starter.start(typed, grouped(query), waits ? options : SpaceClients.withOutageLimit(options)));
             started.complete(consumer);
             err().println("Consuming " + className + "; press Ctrl-C to stop.");
             consumer.await();

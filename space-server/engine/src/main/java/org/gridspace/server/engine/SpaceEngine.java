@@ -130,6 +130,7 @@ public final class SpaceEngine {
         lockHandler.processPendingChanges();
         matcher.serveClaims();
         matcher.processRemovals();
+        state.store().turns().sweep();
         state.store().trimIndexes();
         return outcome;
     }

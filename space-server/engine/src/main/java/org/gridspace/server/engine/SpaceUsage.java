@@ -156,6 +156,11 @@ public final class SpaceUsage {
         return store.attempts().bytes();
     }
 
+    /** Returns the memory used by the turns of groups, in bytes. */
+    public long turnBytes() {
+        return store.turns().bytes();
+    }
+
     /** Returns the part of {@link #attemptBytes} that the reasons of failed attempts use. */
     public long reasonBytes() {
         return store.attempts().reasons().bytes();

@@ -283,6 +283,7 @@ final class CommandSource {
         var retry = new RetryPolicy(chance(2) ? 0 : 1 + random.nextInt(4), pick(0, 0, 2, 30), pick(20, 70, 500));
         boolean isGrouped = space.takes.level() >= ClaimRequest.CONDITIONS_SINCE && chance(45);
         int field = isGrouped ? pick(0, 0, 1, 1, 2) : ClaimRequest.Claim.NO_GROUPS;
+        int limit = isGrouped && space.takes.level() >= ClaimRequest.GROUP_LIMIT_SINCE ? pick(1, 1, 1, 2, 2, 3) : 1;
         return origin.asks(n -> new ClaimRequest.Claim(
                 n,
                 isGrouped ? template() : wideTemplate(),
@@ -290,7 +291,8 @@ final class CommandSource {
                 retry,
                 pick(0, 1, 1, 1, 3),
                 pick(0, 0, 1, 4),
-                field));
+                field,
+                limit));
     }
 
     private Command.OfSession ofConditions(Command.Origin origin, long claim, long after) {

@@ -155,7 +155,7 @@ abstract class EngineScenario {
         return entries.stream().map(entry -> text(entry.fields())).toList();
     }
 
-    private static String text(byte[] fields) {
+    static String text(byte[] fields) {
         var texts = new ArrayList<String>();
         for (int at = 0; at < fields.length; at = PackedFields.next(fields, at)) {
             int start = PackedFields.valueStart(fields, at);

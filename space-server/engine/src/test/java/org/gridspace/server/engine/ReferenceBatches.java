@@ -123,7 +123,7 @@ final class ReferenceBatches {
             return refused(Refusal.UNKNOWN_TRANSACTION);
         }
         long end = space.later(open.leaseMillis());
-        Outcome outcome = space.contents.open(open, client, deal, space.lastItem(), end);
+        Outcome outcome = space.contents.open(open, client, deal, space.lastItem, end);
         boolean keeps = outcome instanceof Outcome.ContentsPage page && page.contents() != 0;
         return keeps ? kept(client, open, outcome) : outcome;
     }

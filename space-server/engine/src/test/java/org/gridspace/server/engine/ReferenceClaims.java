@@ -5,6 +5,7 @@ import static org.gridspace.server.engine.ReferenceSpace.refused;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -38,12 +39,15 @@ final class ReferenceClaims {
     /** The delayed and the dead entries, which are not among the items of the space. */
     final TreeMap<Long, Item> absent = new TreeMap<>();
 
+    final ReferenceTurns turns;
+
     private final ReferenceSpace space;
 
     private final ReferenceThrottles throttles;
 
     ReferenceClaims(ReferenceSpace space) {
         this.throttles = new ReferenceThrottles(space);
+        this.turns = new ReferenceTurns(space);
         this.space = space;
     }
 
@@ -74,6 +78,7 @@ final class ReferenceClaims {
         } else if (retry.attempts() == 0
                 || retry.firstDelayMillis() > retry.longestDelayMillis()
                 || claim.groupField() >= 0 && !space.templates.canGroupBy(claim.template(), claim.groupField())
+                || claim.groupLimit() != 1 && (claim.groupLimit() < 1 || space.takes.level() < 8)
                 || claim.count() == 0 && (claim.ahead() == 0 || claim.timeoutMillis() > 0)) {
             return refused(Refusal.BAD_REQUEST);
         } else if (space.deals.size() >= space.limits.transactions()) {
@@ -103,6 +108,7 @@ final class ReferenceClaims {
             deal.isAhead = items.size() >= claim.count() && space.takes.level() >= 7;
             deal.retry = claim.retry();
             space.take(next, deal, wait.client);
+            turns.take(claim, next);
             items.add(next);
             String reason = space.takes.level() < 7 || next.failures == 0 ? "" : AttemptedEntry.startOf(next.reason);
             claimed.add(new AttemptedEntry(ReferenceTemplates.found(next), deal.id, next.failures, reason));
@@ -148,23 +154,28 @@ final class ReferenceClaims {
     private @Nullable Item firstOffered(ClaimRequest.Claim claim) {
         Predicate<Item> matches = item -> item.writer == null && space.templates.matches(claim.template(), item);
         Function<Item, String> group = item -> space.templates.groupOf(claim.template(), claim.groupField(), item);
-        Set<String> busy = Stream.concat(
+        List<String> busy = Stream.concat(
                         space.items.values().stream().filter(item -> item.taker != null),
-                        absent.values().stream().filter(item -> !item.reason.isEmpty()))
+                        absent.values().stream().filter(item -> claim.groupLimit() == 1 && !item.reason.isEmpty()))
                 .filter(matches)
                 .map(group)
-                .collect(Collectors.toCollection(HashSet::new));
+                .toList();
+        Set<String> seen = new HashSet<>();
         List<Item> ready = space.items.values().stream()
                 .filter(matches.and(item -> item.taker == null))
                 .sorted(Comparator.comparingLong(ReferenceClaims::placeOf))
                 .toList();
+        var offered = new ArrayList<Item>();
         for (Item item : ready) {
-            boolean isFirst = group.apply(item) == null || busy.add(group.apply(item));
-            if (isFirst && throttles.isOpen(item) && ReferenceSpace.isFree(item, true, null)) {
-                return item;
+            String key = group.apply(item);
+            boolean isOffered = key == null || seen.add(key) && Collections.frequency(busy, key) < claim.groupLimit();
+            if (isOffered && throttles.isOpen(item) && ReferenceSpace.isFree(item, true, null)) {
+                offered.add(item);
             }
         }
-        return null;
+        return offered.stream()
+                .min(Comparator.comparingLong(item -> Math.max(placeOf(item), turns.turnOf(claim, item))))
+                .orElse(null);
     }
 
     private static long placeOf(Item item) {
@@ -231,6 +242,7 @@ final class ReferenceClaims {
             return;
         }
         countAsStarted(deal);
+        deal.isReleased = true;
         item.failure = kind == Kind.POSTPONED ? item.failure : reason;
         boolean keepsFailure = kind == Kind.POSTPONED && item.failures > 0;
         item.reason = keepsFailure ? item.failure + "; then postponed: " + reason : reason;
@@ -309,6 +321,7 @@ final class ReferenceClaims {
         Supplier<Item> edited = () -> {
             Item item = space.add(entry);
             item.place = keepsPlace ? placeOf(old) : 0;
+            turns.giveBack(item);
             return item;
         };
         long[] ids =

@@ -66,6 +66,7 @@ final class ReferenceParts {
         ReferenceTransactions.@Nullable Votes votes;
         long claimed; // the ID of the claimed entry, or 0
         boolean isAhead; // until the claim ends otherwise than by an abort
+        boolean isReleased;
         RetryPolicy retry;
         long lease;
         long end;

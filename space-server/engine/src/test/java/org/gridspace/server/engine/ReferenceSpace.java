@@ -60,7 +60,7 @@ final class ReferenceSpace {
     final ReferenceHistory history = new ReferenceHistory();
     private Completions completions = (request, outcome) -> {};
     private long now;
-    private long lastItem;
+    long lastItem;
     private long lastDeal;
 
     ReferenceSpace(EngineLimits limits) {
@@ -531,7 +531,9 @@ final class ReferenceSpace {
 
     /** Puts an entry back under its original ID. */
     Item put(FoundEntry entry, long end) {
-        return put(entry.entryId(), entry.typeId(), entry.fields(), end);
+        Item item = put(entry.entryId(), entry.typeId(), entry.fields(), end);
+        claims.turns.giveBack(item);
+        return item;
     }
 
     private Item put(long id, int type, byte[] fields, long end) {
@@ -583,10 +585,6 @@ final class ReferenceSpace {
 
     void happen(Completions.Event event) {
         completions.onEvent(event);
-    }
-
-    long lastItem() {
-        return lastItem;
     }
 
     long later(long millis) {

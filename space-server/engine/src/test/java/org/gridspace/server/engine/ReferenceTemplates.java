@@ -77,7 +77,7 @@ final class ReferenceTemplates {
                 && template.conditions().stream().noneMatch(Condition::isOrder);
     }
 
-    private EntryType typeOf(Template template) {
+    EntryType typeOf(Template template) {
         return types.get(template.typeId() % EntryType.ANY_WIDTH);
     }
 

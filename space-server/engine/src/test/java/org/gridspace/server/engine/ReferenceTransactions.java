@@ -209,6 +209,9 @@ final class ReferenceTransactions {
         space.items.values().removeIf(item -> item.writer == deal);
         for (Item item : space.items.values()) {
             item.readers.remove(deal);
+            if (item.taker == deal && deal.claimed != 0 && !(deal.isReleased && item.id == deal.claimed)) {
+                space.claims.turns.giveBack(item);
+            }
             item.taker = item.taker == deal ? null : item.taker;
         }
         space.events.tell(Set.of());

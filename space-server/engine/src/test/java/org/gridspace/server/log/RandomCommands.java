@@ -94,6 +94,7 @@ final class RandomCommands {
         if (kind == ClaimRequest.Claim.class) {
             var retry = new RetryPolicy(random.nextInt(Integer.MAX_VALUE), natural(), natural());
             int most = RequestLimits.CLAIMED_ENTRIES + 1;
+            int field = random.nextInt(3) - 1;
             return new ClaimRequest.Claim(
                     sequence,
                     template,
@@ -101,7 +102,8 @@ final class RandomCommands {
                     retry,
                     random.nextInt(most),
                     random.nextInt(most),
-                    random.nextInt(3) - 1);
+                    field,
+                    field > 0 ? 1 + random.nextInt(3) : 1);
         } else if (kind == ClaimRequest.Release.class) {
             var how = (ClaimRequest.Release.Kind) value(ClaimRequest.Release.Kind.class, kind);
             return new ClaimRequest.Release(sequence, natural(), how, natural(), text().replaceAll("\\p{Cs}", "?"));

@@ -94,7 +94,8 @@ final class MemoryAdmissionControl {
                 claim.retry(),
                 count,
                 entries - Math.max(0, count),
-                claim.groupField());
+                claim.groupField(),
+                claim.groupLimit());
     }
 
     /** Consumers and their handlers need requests that wait or read, which store no data of the program. */

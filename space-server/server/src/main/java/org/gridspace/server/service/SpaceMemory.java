@@ -98,6 +98,7 @@ final class SpaceMemory {
         SpaceUsage space = usage();
         return space.fieldBytes()
                 + space.attemptBytes()
+                + space.turnBytes()
                 + excessIndexBytes(0)
                 + bytesOfLocks(space.lockedEntries(), space.transactions())
                 + (long) space.entries() * MemoryEstimator.ENTRY_BYTES

@@ -66,7 +66,7 @@ public final class OperationCounter {
 
     private void count(Answer.Figures figures, Answer.@Nullable Figures before, String place) {
         Count sum = sum(figures);
-        long written = figures.lastEntry() - (before == null ? 0 : before.lastEntry());
+        long written = written(figures, before);
         boolean isNew = before == null || figures.sinceMillis() > before.nowMillis();
         if (isNew) {
             bySince.putIfAbsent(figures.sinceMillis(), new Baseline(Map.of(), new HashMap<>(totals), total));
@@ -75,6 +75,14 @@ public final class OperationCounter {
         long taken = seen == null ? 0 : taken(seen, figures);
         long read = sum.read() - readsAt.getOrDefault(key(figures, place), isNew ? 0 : sum.read());
         total = total.plus(Math.max(0, written), Math.max(0, taken), Math.max(0, read));
+    }
+
+    /** Prefers the host's counters if they are complete, because the turns of groups use up entry IDs too. */
+    private static long written(Answer.Figures figures, Answer.@Nullable Figures before) {
+        boolean isComplete = figures.types().size() < MAX_TYPES;
+        return isComplete && before != null && before.sinceMillis() == figures.sinceMillis()
+                ? sum(figures).written() - sum(before).written()
+                : figures.lastEntry() - (before == null ? 0 : before.lastEntry());
     }
 
     /**

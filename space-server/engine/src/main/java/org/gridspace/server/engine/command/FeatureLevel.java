@@ -29,7 +29,8 @@ import org.gridspace.entry.WholeNumbers;
  *       number and size.
  *   <li>The space stores how its time relates to the wall clock. Delays count the time of pauses and sleep, and a write
  *       can name the time of day at which it is due. Groups compare whole numbers by value across the versions of a
- *       class. So do the templates that have the flag {@code EntryType.ANY_WIDTH}, and their conditions.
+ *       class. So do the templates that have the flag {@code EntryType.ANY_WIDTH}, and their conditions. Groups take turns,
+ *       and a claim can allow several entries of a group at a time.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.
@@ -66,6 +67,9 @@ public final class FeatureLevel {
 
     /** The first level at which the space stores its {@link ClockState}, and at which a write can name a time of day. */
     public static final int CLOCK = 8;
+
+    /** The first level at which groups take turns, and at which a claim can allow several entries of a group at a time. */
+    public static final int TURNS = 8;
 
     /** The newest level that this release supports. */
     public static final int NEWEST = 8;

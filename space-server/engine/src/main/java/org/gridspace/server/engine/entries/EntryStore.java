@@ -39,6 +39,7 @@ public final class EntryStore {
     private final AddedEntryFeed arrivals = new AddedEntryFeed();
     private final IndexBudget budget = new IndexBudget();
     private final GroupTable groups = new GroupTable(this, budget);
+    private final TurnTable turns = new TurnTable(this);
     private final ThrottleTable throttles = new ThrottleTable();
     private final DeadlineQueue deadlines = new DeadlineQueue(table);
     private final List<WatcherIndex<?>> watches = new ArrayList<>(2);
@@ -116,9 +117,14 @@ public final class EntryStore {
         return returns;
     }
 
-    /** Returns the groups of the claims that take one entry at a time per value. */
+    /** Returns the groups of the claims that limit the entries per value of a field. */
     public GroupTable groups() {
         return groups;
+    }
+
+    /** Returns the turns of the groups that claims have served. */
+    public TurnTable turns() {
+        return turns;
     }
 
     /** Returns the classes whose claims are paused or limited. */
@@ -174,6 +180,9 @@ public final class EntryStore {
         unusedPrefetchSink = visible.prefetch(id, types.node(entry.typeId()), entry.fields(), watches);
         insert(id, entry.typeId(), entry.fields(), SpaceTime.after(nowMillis, entry.leaseMillis()));
         typeOf(id).statistics().write();
+        if (groups.placeOf(id) != id) {
+            turns.giveBack(id);
+        }
         return id;
     }
 
@@ -253,6 +262,7 @@ public final class EntryStore {
         locks.remove(id);
         attempts.remove(id);
         groups.forget(id);
+        turns.onRemoved(id);
         typeOf(id).statistics().addBytes(-table.fields(id).length);
         table.remove(id);
     }
@@ -300,7 +310,7 @@ public final class EntryStore {
         return Long2ObjectMaps.unmodifiable(locks);
     }
 
-    /** Returns the highest entry ID assigned so far. */
+    /** Returns the highest number assigned so far to an entry or a turn. */
     public long lastId() {
         return lastId;
     }

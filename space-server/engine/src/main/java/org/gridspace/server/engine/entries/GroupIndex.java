@@ -6,14 +6,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Divides the matches of a template into groups by the value of a field, and knows which entry each group offers. A group
- * offers its first ready entry, unless one of its entries is unfinished: taken, dead, or waiting after a claim. Entries are
- * ordered by their {@linkplain GroupTable#placeOf places}. The index is derived from the store's sets.
+ * offers its first ready entry while fewer of its entries are unfinished than the query's limit. A taken entry is unfinished.
+ * With a limit of 1, so is one that is dead or waits after a claim. A group's entries are ordered by their
+ * {@linkplain GroupTable#placeOf places}, and the offers by their <em>ranks</em>: the entry's place or its group's
+ * {@linkplain TurnTable turn}, whichever is later. The index is derived from the store's sets and turns.
  *
  * <p>The index contains all unfinished and all edited entries. It covers the other ready entries only up to an ID, and is
  * extended when a claim finds no offer among them. A backlog that no claim has passed over therefore takes no memory.
  *
- * <p>An index that is not {@linkplain #isKept kept} serves one claim. It does not follow the sets, and stores no entry that
- * waits behind another.
+ * <p>An index that is not {@linkplain #isKept kept} serves one claim. It follows only that claim's changes, and stores no
+ * more entries of a group than the limit.
  */
 final class GroupIndex {
     private static final int MIN_STEP_ENTRIES = 16;
@@ -30,6 +32,7 @@ final class GroupIndex {
     private final EntryStore store;
     private final IndexBudget budget;
     private final GroupQuery query;
+    private final String fieldName;
 
     /**
      * The group's number and the place of each ready entry. An unfinished entry has its negated ID instead of its place, so
@@ -37,7 +40,10 @@ final class GroupIndex {
      */
     private final SortedPairs members = new SortedPairs();
 
-    /** The places of the entries that are offered, including those that belong to no group, each paired with 0. */
+    /**
+     * The rank and the place of each entry that is offered, including those that belong to no group. If a group has taken a
+     * turn since it made its offer, the rank may still be the place, until a search comes to it.
+     */
     private final SortedPairs offered = new SortedPairs();
 
     private final Int2IntOpenHashMap fieldsByTypeId = new Int2IntOpenHashMap(0);
@@ -47,19 +53,20 @@ final class GroupIndex {
     private long countedBytes;
 
     /**
-     * The entry of the previous change, its group and that group's first member. They spare a search when a take removes an
+     * The entry of the previous change, its group and that group's offer. They spare a search when a take removes an
      * entry from one set and adds it to another.
      */
     private long lastId;
 
     private long lastGroup;
-    private long lastFirst;
+    private long lastOffer;
 
     /** Creates an index that covers no ready entries yet, except edited ones. */
     GroupIndex(EntryStore store, IndexBudget budget, GroupQuery query, boolean isKept) {
         this.store = store;
         this.budget = budget;
         this.query = query;
+        this.fieldName = query.fieldName();
         this.isKept = isKept;
         for (IndexedEntrySet set : store.sets()) {
             if (set != store.visible()) {
@@ -90,14 +97,58 @@ final class GroupIndex {
         count();
     }
 
-    /** Returns the first offered place after the given one, or 0 if there is none. */
-    long offerAfter(long place) {
+    /** An entry that a claim may take, by its place. */
+    record Offer(long rank, long place) {}
+
+    /** Returns the first offer after the given one, or null if there is none. */
+    @Nullable
+    Offer offerAfter(Offer last) {
         while (true) {
-            long offer = offered.seek(place + 1, 0) ? offered.key() : NONE;
-            if (offer != NONE && offer <= coveredUpTo || !extend()) {
+            Offer offer =
+                    offered.seek(last.rank(), last.place() + 1) ? new Offer(offered.key(), offered.value()) : null;
+            if (offer == null || offer.rank() > coveredUpTo) {
+                if (!extend()) {
+                    return null; // no rank is above the last ID
+                }
+                continue;
+            }
+            long turn = turnOf(store.groups().idAt(offer.place()));
+            if (turn <= offer.rank()) {
                 return offer;
             }
+            offered.remove(offer.rank(), offer.place());
+            offered.add(turn, offer.place());
+            count();
         }
+    }
+
+    /** Records that an entry which this index has offered is now claimed, and lets its group take a turn. */
+    void onClaimed(long id) {
+        if (!isKept) {
+            onRemoved(id, store.visible());
+            onAdded(id, store.held());
+        }
+        byte[] key = query.pattern().type().hasTurns() ? keyOf(id) : null;
+        if (key != null) {
+            long before = store.turns().take(query.pattern().type(), fieldName, key);
+            if (!isKept) {
+                onTurnChanged(before, store.lastId());
+            }
+        }
+    }
+
+    /** Moves the offers that have a turn as their rank. A turn of 0 stands for none. */
+    void onTurnChanged(long before, long after) {
+        for (long place; (place = offered.firstValue(before, NONE)) != NONE; ) {
+            offered.remove(before, place);
+            offered.add(Math.max(place, after), place);
+        }
+        count();
+    }
+
+    private long turnOf(long id) {
+        byte[] key = store.turns().isEmpty() ? null : keyOf(id);
+        return key == null ? 0 : store.turns().get(query.pattern().type(), fieldName, key);
     }
 
     /**
@@ -105,7 +156,7 @@ final class GroupIndex {
      * entries that claims have passed over are counted.
      */
     GroupTable.@Nullable Waiting waitingBehind(long id) {
-        byte[] key = matches(id) ? keyOf(id) : null;
+        byte[] key = query.limit() == 1 && matches(id) ? keyOf(id) : null;
         if (key == null) {
             return null;
         }
@@ -118,7 +169,7 @@ final class GroupIndex {
     }
 
     private GroupTable.Waiting waitingFrom(long firstPlace, long group, long blocker) {
-        return new GroupTable.Waiting(members.count(group, NONE), firstPlace, fieldOf(blocker));
+        return new GroupTable.Waiting(members.count(group, NONE, Long.MAX_VALUE), firstPlace, fieldOf(blocker));
     }
 
     /** Covers some more ready entries. Returns false if all are covered already. */
@@ -179,48 +230,46 @@ final class GroupIndex {
             byte[] key = keyOf(id);
             lastId = id;
             lastGroup = key == null ? NO_GROUP : groupOf(key);
-            lastFirst = lastGroup == NO_GROUP ? NONE : firstOf(lastGroup);
+            lastOffer = lastGroup == NO_GROUP ? NONE : offerOf(lastGroup);
         }
         if (lastGroup != NO_GROUP) {
-            changeGroup(lastGroup, member, adds);
+            changeGroup(id, member, adds);
         } else if (isReady) {
-            replaceOffer(adds ? NONE : member, adds ? member : NONE);
+            replaceOffer(id, adds ? NONE : member, adds ? member : NONE);
         }
         count();
     }
 
-    private void changeGroup(long group, long member, boolean adds) {
-        long first = lastFirst;
-        if (adds) {
-            boolean isFirst = first == NONE || member < first;
-            if (isFirst || isKept) {
-                members.add(group, member);
-            }
-            if (isFirst) {
-                lastFirst = member;
-                replaceOffer(first, member);
-            }
-        } else {
-            members.remove(group, member);
-            if (member == first) {
-                lastFirst = firstOf(group);
-                replaceOffer(first, lastFirst);
-            }
+    private void changeGroup(long id, long member, boolean adds) {
+        if (!adds) {
+            members.remove(lastGroup, member);
+        } else if (isKept || members.count(lastGroup, Long.MIN_VALUE, member) < query.limit()) {
+            members.add(lastGroup, member);
+        }
+        long before = lastOffer;
+        lastOffer = offerOf(lastGroup);
+        if (lastOffer != before) {
+            replaceOffer(id, before, lastOffer);
         }
     }
 
-    /** Takes the first members of a group before and after a change, which are offers only if they are positive. */
-    private void replaceOffer(long before, long after) {
-        if (before > NONE) {
-            offered.remove(before, 0);
+    /** Takes an entry, and the places that its group offers before and after a change. */
+    private void replaceOffer(long id, long before, long after) {
+        if (before != NONE) {
+            offered.remove(offered.contains(before, before) ? before : turnOf(id), before);
         }
-        if (after > NONE) {
-            offered.add(after, 0);
+        if (after != NONE) {
+            offered.add(Math.max(after, turnOf(id)), after);
         }
     }
 
-    private long firstOf(long group) {
-        return members.seek(group, Long.MIN_VALUE) && members.key() == group ? members.value() : NONE;
+    private long offerOf(long group) {
+        long first = members.firstValue(group, Long.MIN_VALUE);
+        if (first >= NONE) {
+            return first;
+        }
+        boolean isFull = query.limit() == 1 || members.count(group, Long.MIN_VALUE, NONE) >= query.limit();
+        return isFull ? NONE : members.firstValue(group, NONE);
     }
 
     /** Returns the number of the group with a key, or an unused number for it if there is no such group. */
@@ -258,11 +307,12 @@ final class GroupIndex {
             EntryLock lock = store.lockIfAny(id);
             return lock != null && lock.writer() == null;
         }
-        return set == store.dead() || !store.attempts().get(id).reason().isEmpty();
+        return query.limit() == 1
+                && (set == store.dead() || !store.attempts().get(id).reason().isEmpty());
     }
 
     private byte @Nullable [] keyOf(long id) {
-        return query.keyOf(store.table().fields(id), fieldOf(id));
+        return GroupQuery.keyOf(query.pattern().type(), store.table().fields(id), fieldOf(id));
     }
 
     private int fieldOf(long id) {

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * A template, and the field whose values divide its matches into groups. Queries that compare as equal have the same groups.
  *
  * @param field the index of the field in the template's type
+ * @param limit the number of a group's entries that may be held at a time
  */
-record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<GroupQuery> {
+record GroupQuery(CompiledTemplate pattern, int field, int limit) implements Comparable<GroupQuery> {
     private static final Comparator<Condition> CONDITIONS = Comparator.comparingInt(Condition::field)
             .thenComparing(Condition::comparison)
             .thenComparing(Condition::value, Arrays::compare);
@@ -27,6 +28,7 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
         List<Condition> theirs = other.pattern.conditions().inTemplateOrder();
         int order = Integer.compare(pattern.type().id(), other.pattern.type().id());
         order = order != 0 ? order : Integer.compare(field, other.field);
+        order = order != 0 ? order : Integer.compare(limit, other.limit);
         order = order != 0 ? order : Boolean.compare(pattern.anyVersion(), other.pattern.anyVersion());
         order = order != 0 ? order : Boolean.compare(pattern.anyWidth(), other.pattern.anyWidth());
         order = order != 0 ? order : Arrays.compare(pattern.fields(), other.pattern.fields());
@@ -35,6 +37,10 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
             order = CONDITIONS.compare(mine.get(i), theirs.get(i));
         }
         return order;
+    }
+
+    String fieldName() {
+        return pattern.type().type().fields().get(field).name();
     }
 
     /**
@@ -53,12 +59,12 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
     }
 
     /**
-     * Returns an entry's value in the field, or null if it has none. An enum constant counts by its name, and a whole number
+     * Returns an entry's value in a field, or null if it has none. An enum constant counts by its name, and a whole number
      * as a {@code long}.
      *
-     * @param index the result of {@link #fieldIn} for the entry's type
+     * @param index the index of the field in the entry's type, or -1 if that type lacks the field
      */
-    byte @Nullable [] keyOf(byte[] fields, int index) {
+    static byte @Nullable [] keyOf(TypeNode type, byte[] fields, int index) {
         int at = 0;
         for (int i = 0; i < index; i++) {
             at = PackedFields.next(fields, at);
@@ -72,6 +78,6 @@ record GroupQuery(CompiledTemplate pattern, int field) implements Comparable<Gro
         if (ordinal >= 0) {
             Arrays.fill(value, ordinal, ordinal + EnumValues.ORDINAL_BYTES, (byte) 0);
         }
-        return pattern.type().groupsByValue() ? WholeNumbers.widen(value) : value;
+        return type.groupsByValue() ? WholeNumbers.widen(value) : value;
     }
 }

@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the entries for claims that take one entry at a time per value of a field. Each such query gets a {@link GroupIndex}
+ * Finds the entries for claims that limit the entries per value of a field. Each such query gets a {@link GroupIndex}
  * that follows the store's sets. Beyond {@value #MAX_INDEXES} queries of a class, or when memory is short, a claim builds one
- * for itself, with the same outcome. Only the places of edited entries are state of the space.
+ * for itself, with the same outcome. Only the places of edited entries and the {@linkplain TurnTable turns} are state of the space.
  */
 public final class GroupTable {
     /** The largest number of indexes per entry type. */
@@ -126,11 +125,18 @@ public final class GroupTable {
         }
     }
 
-    private List<Kept> indexesOf(long id) {
-        if (indexes.isEmpty()) {
-            return List.of();
+    /** Tells the indexes of all versions of a class that a turn has changed. */
+    void onTurnChanged(List<TypeNode> versions, long before, long after) {
+        for (TypeNode version : versions) {
+            indexesFor(version).forEach(kept -> kept.index.onTurnChanged(before, after));
         }
-        TypeNode type = store.typeOf(id);
+    }
+
+    private List<Kept> indexesOf(long id) {
+        return indexes.isEmpty() ? List.of() : indexesFor(store.typeOf(id));
+    }
+
+    private List<Kept> indexesFor(TypeNode type) {
         List<Kept> found = indexesByEntryType.get(type);
         if (found == null) {
             found = select(kept -> kept.index.query().pattern().isFor(type));
@@ -185,24 +191,37 @@ public final class GroupTable {
         isWatching = isWanted;
     }
 
-    /**
-     * Returns the IDs of the offered entries that no transaction has read, the earliest first, and then -1. The source stays
-     * valid while these entries are taken.
-     */
-    public LongSupplier offers(CompiledTemplate pattern, int field) {
-        GroupIndex index = indexFor(new GroupQuery(pattern, field));
+    /** Returns the entries that the groups of a query offer to one claim. */
+    public Offers offers(CompiledTemplate pattern, int field, int limit) {
         isWatching = true; // the claim may block
-        long[] last = {0};
-        return () -> {
-            for (long place = index.offerAfter(last[0]); place != 0; place = index.offerAfter(place)) {
-                long id = idAt(place);
-                last[0] = place;
+        return new Offers(indexFor(new GroupQuery(pattern, field, limit)));
+    }
+
+    /** A cursor over the offered entries that no transaction has read. It stays valid while these entries are claimed. */
+    public final class Offers {
+        private final GroupIndex index;
+        private GroupIndex.Offer last = new GroupIndex.Offer(0, 0);
+
+        private Offers(GroupIndex index) {
+            this.index = index;
+        }
+
+        /** Returns the ID of the next entry, or -1 if there is none. */
+        public long next() {
+            for (GroupIndex.Offer offer; (offer = index.offerAfter(last)) != null; ) {
+                last = offer;
+                long id = idAt(offer.place());
                 if (store.mayTake(id, null)) {
                     return id;
                 }
             }
             return -1;
-        };
+        }
+
+        /** Records that the entry which {@link #next} has just returned is now claimed. */
+        public void onClaimed(long id) {
+            index.onClaimed(id);
+        }
     }
 
     /** Returns the memory that the indexes use, in bytes. */

@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.entries;
 
+import it.unimi.dsi.fastutil.longs.LongArrayList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -72,18 +73,30 @@ final class SortedPairs {
         return blocks.get(block).pairs[2 * row + 1];
     }
 
-    /** Returns the number of pairs with the key whose value is at least the given one. */
-    int count(long key, long leastValue) {
+    /** Returns the number of pairs with the key whose value is at least {@code leastValue} and below {@code endValue}. */
+    int count(long key, long leastValue, long endValue) {
         if (!seek(key, leastValue)) {
             return 0;
         }
         int first = block;
         int count = -row;
-        seek(key, Long.MAX_VALUE);
+        seek(key, endValue);
         for (int i = first; i < block; i++) {
             count += blocks.get(i).size;
         }
         return count + row;
+    }
+
+    /** Returns the lowest value of a key that is at least the given one, or 0 if there is none. */
+    long firstValue(long key, long leastValue) {
+        return seek(key, leastValue) && key() == key ? value() : 0;
+    }
+
+    /** Returns the two longs of each pair, in order. */
+    long[] toArray() {
+        var all = new LongArrayList();
+        blocks.forEach(each -> all.addElements(all.size(), each.pairs, 0, 2 * each.size));
+        return all.toLongArray();
     }
 
     /** Adds a pair, unless the set contains it. */
@@ -121,7 +134,7 @@ final class SortedPairs {
         }
     }
 
-    private boolean contains(long key, long value) {
+    boolean contains(long key, long value) {
         return seek(key, value) && key() == key && value() == value;
     }
 

@@ -114,6 +114,17 @@ public final class TypeNode {
         return level.getAsInt() >= FeatureLevel.GROUPS_BY_VALUE;
     }
 
+    /** Returns whether the space has reached {@link FeatureLevel#TURNS}. */
+    boolean hasTurns() {
+        return level.getAsInt() >= FeatureLevel.TURNS;
+    }
+
+    /** Returns the version of this type's class that was defined first. */
+    TypeNode firstVersion() {
+        TypeNode other = otherVersions.isEmpty() ? this : otherVersions.get(0).type();
+        return other.id < id ? other : this;
+    }
+
     /** Returns the cached result of {@link Story#isKeptFor}. */
     public boolean hasHistory() {
         return hasHistory;

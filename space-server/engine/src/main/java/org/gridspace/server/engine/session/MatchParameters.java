@@ -28,8 +28,9 @@ public record MatchParameters(
      *
      * @param count the number of leading entries of the batch that are not claimed ahead
      * @param groupField see {@link ClaimRequest.Claim#groupField}
+     * @param groupLimit see {@link ClaimRequest.Claim#groupLimit}
      */
-    public record Claims(RetryPolicy retry, int count, int groupField) {}
+    public record Claims(RetryPolicy retry, int count, int groupField, int groupLimit) {}
 
     public static MatchParameters of(ClaimRequest.Claim request, Session session) {
         return new MatchParameters(
@@ -37,7 +38,7 @@ public record MatchParameters(
                 MatchKind.TAKE,
                 0,
                 Math.min(RequestLimits.CLAIMED_ENTRIES, (long) request.count() + request.ahead()),
-                new Claims(request.retry(), request.count(), request.groupField()));
+                new Claims(request.retry(), request.count(), request.groupField(), request.groupLimit()));
     }
 
     public static MatchParameters of(Request.Match request, Session session) {
@@ -52,7 +53,7 @@ public record MatchParameters(
         return kind.takes();
     }
 
-    /** Returns whether the request claims one entry at a time per value of a field. */
+    /** Returns whether the request divides its matches into groups. */
     public boolean isGrouped() {
         return claims != null && claims.groupField() != ClaimRequest.Claim.NO_GROUPS;
     }

@@ -21,6 +21,8 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +33,13 @@ final class BlockedRequestSection implements SnapshotSection {
     private final Long2ObjectOpenHashMap<BlockedRequest> waits;
     private final boolean hasClaims;
     private final boolean hasGroups;
+    private final boolean hasGroupLimits;
 
     BlockedRequestSection(SpaceState state) {
         waits = state.waits().freeze();
         hasClaims = state.context().level() >= FeatureLevel.CONSUMERS;
         hasGroups = state.context().level() >= FeatureLevel.CONDITIONS;
+        hasGroupLimits = state.context().level() >= FeatureLevel.TURNS;
     }
 
     private BlockedRequest[] inOrder() {
@@ -86,6 +90,9 @@ final class BlockedRequestSection implements SnapshotSection {
                 sink.number(claims.count());
                 if (hasGroups) {
                     sink.number(claims.groupField() + 1);
+                }
+                if (hasGroupLimits && parameters.isGrouped()) {
+                    sink.number(claims.groupLimit());
                 }
             }
             sink.number(transaction == null ? 0 : transaction.id());
@@ -149,11 +156,17 @@ final class BlockedRequestSection implements SnapshotSection {
     private static MatchParameters.@Nullable Claims readClaims(ByteSource source, RestoreContext to)
             throws MalformedBytesException {
         int level = to.state().context().level();
-        return level >= FeatureLevel.CONSUMERS && source.flag()
-                ? new MatchParameters.Claims(
-                        AttemptSection.readPolicy(source),
-                        source.int32("entries"),
-                        (level >= FeatureLevel.CONDITIONS ? source.int32("field index") : 0) - 1)
-                : null;
+        if (level < FeatureLevel.CONSUMERS || !source.flag()) {
+            return null;
+        }
+        RetryPolicy retry = AttemptSection.readPolicy(source);
+        int count = source.int32("entries");
+        int field = (level >= FeatureLevel.CONDITIONS ? source.int32("field index") : 0) - 1;
+        int limit = level >= FeatureLevel.TURNS && field >= 0 ? source.int32("claims per group") : 1;
+        RestoreContext.require(
+                limit > 0 && limit <= ClaimRequest.Claim.MAX_GROUP_LIMIT,
+                "the limit of a group is out of range",
+                source);
+        return new MatchParameters.Claims(retry, count, field, limit);
     }
 }

@@ -59,6 +59,7 @@ final class RestoreContext {
             Map.entry(SnapshotSection.Kinds.RETRIES, AttemptSection::readRetry),
             Map.entry(SnapshotSection.Kinds.PLACES, PlaceSection::read),
             Map.entry(SnapshotSection.Kinds.THROTTLES, ThrottleSection::read),
+            Map.entry(SnapshotSection.Kinds.TURNS, TurnSection::read),
             Map.entry(SnapshotSection.Kinds.BARS, AttemptSection::readBar));
 
     RestoreContext(SpaceState state) {

@@ -42,6 +42,7 @@ interface SnapshotSection {
         static final int BARS = 23;
         static final int CLOCK = 24;
         static final int TIMES_OF_DAY = 25;
+        static final int TURNS = 26;
 
         private Kinds() {}
     }

@@ -64,7 +64,8 @@ public final class SpaceSnapshot {
                         new PlaceSection(state),
                         new ThrottleSection(state),
                         attempts::writeBars,
-                        attempts::writeClock));
+                        attempts::writeClock,
+                        new TurnSection(state)));
     }
 
     /**

@@ -62,6 +62,10 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             return refused(
                     Refusal.BAD_REQUEST,
                     "a claim with groups requires feature level 7, a field of its class and no order");
+        } else if (request.groupLimit() != 1 && !hasValidGroupLimit(request)) {
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "a limit for each group requires feature level 8, groups and a number in range");
         } else if (state.transactions().isFull()) {
             return refused(Refusal.LIMIT, "too many transactions");
         }
@@ -79,6 +83,13 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                 && request.groupField() >= 0
                 && request.groupField() < pattern(request.template()).type().fieldCount()
                 && Condition.firstOrder(request.template().conditions()) == null;
+    }
+
+    private boolean hasValidGroupLimit(ClaimRequest.Claim request) {
+        return state.context().level() >= FeatureLevel.TURNS
+                && request.groupField() != ClaimRequest.Claim.NO_GROUPS
+                && request.groupLimit() > 0
+                && request.groupLimit() <= ClaimRequest.Claim.MAX_GROUP_LIMIT;
     }
 
     @Override

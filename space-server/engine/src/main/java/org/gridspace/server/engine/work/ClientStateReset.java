@@ -53,6 +53,7 @@ public final class ClientStateReset {
         state.scopes().forgetKey();
         new LockRequestHandler(state).processPendingChanges();
         state.matcher().processRemovals();
+        state.store().turns().sweep();
         return promised;
     }
 

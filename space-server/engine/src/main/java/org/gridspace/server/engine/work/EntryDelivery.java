@@ -12,6 +12,7 @@ import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.EntryTable;
+import org.gridspace.server.engine.entries.GroupTable;
 import org.gridspace.server.engine.entries.MultiTemplateCursor;
 import org.gridspace.server.engine.entries.ThrottleTable;
 import org.gridspace.server.engine.session.ApplyContext;
@@ -113,8 +114,11 @@ final class EntryDelivery {
             @Nullable Transaction transaction) {
         MatchParameters.Claims claims = parameters.claims();
         var batch = new EntryBatch(parameters.maxEntries(), limits);
-        LongSupplier available = claims != null && parameters.isGrouped()
-                ? store.groups().offers(patterns.get(0), claims.groupField())
+        GroupTable.Offers offers = claims != null && parameters.isGrouped()
+                ? store.groups().offers(patterns.get(0), claims.groupField(), claims.groupLimit())
+                : null;
+        LongSupplier available = offers != null
+                ? offers::next
                 : new MultiTemplateCursor(store, patterns, false, 0, true, transaction)::next;
         long id;
         ThrottleTable throttles = store.throttles();
@@ -129,6 +133,9 @@ final class EntryDelivery {
                 break;
             }
             take(batch, session, claims == null ? transaction : beginClaim(claims, batch, session, id), id);
+            if (offers != null) {
+                offers.onClaimed(id);
+            }
         }
         return batch;
     }

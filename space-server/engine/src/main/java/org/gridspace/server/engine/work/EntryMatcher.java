@@ -363,9 +363,12 @@ public final class EntryMatcher {
         GroupTable groups = store.groups();
         if (groups.hasAnyChanged()) {
             for (BlockedRequest wait : List.copyOf(waits.listedGrouped())) {
-                int field = Objects.requireNonNull(wait.parameters().claims()).groupField();
+                MatchParameters.Claims claims =
+                        Objects.requireNonNull(wait.parameters().claims());
                 if (groups.hasChanged(wait.pattern(0))
-                        && groups.offers(wait.pattern(0), field).getAsLong() >= 0) {
+                        && groups.offers(wait.pattern(0), claims.groupField(), claims.groupLimit())
+                                        .next()
+                                >= 0) {
                     retry(wait);
                 }
             }

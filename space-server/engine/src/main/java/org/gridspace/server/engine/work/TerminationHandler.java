@@ -324,6 +324,9 @@ public final class TerminationHandler {
         LongRBTreeSet freed = releaseReads(transaction);
         for (long id : transaction.taken()) {
             if (store.table().contains(id)) {
+                if (transaction.claim() != null && store.held().contains(id)) { // a release has moved its entry
+                    store.turns().giveBack(id);
+                }
                 store.lock(id).takenBy(null);
                 store.removeLockIfFree(id);
                 if (store.attempts().get(id).isReady()) { // otherwise its claim has just made it delayed or dead

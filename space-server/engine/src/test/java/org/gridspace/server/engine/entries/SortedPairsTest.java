@@ -29,7 +29,7 @@ class SortedPairsTest {
             long from = random.nextInt(5 * VALUES);
             Long next = pairs.seek(from / VALUES, from % VALUES) ? pairs.key() * VALUES + pairs.value() : null;
             assertThat(next).as("seed %d, step %d", SEED, step).isEqualTo(expected.ceiling(from));
-            assertThat(pairs.count(from / VALUES, from % VALUES))
+            assertThat(pairs.count(from / VALUES, from % VALUES, VALUES))
                     .isEqualTo(
                             expected.subSet(from, (from / VALUES + 1) * VALUES).size());
         }
