@@ -1,19 +1,16 @@
 package org.gridspace.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import org.gridspace.client.consumer.ConsumerTimes;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.client.session.Session;
-import org.gridspace.common.Backoff;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
@@ -28,13 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the session in which a consumer claims, prepares its requests, and waits through outages. Thread-safe. */
 final class ClaimSource<T> {
-    private static final Backoff PAUSE_NANOS =
-            new Backoff(TimeUnit.MILLISECONDS.toNanos(50), TimeUnit.SECONDS.toNanos(1));
-
-    /** A session outlives many consumers, so it gets one callback for all of them. */
-    private static final Set<Session> WATCHED =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-
     private static final Set<ConsumerCore<?>> CLAIMING = ConcurrentHashMap.newKeySet();
 
     private final ConsumerCore<T> consumer;
@@ -60,7 +50,7 @@ final class ClaimSource<T> {
 
     /** Returns a session in which to claim. If there is none at present, pauses and returns null. */
     @Nullable
-    Session session() throws InterruptedException {
+    Session session() {
         try {
             Session session = ClaimOperations.open(client);
             if (session.version() >= consumer.query.claimVersion()) {
@@ -68,7 +58,6 @@ final class ClaimSource<T> {
                     if (isOfNewSpace(session)) {
                         consumer.options.onNewSpace().run();
                     }
-                    watch(session);
                     if (use(session)) {
                         new StrandedEntries(client, session.version()).report(consumer);
                     }
@@ -88,13 +77,6 @@ final class ClaimSource<T> {
                 && !previous.space().spaceId().equals(session.space().spaceId());
     }
 
-    /** Arranges that the handlers are ended with the session, because other consumers then get their entries. */
-    private void watch(Session session) {
-        if (WATCHED.add(session)) {
-            session.ended().whenComplete((done, problem) -> CLAIMING.forEach(ConsumerCore::wake));
-        }
-    }
-
     /** Returns whether the session is the consumer's first in its space. */
     private synchronized boolean use(Session session) {
         boolean isFirst = current == null || isOfNewSpace(session);
@@ -105,6 +87,7 @@ final class ClaimSource<T> {
                                 + ". Unless that was restored from a backup, the entries of the previous one are lost");
             }
             current = session;
+            reportAside(consumer.machine.isAside());
         }
         return isFirst;
     }
@@ -173,7 +156,7 @@ final class ClaimSource<T> {
         ClaimCall<T> call = latest;
         if (consumer.ended().isDone()) {
             return consumer;
-        } else if (consumer.admission.isAside()) {
+        } else if (consumer.machine.isAside()) {
             return consumer.openClaims() == 0 ? consumer : null;
         }
         boolean isIdle = call != null
@@ -194,7 +177,7 @@ final class ClaimSource<T> {
     }
 
     /** Pauses before the next claim, or stops the consumer if none can succeed. */
-    void onClaimFailed(Throwable problem) throws InterruptedException {
+    void onClaimFailed(Throwable problem) {
         RuntimeException why = TypedExceptionTranslator.translate(problem);
         PolicyDenied denial = RequestRefused.denialOf(problem);
         NotAdmitted revocation = NotAdmitted.revocationIn(problem);
@@ -204,7 +187,7 @@ final class ClaimSource<T> {
             consumer.stop(denial);
         } else if (why instanceof RequestDenied) { // a limit of the space
             consumer.log.warn("cannot claim an entry, and tries again: " + why.getMessage());
-            consumer.pause(PAUSE_NANOS.longest());
+            consumer.pause(ConsumerTimes.OUTAGE_PAUSE_NANOS.longest());
         } else if (pause("waits for the space " + client.address().name() + ", which is unreachable") > outageNanos) {
             consumer.stop(new GridUnavailable(
                     "the space has been unreachable for longer than " + Timeout.SPACE_OUTAGE.property() + " allows: "
@@ -216,7 +199,7 @@ final class ClaimSource<T> {
     }
 
     /** Reports an obstacle once, and waits. Returns for how many nanoseconds the obstacle has lasted. */
-    private long pause(String cause) throws InterruptedException {
+    private long pause(String cause) {
         long nanos;
         long lastedNanos;
         synchronized (this) {
@@ -225,7 +208,7 @@ final class ClaimSource<T> {
                 obstacle = cause;
                 consumer.log.tell(cause);
             }
-            pauseNanos = PAUSE_NANOS.after(pauseNanos);
+            pauseNanos = ConsumerTimes.OUTAGE_PAUSE_NANOS.after(pauseNanos);
             nanos = pauseNanos;
             lastedNanos = consumer.clock.getAsLong() - obstacleSinceNanos;
         }

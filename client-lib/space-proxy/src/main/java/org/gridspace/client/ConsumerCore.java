@@ -1,64 +1,59 @@
 package org.gridspace.client;
 
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.gridspace.client.consumer.ClaimWindow;
 import org.gridspace.client.consumer.ConsumerLog;
+import org.gridspace.client.consumer.ConsumerMachine;
+import org.gridspace.client.consumer.ConsumerTimes;
+import org.gridspace.client.consumer.HandlerRunner;
+import org.gridspace.client.consumer.Lane;
 import org.gridspace.client.consumer.TestHooks;
-import org.gridspace.common.DaemonThreads;
+import org.gridspace.client.consumer.ThreadRunner;
+import org.gridspace.client.session.ClientEnvironment;
 import org.gridspace.common.ExitDrain;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
-import org.gridspace.insight.Question;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life cycle of a consumer: its threads, its state, and its end, also when the JVM exits. A subclass has the loop. It gets
- * entries from the {@link ClaimSource}, asks the {@link ClaimAdmission} whether to handle them, and ends each claim with a
- * {@link Settlement}. Thread-safe.
+ * The life cycle of a consumer: its threads, its state, and its end, also when the JVM exits. Each thread serves one lane of a
+ * {@link ConsumerMachine}, whose actions the {@link ConsumerDriver} performs. Thread-safe.
  */
-abstract class ConsumerCore<T> implements EntryConsumer {
-    /** The interval in which a waiting thread looks for changes that do not wake it. */
-    static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-    /** The time for which an exiting JVM waits for threads that have no entry, or that it has interrupted. */
-    private static final long END_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
-
+final class ConsumerCore<T> implements EntryConsumer {
     final Query<T> query;
     final ConsumeOptions options;
+    final ClientEnvironment environment;
     final LongSupplier clock;
     final ConsumerLog log;
     final ClaimSource<T> source;
-    final ClaimAdmission<T> admission;
     final ClaimWindow window;
+    final ConsumerMachine machine;
 
+    private final ConsumerDriver<T> driver;
     private final @Nullable TestHooks hooks;
     private final long graceMillis;
-    private final CountDownLatch stopping = new CountDownLatch(1);
+    private final List<LaneThread> lanes = new ArrayList<>(); // the last one is the timer's
+    private final AtomicInteger runningLanes = new AtomicInteger();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final CountDownLatch threadsEnded = new CountDownLatch(1);
-    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Void> threadsEnded = new CompletableFuture<>();
     private final BooleanSupplier exitAction = this::drain;
     private final AtomicReference<@Nullable GridException> failure = new AtomicReference<>();
-    private volatile boolean isGraceOver;
-    private volatile long reportedAtNanos;
+    private volatile boolean isStopping;
 
-    ConsumerCore(TypedSpace view, Query<T> query, ConsumeOptions options, ClaimWindow.Route route) {
+    ConsumerCore(TypedSpace view, Query<T> query, ConsumeOptions options, HandlerRunner<T> runner) {
         if (query.template().entry().type().isJobEntry()) {
             throw new IllegalArgumentException(query.template().entry().type().className()
                     + " is reserved for running jobs, and cannot be consumed");
@@ -68,116 +63,58 @@ abstract class ConsumerCore<T> implements EntryConsumer {
         this.options = Objects.requireNonNull(options, "options must not be null");
         this.graceMillis = options.grace().toMillis();
         this.hooks = TestHooks.of(operations.space().address().spaceId());
-        this.clock = hooks == null ? System::nanoTime : hooks::nanoTime;
-        this.reportedAtNanos = clock.getAsLong();
+        this.environment = operations.client().environment();
+        this.clock = hooks == null ? environment::nanoTime : hooks::nanoTime;
         this.log = new ConsumerLog(toString(), clock);
         this.source = new ClaimSource<>(this, operations);
-        this.admission = new ClaimAdmission<>(this);
+        boolean isOnThreads = runner instanceof ThreadRunner;
         // With a single attempt, the program relies on a handler that never runs twice for an entry.
         this.window = new ClaimWindow(
-                route, options.claimsAhead() && options.retry().policy().attempts() > 1, clock);
-    }
-
-    /** Claims and handles entries until the consumer stops. Runs on each of its threads, and again after a lack of memory. */
-    abstract void run() throws InterruptedException;
-
-    /** Returns the calling thread's claims without counting an attempt, because {@link #run} has ended. */
-    abstract void cleanUp();
-
-    /** Makes the threads notice that the consumer is stopping, or that claims are {@linkplain #isLost lost}. Must not block. */
-    abstract void wake();
-
-    /** Returns the number of claims that have not ended. */
-    abstract int openClaims();
-
-    /** Returns the number of handlers that can run at once. */
-    abstract int slots();
-
-    /** Returns whether there is a worker for the handler. */
-    boolean hasWorker() {
-        return true;
-    }
-
-    /** Lets other consumers that wait get the next entry, because this one has just failed. Must not block. */
-    void yieldToOthers() {}
-
-    /** Deals with a thread on which the program has called {@code System.exit}, and which will therefore never go on. */
-    abstract void onExitCalled(Thread thread);
-
-    final EntryConsumer start(int threadCount) {
-        ExitDrain.add(exitAction);
-        source.open();
-        for (int i = 1; i <= threadCount; i++) {
-            addThread();
+                isOnThreads ? ClaimWindow.Route.THREADS : ClaimWindow.Route.WORKERS,
+                options.claimsAhead() && options.retry().policy().attempts() > 1,
+                clock);
+        int count = isOnThreads ? runner.slots() : 1;
+        for (int i = 1; i <= count + 1; i++) {
+            lanes.add(new LaneThread(i <= count ? Integer.toString(i) : "timer"));
         }
-        List<Thread> all = List.copyOf(threads);
-        all.forEach(Thread::start);
+        this.driver = new ConsumerDriver<>(this, runner, lanes.get(count), List.copyOf(lanes.subList(0, count)));
+        this.machine = driver.machine;
+    }
+
+    EntryConsumer start() {
+        if (environment.isReal()) { // a simulated consumer stops with its simulated machine
+            ExitDrain.add(exitAction);
+            source.open();
+        }
+        var self = new WeakReference<>(this); // a job, which keeps the callback, may outlive this consumer
+        driver.runner
+                .closed()
+                .thenAccept(why -> Optional.ofNullable(self.get()).ifPresent(it -> it.stop(why.orElse(null))));
+        runningLanes.set(lanes.size());
+        lanes.forEach(LaneThread::startThread);
         if (hooks != null) {
-            hooks.onConsumer(new TestHooks.RunningConsumer(className(), all, () -> stop(null), source::idleMark));
+            hooks.onConsumer(new TestHooks.RunningConsumer(className(), threads(), () -> stop(null), source::idleMark));
         }
         return this;
     }
 
-    /** Adds a thread, which the caller must start. */
-    final Thread addThread() {
-        Thread thread = DaemonThreads.create(
-                "gridspace-consumer-" + EntryType.simpleName(className()) + "-" + (threads.size() + 1), this::runToEnd);
-        threads.add(thread);
-        return thread;
-    }
-
-    /** Another thread's handler can use up the heap, which is free again as soon as that handler has failed. */
-    @SuppressWarnings("checkstyle:IllegalCatch") // the boundary of a thread
-    private void runToEnd() {
-        try {
-            if (ExitDrain.isExiting()) { // too late to be drained; the pause slows a loop that restarts the consumer
-                pause(END_NANOS);
-                stop(null);
-            }
-            for (boolean isAgain = false; ; isAgain = true) {
-                try {
-                    if (isAgain) {
-                        cleanUp();
-                        log.warn("has run out of memory, and continues");
-                    }
-                    run();
-                    return;
-                } catch (OutOfMemoryError e) {
-                    LockSupport.parkNanos(TICK_NANOS); // allocates nothing
-                }
-            }
-        } catch (InterruptedException | RuntimeException | Error e) {
-            stop(new GridUnavailable(this + " has ended unexpectedly: " + e, e));
-        } finally {
-            try {
-                cleanUp();
-            } finally {
-                onThreadEnded(Thread.currentThread());
-            }
-        }
-    }
-
-    /** Records that a thread will do no more work. */
-    private void onThreadEnded(Thread thread) {
-        threads.remove(thread);
-        if (threads.isEmpty()) {
-            end();
-        }
+    private List<Thread> threads() {
+        return lanes.stream().map(lane -> lane.thread).toList();
     }
 
     private void end() {
         ExitDrain.remove(exitAction);
         source.close();
         ended.complete(null);
-        threadsEnded.countDown();
+        threadsEnded.complete(null);
     }
 
-    final CompletableFuture<Void> ended() {
+    CompletableFuture<Void> ended() {
         return ended;
     }
 
     /** Lets the running handlers finish while the JVM exits, or before the space closes. Returns whether they have. */
-    final boolean drain() {
+    boolean drain() {
         stop(null);
         try {
             int unfinished = awaitClaims();
@@ -188,10 +125,9 @@ abstract class ConsumerCore<T> implements EntryConsumer {
                         + (source.isWaiting()
                                 ? "the attempts count, because the space is unreachable"
                                 : "the handlers will run again without using an attempt"));
-                isGraceOver = true;
-                wake();
+                machine.onGraceOver();
             }
-            threadsEnded.await(END_NANOS, TimeUnit.NANOSECONDS);
+            awaitEnd(ConsumerTimes.END_NANOS);
             return unfinished == 0;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -205,13 +141,13 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     private int awaitClaims() throws InterruptedException {
         long startNanos = clock.getAsLong();
         for (boolean hasTold = false; ; hasTold = true) {
-            for (Thread thread : List.copyOf(threads)) {
-                if (Stream.of(thread.getStackTrace()).anyMatch(ConsumerCore::isExit)) {
-                    onExitCalled(thread);
-                    onThreadEnded(thread);
+            for (LaneThread lane : lanes) {
+                if (Stream.of(lane.thread.getStackTrace()).anyMatch(ConsumerCore::isExit)) { // it will never go on
+                    machine.onExitCalled(lane);
+                    lane.replaceThread();
                 }
             }
-            int open = threadsEnded.await(TICK_NANOS, TimeUnit.NANOSECONDS) ? 0 : openClaims();
+            int open = awaitEnd(ConsumerTimes.TICK_NANOS) ? 0 : openClaims();
             if (open == 0
                     || ExitDrain.isCutShort()
                     || TimeUnit.NANOSECONDS.toMillis(clock.getAsLong() - startNanos) >= graceMillis) {
@@ -229,59 +165,69 @@ abstract class ConsumerCore<T> implements EntryConsumer {
                 && frame.getMethodName().equals("exit");
     }
 
-    /** Tells the space the slots of a consumer that claims ahead, which its number of claims does not show. */
-    final void reportSlotsIfDue(SessionClaim<T> claim) {
-        long now = clock.getAsLong();
-        if (now - reportedAtNanos >= REPORT_NANOS) {
-            reportedAtNanos = now;
-            var unused = source.ask(new Question.Consumption(claim.typeId(), slots()));
-        }
-    }
-
-    /** Tells the window what a request has found. */
-    final void onAnswered(Optional<List<SessionClaim<T>>> found) {
-        found.ifPresentOrElse(
-                claims -> window.onClaimed(
-                        claims.stream().mapToInt(SessionClaim::bytes).max().orElse(0)),
-                window::onEmpty);
-    }
-
-    /** Returns whether a claim's results will not be committed, so that its handler is to be ended. */
-    final boolean isLost(SessionClaim<T> claim) {
-        return isGraceOver || claim.isLost();
+    /** Returns the number of claims that have not ended. */
+    int openClaims() {
+        return machine.openClaims();
     }
 
     /** Makes the consumer end, without waiting. {@code why} is null for an orderly end. */
-    final void stop(@Nullable GridException why) {
+    void stop(@Nullable GridException why) {
         if (why != null && !isStopping() && failure.compareAndSet(null, why)) {
             log.error("stops: " + why.getMessage());
         }
-        stopping.countDown();
-        wake();
+        isStopping = true;
+        machine.onStop();
+        lanes.forEach(LaneThread::wake); // ends their pauses
     }
 
-    final boolean isStopping() {
-        return stopping.getCount() == 0;
+    boolean isStopping() {
+        return isStopping;
     }
 
-    /** Waits for the given time, or until the consumer stops. */
-    final void pause(long nanos) throws InterruptedException {
-        stopping.await(nanos, TimeUnit.NANOSECONDS);
+    /** Lets one of the consumer's threads wait for the given time, or until the consumer stops. */
+    void pause(long nanos) {
+        long startNanos = environment.nanoTime();
+        for (long left = nanos; left > 0 && !isStopping; left = nanos - (environment.nanoTime() - startNanos)) {
+            park(left);
+        }
+    }
+
+    private void park(long nanos) {
+        environment.park(this, nanos);
+        if (Thread.interrupted()) {
+            stop(new GridUnavailable(this + " has ended unexpectedly, because its thread was interrupted", null));
+        }
+    }
+
+    /** Waits for at most the given time until the threads have ended, and returns whether they have. */
+    private boolean awaitEnd(long nanos) throws InterruptedException {
+        Thread me = Thread.currentThread();
+        threadsEnded.thenRun(() -> environment.unpark(me));
+        long startNanos = environment.nanoTime();
+        for (long left = nanos;
+                left > 0 && !threadsEnded.isDone();
+                left = nanos - (environment.nanoTime() - startNanos)) {
+            environment.park(this, nanos == Long.MAX_VALUE ? nanos : left);
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+        }
+        return threadsEnded.isDone();
     }
 
     @Override
-    public final State state() {
+    public State state() {
         if (failure.get() != null) {
             return State.FAILED;
         } else if (ended.isDone()) {
             return State.STOPPED;
         }
-        return source.isWaiting() || !hasWorker() || admission.isAside() ? State.WAITING : State.RUNNING;
+        return source.isWaiting() || !driver.runner.hasWorker() || machine.isAside() ? State.WAITING : State.RUNNING;
     }
 
     @Override
-    public final void await() throws InterruptedException {
-        threadsEnded.await();
+    public void await() throws InterruptedException {
+        awaitEnd(Long.MAX_VALUE);
         GridException why = failure.get();
         if (why != null) {
             throw why;
@@ -289,11 +235,11 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     }
 
     @Override
-    public final void close() {
+    public void close() {
         stop(null);
         try {
-            if (!threads.contains(Thread.currentThread())) {
-                threadsEnded.await();
+            if (!threads().contains(Thread.currentThread())) {
+                awaitEnd(Long.MAX_VALUE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -301,11 +247,86 @@ abstract class ConsumerCore<T> implements EntryConsumer {
     }
 
     @Override
-    public final String toString() {
+    public String toString() {
         return "The consumer of " + className();
     }
 
     private String className() {
         return query.template().entry().type().className();
+    }
+
+    /** A lane and the thread that serves it. */
+    private final class LaneThread extends Lane {
+        private final String name;
+        private volatile Thread thread;
+
+        LaneThread(String suffix) {
+            this.name = "gridspace-consumer-" + EntryType.simpleName(className()) + "-" + suffix;
+            this.thread = environment.thread(this::runToEnd, name);
+        }
+
+        void startThread() {
+            thread.start();
+        }
+
+        void replaceThread() {
+            thread = environment.thread(this::runToEnd, name);
+            thread.start();
+        }
+
+        @Override
+        protected void wake() {
+            environment.unpark(thread);
+        }
+
+        /** Another thread's handler can use up the heap, which is free again as soon as that handler has failed. */
+        @SuppressWarnings("checkstyle:IllegalCatch") // the boundary of a thread
+        private void runToEnd() {
+            try {
+                if (ExitDrain
+                        .isExiting()) { // too late to be drained; the pause slows a loop that restarts the consumer
+                    pause(ConsumerTimes.END_NANOS);
+                    stop(null);
+                }
+                runDespiteLackOfMemory(false);
+            } catch (RuntimeException | Error e) {
+                stop(new GridUnavailable(ConsumerCore.this + " has ended unexpectedly: " + e, e));
+                runDespiteLackOfMemory(true); // the other threads may need this one to finish
+            } finally {
+                if (runningLanes.decrementAndGet() == 0) {
+                    end();
+                }
+            }
+        }
+
+        private void runDespiteLackOfMemory(boolean hasFailed) {
+            for (boolean isAgain = false; ; isAgain = true) {
+                try {
+                    if (hasFailed || isAgain) {
+                        machine.onLaneFailed(this);
+                    }
+                    if (isAgain) {
+                        log.warn("has run out of memory, and continues");
+                    }
+                    run();
+                    return;
+                } catch (OutOfMemoryError e) {
+                    environment.park(this, ConsumerTimes.TICK_NANOS); // allocates nothing
+                }
+            }
+        }
+
+        private void run() {
+            for (long idleNanos = 1; idleNanos > 0; ) {
+                Runnable action = machine.next(this, clock.getAsLong());
+                if (action == null) {
+                    idleNanos = machine.idleNanos(this);
+                    park(idleNanos);
+                }
+                while (action != null) {
+                    action = driver.perform(this, action);
+                }
+            }
+        }
     }
 }

@@ -2,12 +2,11 @@ package org.gridspace.client;
 
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.gridspace.client.consumer.ConsumerMachine;
+import org.gridspace.client.consumer.OpenClaim;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.consumer.Verdict;
-import org.gridspace.client.session.ReplyFuture;
-import org.gridspace.common.Backoff;
 import org.gridspace.common.ExitDrain;
 import org.gridspace.common.StackTraces;
 import org.gridspace.failure.EntryUnusable;
@@ -18,56 +17,74 @@ import org.gridspace.failure.TransactionEnded;
 import org.gridspace.wire.ClaimRequest.Release;
 import org.jspecify.annotations.Nullable;
 
-/** Ends one claim of a consumer as its verdict says, and deals with the space's reply. Confined to the consumer's thread. */
-final class Settlement<T> {
-    /** The number of refused commits that each thread or slot keeps before it stops claiming. */
-    static final int MAX_REFUSED = 4;
+/**
+ * Performs the actions for one claim of a consumer: it starts the handler, and turns the verdict into the request that ends the
+ * claim. The consumer's machine orders these actions, and publishes the fields from one to the next.
+ */
+final class Settlement<T> extends OpenClaim {
+    static final int MAX_REFUSED = ConsumerMachine.MAX_REFUSED;
 
-    private static final Backoff REFUSAL_PAUSE_NANOS =
-            new Backoff(TimeUnit.MILLISECONDS.toNanos(10), TimeUnit.SECONDS.toNanos(1));
-
-    /** The time for which results are kept while the space refuses them. They may never fit. */
-    private static final long REFUSAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-    /** The same time for a consumer that is stopping. */
-    private static final long LAST_REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(5);
-
+    private final ConsumerDriver<T> driver;
     private final ConsumerCore<T> consumer;
     private final SessionClaim<T> claim;
-    private final boolean isAwaited;
-    private @Nullable CommitCall commit; // null once the claim ends in another way
+    private @Nullable CommitCall commit; // null if the claim ends in another way
     private boolean hasLeftAtOnce;
     private @Nullable FailedAttempt failure;
-    private CompletableFuture<Void> reply;
-    private long pauseNanos; // 0 until the space refuses the commit
-    private long firstRefusedNanos;
-    private long sentNanos;
+    private String refusal = "";
 
-    /**
-     * Sends the request that ends the claim.
-     *
-     * @param isAwaited whether the thread soon calls {@link #awaitReply}
-     */
-    Settlement(ConsumerCore<T> consumer, SessionClaim<T> claim, Verdict verdict, boolean isAwaited) {
-        this.consumer = consumer;
+    Settlement(ConsumerDriver<T> driver, SessionClaim<T> claim, boolean sharesHeap) {
+        super(new Facts(
+                claim.entryId(),
+                claim.typeId(),
+                claim.bytes(),
+                claim.running(),
+                claim.isSuspectedOfCrashes(sharesHeap)));
+        this.driver = driver;
+        this.consumer = driver.consumer;
         this.claim = claim;
-        this.isAwaited = isAwaited;
-        this.reply = send(verdict);
-        if (verdict instanceof Verdict.Postponed later ? later.isRequested() : !(verdict instanceof Verdict.Returned)) {
-            consumer.window.onFinished(consumer.slots(), commit == null ? 0 : commit.bytes(), reply);
+    }
+
+    @Override
+    protected void start(boolean mayBatch, boolean isAlone) {
+        if (isAlone) {
+            consumer.log.warn("handles " + claim + " alone, because the entry may have crashed its program");
+        }
+        Verdict.Failed unusable = claim.unpack(driver.unpacker);
+        if (unusable != null) {
+            driver.machine.onUnusable(this, unusable);
+        } else if (claim.hasFaultAt(TestHooks.Point.BEFORE_HANDLER)) {
+            accept(new Verdict.Returned());
+        } else {
+            driver.runner.start(claim.entry(), claim.running(), mayBatch, this);
         }
     }
 
-    private CompletableFuture<Void> send(Verdict verdict) {
-        if (consumer.isLost(claim)) {
-            if (claim.isLost() && !(verdict instanceof Verdict.Returned)) {
+    @Override
+    public void accept(Verdict verdict) {
+        driver.machine.onVerdict(this, verdict);
+    }
+
+    @Override
+    protected void settle(Verdict verdict, boolean isAwaited) {
+        commit = null;
+        onSent(send(verdict, isAwaited));
+    }
+
+    private void onSent(CompletableFuture<Void> reply) {
+        driver.machine.onSent(this, reply, commit == null ? 0 : commit.bytes(), hasLeftAtOnce);
+        reply.whenComplete((done, problem) -> driver.machine.onReplied(this));
+    }
+
+    private CompletableFuture<Void> send(Verdict verdict, boolean isAwaited) {
+        if (claim.isLost()) {
+            if (!(verdict instanceof Verdict.Returned)) {
                 warnOfLoss("its session has ended");
             }
             return claim.abort();
         }
         Verdict reviewed = review(verdict);
         if (reviewed instanceof Verdict.Handled handled) {
-            return commit(handled.results());
+            return commit(handled.results(), isAwaited);
         } else if (reviewed instanceof Verdict.Failed failed) {
             return fail(failed);
         } else if (reviewed instanceof Verdict.Rejected rejected) {
@@ -95,7 +112,7 @@ final class Settlement<T> {
     }
 
     @SuppressWarnings("checkstyle:IllegalCatch") // the program's accessors and serialization methods run
-    private CompletableFuture<Void> commit(Collection<?> results) {
+    private CompletableFuture<Void> commit(Collection<?> results, boolean isAwaited) {
         CommitCall call;
         try {
             call = consumer.options.results().commitOf(results);
@@ -107,7 +124,6 @@ final class Settlement<T> {
         }
         commit = call;
         hasLeftAtOnce = claim.canSendAtOnce(call);
-        consumer.admission.onCommit();
         return claim.send(call, isAwaited);
     }
 
@@ -120,8 +136,15 @@ final class Settlement<T> {
                             + SessionClaim.cleaned(failed.reason()));
             return claim.abort();
         }
-        consumer.admission.onFailure(claim);
+        driver.machine.onFailure(this, consumer.clock.getAsLong()).run();
         return release(Release.Kind.FAILED, SessionClaim.storedReason(failed), failed.thrown());
+    }
+
+    @Override
+    protected void failForExit() {
+        consumer.log.tell(
+                "has failed attempt " + claim.attempt() + " of " + claim + ": the handler called System.exit");
+        onSent(claim.fail("the handler called System.exit"));
     }
 
     private CompletableFuture<Void> release(Release.Kind kind, String reason, @Nullable Throwable thrown) {
@@ -149,49 +172,50 @@ final class Settlement<T> {
         consumer.log.warn("has lost its claim of " + claim + ", which may be handled again: " + why);
     }
 
-    /** Waits for the reply to the latest request. */
-    void awaitReply() {
-        if (reply instanceof ReplyFuture<?> pending) {
-            pending.awaitUninterruptibly();
-        }
-        if (!reply.isDone()) { // the request waits for a type ID
-            reply.exceptionally(problem -> null).join();
+    @Override
+    protected boolean hasLostSession() {
+        return claim.isLost();
+    }
+
+    @Override
+    protected boolean isSafe() {
+        return claim.isSafe();
+    }
+
+    @Override
+    protected boolean isCommit() {
+        return commit != null;
+    }
+
+    @Override
+    protected boolean isRefusal(Throwable problem) {
+        RuntimeException why = TypedExceptionTranslator.translate(problem);
+        refusal = String.valueOf(why.getMessage());
+        return commit != null && why instanceof RequestDenied && !claim.isLost();
+    }
+
+    @Override
+    protected void onRefused() {
+        consumer.log.warn("keeps the results of " + claim + ", and tries again to write them: " + refusal);
+    }
+
+    @Override
+    protected void resend() {
+        if (commit != null) {
+            onSent(claim.send(commit, false));
         }
     }
 
-    /** Returns the reply to a commit that is on its way, or null. No further step is needed unless that reply is a failure. */
-    @Nullable
-    CompletableFuture<Void> committed() {
-        return hasLeftAtOnce ? reply : null;
+    @Override
+    protected void discardResults() {
+        commit = null;
+        onSent(postpone(new Verdict.Postponed("the handler's results are discarded: " + refusal)));
     }
 
-    /** Returns whether the space has refused the results, which are kept for another try. */
-    boolean isRefused() {
-        return commit != null && pauseNanos > 0;
-    }
-
-    /** Returns the entry if the space has refused its results, and tells whether it has. */
-    boolean abortIfRefused() {
-        if (isRefused()) {
-            claim.abort();
-        }
-        return isRefused();
-    }
-
-    /** Takes the next step if the reply has arrived. Returns true once, when the claim has ended. */
-    boolean advance() {
-        if (!reply.isDone()) {
-            return false;
-        } else if (!reply.isCompletedExceptionally()) {
-            onConfirmed();
-            return true;
-        }
-        RuntimeException why = TypedExceptionTranslator.translate(
-                reply.handle((done, problem) -> problem).join());
-        if (commit != null && why instanceof RequestDenied && !consumer.isLost(claim)) {
-            onRefused(commit, String.valueOf(why.getMessage()));
-            return false;
-        } else if (commit != null && why instanceof PolicyDenied denied) { // no other entry would fare better
+    @Override
+    protected void onProblem(Throwable problem) {
+        RuntimeException why = TypedExceptionTranslator.translate(problem);
+        if (commit != null && why instanceof PolicyDenied denied) { // no other entry would fare better
             consumer.stop(denied);
         } else if (commit != null && why instanceof LeaseExpired) {
             consumer.stop(new TransactionEnded(String.valueOf(why.getMessage()), why));
@@ -199,42 +223,25 @@ final class Settlement<T> {
             warnOfLoss(String.valueOf(why.getMessage()));
         }
         claim.abort();
-        return true;
     }
 
-    /** A limit of the space is not this entry's fault, and running the handler again would repeat its effects. */
-    private void onRefused(CommitCall call, String why) {
-        long now = consumer.clock.getAsLong();
-        if (pauseNanos == 0) {
-            consumer.log.warn("keeps the results of " + claim + ", and tries again to write them: " + why);
-            firstRefusedNanos = now;
-            sentNanos = now;
-            pauseNanos = REFUSAL_PAUSE_NANOS.first();
-        } else if (sentNanos - firstRefusedNanos >= (consumer.isStopping() ? LAST_REFUSAL_NANOS : REFUSAL_NANOS)) {
-            commit = null;
-            reply = postpone(new Verdict.Postponed("the handler's results are discarded: " + why));
-        } else if (now - sentNanos >= pauseNanos) {
-            sentNanos = now;
-            pauseNanos = REFUSAL_PAUSE_NANOS.after(pauseNanos);
-            reply = claim.send(call, false);
-        }
+    @Override
+    protected boolean hasListener() {
+        return failure != null && consumer.options.onFailure() != null;
     }
 
+    @Override
     @SuppressWarnings("checkstyle:IllegalCatch") // the program's listener runs
-    private void onConfirmed() {
+    protected void callListener() {
         Consumer<? super FailedAttempt> listener = consumer.options.onFailure();
-        if (commit != null) {
-            consumer.admission.onCommit();
-        } else if (failure != null && listener != null) {
-            FailedAttempt reported = failure;
-            failure = null; // the listener may never return, and another thread then advances this again
-            try {
-                listener.accept(reported);
-            } catch (RuntimeException | Error e) {
-                consumer.log.warn("continues, although its onFailure listener has thrown " + StackTraces.summary(e));
-            } finally {
-                Thread.interrupted(); // an interrupt concerns only the listener
+        try {
+            if (listener != null && failure != null) {
+                listener.accept(failure);
             }
+        } catch (RuntimeException | Error e) {
+            consumer.log.warn("continues, although its onFailure listener has thrown " + StackTraces.summary(e));
+        } finally {
+            Thread.interrupted(); // an interrupt concerns only the listener
         }
     }
 }

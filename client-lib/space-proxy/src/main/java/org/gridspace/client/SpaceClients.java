@@ -146,11 +146,11 @@ public final class SpaceClients {
             ConsumeOptions options,
             HandlerRunner<T> runner,
             Collection<EntryConsumer> running) {
-        var consumer = new PipelinedConsumer<>(space, query, options, runner);
+        var consumer = new ConsumerCore<>(space, query, options, runner);
         if (options.outlastsOutages()) {
             runner.outlastOutages();
         }
-        EntryConsumer started = consumer.start(1);
+        EntryConsumer started = consumer.start();
         running.add(started);
         var unused = consumer.ended().thenRun(() -> running.remove(started));
         return started;

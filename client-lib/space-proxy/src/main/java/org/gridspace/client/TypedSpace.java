@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
@@ -11,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import net.jini.space.JavaSpace;
 import org.gridspace.annotation.PublicApi;
+import org.gridspace.client.consumer.ThreadRunner;
 import org.gridspace.wire.ClaimRequest;
 
 /**
@@ -417,7 +419,10 @@ public interface TypedSpace {
      * @throws IllegalStateException if this view belongs to a transaction
      */
     default <T> EntryConsumer consume(Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
-        return ThreadConsumer.start(this, query, options, handler);
+        Objects.requireNonNull(handler, "handler must not be null");
+        int threads =
+                Objects.requireNonNull(options, "options must not be null").threads();
+        return new ConsumerCore<>(this, query, options, new ThreadRunner<T>(handler::handle, threads)).start();
     }
 
     /**

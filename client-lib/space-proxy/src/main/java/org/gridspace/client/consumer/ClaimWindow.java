@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.gridspace.common.Backoff;
 
 /**
  * Decides how many entries a consumer claims ahead of its handlers, and when those that have not started go back. Entries that wait
@@ -14,19 +13,10 @@ import org.gridspace.common.Backoff;
 public final class ClaimWindow {
     private static final int MAX_ENTRIES = 2_048;
     private static final long MAX_BYTES = 16 << 20;
-    private static final long MAX_HORIZON_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
-
-    /** The time for which an entry may wait beyond what is expected. */
-    private static final long TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-
     private static final int MAX_GROWTH = 4;
     private static final int SMOOTHING = 8;
 
-    /** The pauses between requests that find nothing, as when the queue is short, has a rate limit, or starts with a retry. */
-    private static final Backoff EMPTY_NANOS =
-            new Backoff(TimeUnit.MICROSECONDS.toNanos(250), TimeUnit.MILLISECONDS.toNanos(100));
-
-    /** Where the handlers run, which decides how long an entry takes to reach one. */
+    /** The place of the handlers, which decides how long an entry takes to reach one. */
     public enum Route {
         /** On threads of the program. One round trip refills the window, which is asked for when half of it is missing. */
         THREADS(3, 0, 0),
@@ -78,6 +68,10 @@ public final class ClaimWindow {
         this.cycleStartNanos = clock.getAsLong();
     }
 
+    public Route route() {
+        return route;
+    }
+
     /** Returns the number of entries that may wait for a handler. */
     public int size() {
         return size;
@@ -96,7 +90,7 @@ public final class ClaimWindow {
 
     /** Records that a request has found nothing. */
     public synchronized void onEmpty() {
-        pauseNanos = EMPTY_NANOS.after(pauseNanos);
+        pauseNanos = ConsumerTimes.EMPTY_PAUSE_NANOS.after(pauseNanos);
         emptyAtNanos = clock.getAsLong();
         isPaused = true;
     }
@@ -113,7 +107,8 @@ public final class ClaimWindow {
             isTiming = true;
             reply.whenComplete((done, problem) -> {
                 tripNanos +=
-                        (Math.min(MAX_HORIZON_NANOS / route.trips, clock.getAsLong() - now) - tripNanos) / SMOOTHING;
+                        (Math.min(ConsumerTimes.MAX_HORIZON_NANOS / route.trips, clock.getAsLong() - now) - tripNanos)
+                                / SMOOTHING;
                 isTiming = false;
             });
         }
@@ -150,12 +145,12 @@ public final class ClaimWindow {
 
     /** Returns the time for which the window is to keep the handlers busy. */
     private long horizonNanos() {
-        return Math.min(MAX_HORIZON_NANOS, route.transitNanos + route.trips * tripNanos);
+        return Math.min(ConsumerTimes.MAX_HORIZON_NANOS, route.transitNanos + route.trips * tripNanos);
     }
 
     /** Returns the time after which an entry that has not started must go back. */
     public long patienceNanos() {
-        return TOLERANCE_NANOS + horizonNanos() * 3 / 2;
+        return ConsumerTimes.TOLERANCE_NANOS + horizonNanos() * 3 / 2;
     }
 
     /** Records that entries go back unstarted. None is claimed ahead until the handlers are quick again. */

@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import org.gridspace.common.Backoff;
 
 /**
@@ -12,11 +11,7 @@ import org.gridspace.common.Backoff;
  * Thread-safe.
  */
 public final class EntryReturns {
-    private static final Backoff DELAY_MILLIS = new Backoff(250, 8_000);
     private static final int MAX_ENTRIES = 100_000;
-
-    /** Longer than all the delays of an entry, so that forgetting cannot keep it from reaching its limit. */
-    private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private final int maxReturns;
 
@@ -33,7 +28,8 @@ public final class EntryReturns {
 
     /** Counts a return of the entry, and returns its delay in milliseconds. The result is empty if the attempt must count. */
     public synchronized OptionalLong next(long entryId, long nowNanos) {
-        if (returns.isEmpty() || returns.size() >= MAX_ENTRIES && nowNanos - sinceNanos >= KEPT_NANOS) {
+        if (returns.isEmpty()
+                || returns.size() >= MAX_ENTRIES && nowNanos - sinceNanos >= ConsumerTimes.RETURNS_KEPT_NANOS) {
             returns = new HashMap<>();
             sinceNanos = nowNanos;
         }
@@ -42,6 +38,7 @@ public final class EntryReturns {
             return OptionalLong.empty();
         }
         returns.put(entryId, earlier + 1);
-        return OptionalLong.of(Math.min(DELAY_MILLIS.longest(), DELAY_MILLIS.first() << earlier));
+        Backoff delays = ConsumerTimes.RETURN_DELAY_MILLIS;
+        return OptionalLong.of(Math.min(delays.longest(), delays.first() << earlier));
     }
 }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.failure.GridException;
 
-/** Runs the handler of one consumer outside the consumer's thread, which is the only caller unless a method says otherwise. */
+/** Runs the handler of one consumer, on the consumer's threads or on workers. Thread-safe. */
 public interface HandlerRunner<T> {
     /** The consumer's side of one attempt. */
     interface Receiver {
@@ -25,7 +25,7 @@ public interface HandlerRunner<T> {
      */
     void start(T entry, RunningAttempt attempt, boolean mayBatch, Receiver receiver);
 
-    /** Makes the runner wait for its own space without a limit. Called before the consumer's thread starts. */
+    /** Makes the runner wait for its own space without a limit. Called before the consumer's threads start. */
     void outlastOutages();
 
     /** Sends the entries that are held back. */
@@ -34,7 +34,7 @@ public interface HandlerRunner<T> {
     /** Returns the number of handlers that can run at once, at least 1. Does not block. */
     int slots();
 
-    /** Returns whether there was a worker for the handler when they were last counted. Thread-safe, and does not block. */
+    /** Returns whether there was a worker for the handler when they were last counted. Does not block. */
     boolean hasWorker();
 
     /** Ends the lost attempts and returns the recalled ones. Called several times a second while there are any. May block. */

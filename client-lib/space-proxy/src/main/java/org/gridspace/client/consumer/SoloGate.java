@@ -1,96 +1,103 @@
 package org.gridspace.client.consumer;
 
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one consumer thread have the process to itself. A crash can cost each entry that the process handles an attempt, so an
- * entry that may cause crashes is handled while no other is claimed.
+ * Lets one consumer have the process to itself. A crash can cost each entry that the process handles an attempt, so an entry that
+ * may cause crashes is handled while no other is claimed.
  *
- * <p>A thread is <em>inside</em> from before it asks for an entry until its claims have ended. A thread that takes the
+ * <p>A consumer is <em>inside</em> from before it asks for an entry until its claims have ended. A consumer that takes the
  * <em>turn</em> bars the others, and waits until they have left. Both have time limits, because a handler may hang, or wait for
  * another consumer. Thread-safe.
  */
 public final class SoloGate {
-    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long BAR_NANOS = 2 * WAIT_NANOS;
-
-    /** The age from which a turn can be taken away. */
-    private static final long HUNG_NANOS = 10 * BAR_NANOS;
-
-    private final Set<Member> inside = ConcurrentHashMap.newKeySet();
+    private final Set<Member> inside = new CopyOnWriteArraySet<>();
     private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
 
-    private record Turn(Member owner, long sinceNanos) {}
+    private record Turn(Member owner, long sinceNanos) {
+        boolean isYoungerThan(long ageNanos, long nowNanos) {
+            return nowNanos - sinceNanos < ageNanos;
+        }
+    }
 
-    /** The side of one thread. Other threads may only call {@link #isBarred}. */
-    public final class Member {
-        private final LongSupplier clock;
+    /** The side of one consumer. Confined to its {@link ConsumerMachine}. */
+    final class Member {
         private final Runnable wake;
         private boolean isInside;
 
-        /** @param wake makes the thread check {@link #isBarred}; must not block */
-        public Member(LongSupplier clock, Runnable wake) {
-            this.clock = clock;
+        /** @param wake makes the consumer check {@link #isBarred}; must neither block nor take a lock */
+        Member(Runnable wake) {
             this.wake = wake;
         }
 
-        /** Returns whether the thread may ask for entries. If not, it must end its claims and {@link #leave}. */
-        public boolean enter() {
-            if (!isInside && !isBarred()) {
+        /** Returns whether the consumer may ask for entries. If not, it must end its claims and {@link #leave}. */
+        boolean enter(long nowNanos) {
+            if (!isInside && !isBarred(nowNanos)) {
                 inside.add(this);
                 isInside = true;
             }
-            return isInside && !isBarred();
+            return isInside && !isBarred(nowNanos);
         }
 
-        /** Records that the thread has no claim, and has asked for none. */
-        public void leave() {
+        /** Records that the consumer has no claim, and has asked for none. */
+        void leave() {
             inside.remove(this);
             isInside = false;
         }
 
-        /** Returns whether another thread's turn keeps this one from claiming. */
-        public boolean isBarred() {
-            Turn present = turn.get();
-            return present != null && present.owner != this && clock.getAsLong() - present.sinceNanos < BAR_NANOS;
+        /** Returns whether another consumer's turn keeps this one from claiming. */
+        boolean isBarred(long nowNanos) {
+            Turn present = barringTurn(nowNanos);
+            return present != null && present.owner != this;
         }
 
-        /** Takes the turn, or starts its time limits again. Returns false if another thread has the turn. */
-        public boolean takeTurn() {
+        /** Returns whether this consumer has a turn that still bars the others. */
+        boolean hasTurn(long nowNanos) {
+            Turn present = barringTurn(nowNanos);
+            return present != null && present.owner == this;
+        }
+
+        private @Nullable Turn barringTurn(long nowNanos) {
             Turn present = turn.get();
-            if (present != null && present.owner != this && clock.getAsLong() - present.sinceNanos < HUNG_NANOS
-                    || !turn.compareAndSet(present, new Turn(this, clock.getAsLong()))) {
+            return present != null && present.isYoungerThan(ConsumerTimes.SOLO_BAR_NANOS, nowNanos) ? present : null;
+        }
+
+        /**
+         * Takes the turn, or starts its time limits again. Returns false if the turn is in use.
+         *
+         * @param isInOwnUse whether another entry of this consumer is being handled alone
+         */
+        boolean takeTurn(boolean isInOwnUse, long nowNanos) {
+            Turn present = turn.get();
+            boolean isInUse = present != null
+                    && (present.owner != this || isInOwnUse)
+                    && present.isYoungerThan(ConsumerTimes.SOLO_HUNG_NANOS, nowNanos);
+            if (isInUse || !turn.compareAndSet(present, new Turn(this, nowNanos))) {
                 return false;
             }
             inside.stream().filter(other -> other != this).forEach(other -> other.wake.run());
             return true;
         }
 
-        public boolean hasTurn() {
+        /** Returns whether the other consumers have left. */
+        boolean isAlone() {
+            return inside.stream().allMatch(this::equals);
+        }
+
+        /** Returns whether the consumer with the turn is to go on, although handlers are still running. */
+        boolean hasWaitedEnough(long nowNanos) {
             Turn present = turn.get();
-            return present != null && present.owner == this;
+            return present != null && !present.isYoungerThan(ConsumerTimes.SOLO_WAIT_NANOS, nowNanos);
         }
 
-        /** Returns whether the others have left, or the thread with the turn has waited long enough for that. */
-        public boolean isAlone() {
-            return inside.stream().allMatch(this::equals) || hasWaitedEnough();
-        }
-
-        /** Returns whether the thread with the turn is to go on, although handlers are still running. */
-        public boolean hasWaitedEnough() {
+        /** Ends the turn, if this consumer has it. */
+        void endTurn() {
             Turn present = turn.get();
-            return present != null && clock.getAsLong() - present.sinceNanos >= WAIT_NANOS;
-        }
-
-        /** Ends the turn, if this thread has it. */
-        public void endTurn() {
-            if (hasTurn()) {
-                turn.set(null);
+            if (present != null && present.owner == this) {
+                turn.compareAndSet(present, null);
             }
         }
     }

@@ -13,14 +13,6 @@ public final class StepAsideRule {
     /** The number of failures in a row from which a consumer may step aside. */
     public static final int FAILURES = 10;
 
-    private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    /** The time for which entries may wait without a commit, while the others hold no entry. */
-    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(2);
-
-    /** The same time while the others hold entries, whose handlers may be slow. */
-    private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(60);
-
     /** Covers the rounding of the space's times. */
     private static final long ROUNDING_MILLIS = 2;
 
@@ -49,7 +41,7 @@ public final class StepAsideRule {
         if (failures == 0) {
             isAside = false;
             sinceNanos = nowNanos;
-            progressNanos = nowNanos - BUSY_NANOS;
+            progressNanos = nowNanos - ConsumerTimes.OTHERS_BUSY_NANOS;
         }
         failures = Math.min(FAILURES, failures + 1);
     }
@@ -90,7 +82,11 @@ public final class StepAsideRule {
         if (!isAside) {
             probedNanos = askedNanos;
         }
-        isAside = hasOthers && askedNanos - progressNanos < (report.held() > ownClaims ? BUSY_NANOS : IDLE_NANOS);
+        isAside = hasOthers
+                && askedNanos - progressNanos
+                        < (report.held() > ownClaims
+                                ? ConsumerTimes.OTHERS_BUSY_NANOS
+                                : ConsumerTimes.OTHERS_IDLE_NANOS);
     }
 
     /** Returns whether to leave last attempts to others. That also holds while their slow handlers have no outcome yet. */
@@ -104,7 +100,7 @@ public final class StepAsideRule {
     }
 
     private synchronized boolean isProbeDue(long nowNanos) {
-        return nowNanos - probedNanos >= PROBE_NANOS;
+        return nowNanos - probedNanos >= ConsumerTimes.PROBE_NANOS;
     }
 
     /** Returns whether the consumer may handle an entry that it has claimed, which may then be its probe. */

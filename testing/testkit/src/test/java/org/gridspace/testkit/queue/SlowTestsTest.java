@@ -162,8 +162,8 @@ class SlowTestsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "client-lib/space-proxy/src/main/java/org/gridspace/client/ThreadConsumer.java, BadWeekIT, true",
-        "client-lib/space-proxy/src/main/java/org/gridspace/client/ThreadConsumer.java, HostileCatalogueIT, false",
+        "client-lib/space-proxy/src/main/java/org/gridspace/client/ConsumerDriver.java, BadWeekIT, true",
+        "client-lib/space-proxy/src/main/java/org/gridspace/client/ConsumerDriver.java, HostileCatalogueIT, false",
         "client-lib/space-proxy/src/main/java/org/gridspace/client/session/Session.java, HostileCatalogueIT, true",
         "client-lib/grid/src/main/java/org/gridspace/grid/consume/HandlerTasks.java, EachIT, false",
         "app/cli/src/main/java/org/gridspace/console/each/StreamParts.java, EachIT, true",
