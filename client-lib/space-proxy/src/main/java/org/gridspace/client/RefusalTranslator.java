@@ -31,10 +31,9 @@ final class RefusalTranslator {
             case LOCK_LOST -> new LeaseExpired(message);
             case DENIED -> new RequestRefused(new PolicyDenied(message));
             case UNREACHABLE -> new RemoteException(message);
+            case BAD_REQUEST, UNKNOWN_TYPE -> new RequestRefused(refused.reason() + ": " + message, true);
             case SESSION_ENDED,
                     STALE_SEQUENCE,
-                    UNKNOWN_TYPE,
-                    BAD_REQUEST,
                     LIMIT,
                     OUT_OF_SCOPE,
                     DEADLOCK,

@@ -16,17 +16,31 @@ public final class RequestRefused extends RemoteException {
     private static final long serialVersionUID = 1L;
 
     private final transient @Nullable PolicyDenied denial;
+    private final transient boolean isInvalid;
 
     /** Creates an exception with a message that says what was refused and why. */
     public RequestRefused(String message) {
+        this(message, false);
+    }
+
+    /** @param isInvalid whether the request itself is at fault, so that no change in the space would make it succeed */
+    RequestRefused(String message, boolean isInvalid) {
         super(message);
-        denial = null;
+        this.denial = null;
+        this.isInvalid = isInvalid;
     }
 
     /** Creates an exception for a missing permission. */
     RequestRefused(PolicyDenied denial) {
         super(denial.getMessage());
         this.denial = denial;
+        this.isInvalid = false;
+    }
+
+    /** Returns whether a failure is the refusal of a request that can never succeed. */
+    static boolean isInvalid(Throwable failure) {
+        return StackTraces.causes(failure).stream()
+                .anyMatch(e -> e instanceof RequestRefused refused && refused.isInvalid);
     }
 
     /**

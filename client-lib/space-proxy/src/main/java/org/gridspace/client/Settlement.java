@@ -188,6 +188,14 @@ final class Settlement<T> extends OpenClaim {
     }
 
     @Override
+    protected Verdict.@Nullable Failed verdictOnInvalid(Throwable problem) {
+        return commit != null && RequestRefused.isInvalid(problem)
+                ? new Verdict.Failed("the space does not accept the handler's results: "
+                        + TypedExceptionTranslator.translate(problem).getMessage())
+                : null;
+    }
+
+    @Override
     protected boolean isRefusal(Throwable problem) {
         RuntimeException why = TypedExceptionTranslator.translate(problem);
         refusal = String.valueOf(why.getMessage());

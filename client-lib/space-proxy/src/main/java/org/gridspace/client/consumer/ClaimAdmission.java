@@ -18,7 +18,7 @@ final class ClaimAdmission {
     final StepAsideRule rule;
     final SoloGate.Member gate;
 
-    /** The claim that is being handled alone. */
+    /** The claim that is being handled alone, or is kept until it can be. */
     @Nullable
     OpenClaim solo;
 
@@ -28,6 +28,7 @@ final class ClaimAdmission {
     private final EntryReturns unreadable = new EntryReturns(8); // half a minute of delays
     private final EntryReturns spared = new EntryReturns(20); // two minutes
     private final Map<Long, Integer> soloAttempts = new LruMap<>(10_000);
+    private final Map<Long, Integer> returnedSuspects = new LruMap<>(10_000);
     private Answer.@Nullable Consumption report;
     private long reportedNanos;
 
@@ -66,6 +67,8 @@ final class ClaimAdmission {
     Verdict admit(OpenClaim claim, boolean hasWorker, long nowNanos) {
         if (claim.unusable != null) {
             return verdictOnUnusable(claim, claim.unusable, nowNanos);
+        } else if (claim == solo) {
+            return null;
         }
         Verdict refusal = rule.isFailing() ? verdictWhileFailing(claim, nowNanos) : null;
         if (refusal != null) {
@@ -88,12 +91,26 @@ final class ClaimAdmission {
     private @Nullable Verdict admitAlone(OpenClaim claim, long nowNanos) {
         if (!gate.takeTurn(solo != null, nowNanos)) {
             return gate.isBarred(nowNanos) ? RETURNED : new Postponed("another entry is being handled alone");
-        } else if (!claim.isClaimedAlone) {
-            return RETURNED; // it must not be claimed while the other handlers finish
+        } else if (!claim.isClaimedAlone && mayReturnSuspect(claim.facts)) {
+            return RETURNED;
         }
         solo = claim;
-        soloAttempts.put(claim.facts.entryId(), claim.facts.attempt().number());
         return null;
+    }
+
+    /**
+     * A suspect is safest in the space while the other handlers finish, because a crash of theirs then costs it no attempt. But a rate
+     * limit, or the turns of groups, can keep the next claim from getting it. So it goes back only once, and is kept the next time.
+     */
+    private boolean mayReturnSuspect(OpenClaim.Facts facts) {
+        Integer attempt = facts.attempt().number();
+        return !attempt.equals(returnedSuspects.put(facts.entryId(), attempt));
+    }
+
+    /** Records that the handler of {@link #solo} starts, from which the time limits of its turn count. */
+    void onSoloStart(OpenClaim claim, long nowNanos) {
+        soloAttempts.put(claim.facts.entryId(), claim.facts.attempt().number());
+        gate.takeTurn(false, nowNanos);
     }
 
     /** Leaves a last attempt to the others only for a while, because they may not serve that entry. */

@@ -89,7 +89,12 @@ final class ClaimTable {
             return false;
         }
         Throwable problem = problemOf(reply);
-        if (problem != null && claim.isRefusal(problem)) {
+        Verdict invalid = problem == null ? null : claim.verdictOnInvalid(problem);
+        if (invalid != null) {
+            lanes.post(() -> claim.settle(invalid, false));
+            move(claim, Phase.SETTLING);
+            return false;
+        } else if (problem != null && claim.isRefusal(problem)) {
             if (claim.pauseNanos == 0) {
                 lanes.post(claim::onRefused);
                 claim.pauseNanos = ConsumerTimes.REFUSAL_PAUSE_NANOS.first();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.gridspace.client.consumer.ConsumerEffects.Send;
 import org.gridspace.client.consumer.OpenClaim.Phase;
 import org.gridspace.common.TokenBucket;
@@ -242,7 +243,7 @@ public final class ConsumerMachine {
         if (next != state) {
             if (next != State.CLAIMING) {
                 lanes.working.forEach(lane -> lanes.withdraw(lane.request));
-                returnWaiting(true);
+                returnWaiting(claim -> next != State.ALONE || claim != admission.solo);
             }
             state = next;
             lanes.wakeAll();
@@ -336,8 +337,7 @@ public final class ConsumerMachine {
         if (lane.request != null || refill != null || claims.returning > 0) {
             return null;
         } else if (state == State.ALONE) {
-            boolean isAlone = claims.open.isEmpty() && gate.isAlone() || gate.hasWaitedEnough(now);
-            return isAlone && requests == 0 && admission.solo == null && nextEntry(lane) == null
+            return isAlone(0) && requests == 0 && admission.solo == null && nextEntry(lane) == null
                     ? send(lane, 1, 0, ConsumerTimes.SOLO_CLAIM_MILLIS)
                     : null;
         } else if (state != State.CLAIMING
@@ -352,6 +352,11 @@ public final class ConsumerMachine {
             return send(lane, 0, further, 0);
         }
         return free > 0 ? send(lane, free, isOnThreads ? 0 : further, Long.MAX_VALUE) : null;
+    }
+
+    /** Returns whether the process has no claims but the given number, or has had enough time to end them. */
+    private boolean isAlone(int ownClaims) {
+        return claims.open.size() == ownClaims && requests == 0 && gate.isAlone() || gate.hasWaitedEnough(now);
     }
 
     private Send send(Lane lane, int count, int further, long timeoutMillis) {
@@ -372,7 +377,7 @@ public final class ConsumerMachine {
     private @Nullable Runnable start(Lane lane, OpenClaim claim) {
         if (!claim.isSafe()) { // its handler would probably run twice
             if (claim.isAhead || claim.hasLostSession()) {
-                returnWaiting(claim.hasLostSession());
+                returnWaiting(each -> each.isAhead || each.hasLostSession());
             }
             return null;
         }
@@ -387,9 +392,15 @@ public final class ConsumerMachine {
             update();
             return lanes.takeDue(lane);
         }
+        boolean isAlone = claim == admission.solo;
+        if (isAlone && !claim.isClaimedAlone && !isAlone(1)) {
+            update();
+            return null;
+        } else if (isAlone) {
+            admission.onSoloStart(claim, now);
+        }
         boolean mayBatch =
                 !isOnThreads && batchSize() > 1 && claim.facts.attempt().number() == 1;
-        boolean isAlone = claim == admission.solo;
         Runnable action = () -> claim.start(mayBatch, isAlone);
         claims.move(claim, Phase.RUNNING);
         nextEntry(lane);
@@ -468,12 +479,12 @@ public final class ConsumerMachine {
         return waiting;
     }
 
-    /** Returns the entries that were claimed ahead or are on their way, and optionally all others that have not started. */
-    private void returnWaiting(boolean includesAll) {
+    /** Returns the chosen entries that have not started, and those of a refill that is on its way. */
+    private void returnWaiting(Predicate<OpenClaim> isChosen) {
         if (refill != null) {
             refill.isUnwanted = true;
         }
-        if (claims.giveBack(claim -> claim.phase == Phase.WAITING && (includesAll || claim.isAhead))) {
+        if (claims.giveBack(claim -> claim.phase == Phase.WAITING && isChosen.test(claim))) {
             window.onReturned();
         }
         ahead.clear();
@@ -501,7 +512,7 @@ public final class ConsumerMachine {
         boolean recallsAll = claims.hasOverdue(patienceNanos, runner.slots(), now);
         if (recallsAll) {
             window.onReturned();
-            returnWaiting(false);
+            returnWaiting(claim -> claim.isAhead);
         }
         claims.recall(isStopping ? 0 : recallsAll ? patienceNanos : ConsumerTimes.NO_WORKER_NANOS, now);
         if (unreportedType != 0 && now - reportedNanos >= ConsumerTimes.SLOTS_REPORT_NANOS) {

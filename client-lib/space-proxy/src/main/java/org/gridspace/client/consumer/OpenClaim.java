@@ -81,7 +81,10 @@ public abstract class OpenClaim implements HandlerRunner.Receiver {
     /** Returns whether the latest request was a commit. */
     protected abstract boolean isCommit();
 
-    /** Returns whether the failure of a commit is one that waiting may cure. */
+    /** Returns the verdict if a request has failed because the handler's results can never be written, and otherwise null. */
+    protected abstract Verdict.@Nullable Failed verdictOnInvalid(Throwable problem);
+
+    /** Returns whether a request has failed because the space refuses the handler's results at present. */
     protected abstract boolean isRefusal(Throwable problem);
 
     /** Returns whether the program wants to know that the space has recorded this claim's failure. */
