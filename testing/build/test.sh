@@ -7,13 +7,14 @@ cd "$(dirname "$0")/../.."
 
 usage() {
   cat << END
-Usage: ./gridspace test [--ci | --all | --release] [-DNAME=VALUE...] [CLASS | MODULE...]
+Usage: ./gridspace test [--ci | --all | --guest | --release] [-DNAME=VALUE...] [CLASS | MODULE...]
        ./gridspace test --lint [MODULE...]
 Runs the unit and component tests of every module, and one end-to-end test each of the demo, a durable space and the sandbox.
   --ci           also run all linters and the system tests in testing/build/core-system-tests.txt
   --all          also run all linters, the system tests (*IT), and all seeds of the randomized tests; leave out the classes in
                  testing/build/slow-tests.txt that have passed before with the same inputs
-  --release      like --all, but leave out nothing
+  --guest        run only the tests that boot a guest machine with a real kernel and systemd, which --all leaves out
+  --release      like --all and --guest together, but leave out nothing
   --lint         run only the linters, on the modules with uncommitted changes or on the named modules
   -DNAME=VALUE   set a system property in the tests; -Dforks=N sets how many JVMs run tests at a time
   CLASS          run only this class, such as EngineModelTest or DemoIT
@@ -44,10 +45,10 @@ start=$(date +%s)
 mode='' system_tests='' forks='' selected=''
 for word in "$@"; do
   case "$word" in
-    --ci | --all | --release | --lint)
+    --ci | --all | --guest | --release | --lint)
       [ -z "$mode" ] || refuse "$mode and $word cannot be combined"
       mode=$word
-      [ "$word" = --lint ] || system_tests=yes
+      case $word in --guest) selected="$selected app/cli" ;; --lint) ;; *) system_tests=yes ;; esac
       ;;
     -h | --help) usage && exit ;;
     -Dforks=*) forks=$word ;;
@@ -58,7 +59,7 @@ $(usage)" ;;
       found=$(modules_of "$word")
       [ -n "$found" ] || refuse "there is no test class or module $word"
       selected="$selected $found"
-      case "$word" in *IT) system_tests=yes ;; esac
+      case "$word" in Guest*IT) ;; *IT) system_tests=yes ;; esac
       ;;
   esac
 done
@@ -100,6 +101,13 @@ install_packages() {
     [ -z "$system_tests" ] || need promtool prometheus
     [ -z "$missing" ] || echo "Missing packages:$missing. Installing them automatically requires root and apt-get. Tests that need them are skipped."
     return 0
+  fi
+  if [ -n "$wants_guest" ]; then
+    need linux.uml user-mode-linux
+    need mmdebstrap mmdebstrap
+    need mke2fs e2fsprogs
+    need ssh openssh-client
+    need ip iproute2
   fi
   wants_jdk='' wants_promtool=''
   if [ -n "$system_tests" ]; then
@@ -211,7 +219,8 @@ if [ "$mode" = --lint ]; then
   exit
 fi
 
-wants_cluster='' wants_signing='' wants_manual=''
+wants_cluster='' wants_signing='' wants_manual='' wants_guest=''
+case " $* " in *' --guest '* | *' --release '* | *' Guest'*'IT '*) wants_guest=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' ReleaseIT '* | *' ManualSiteIT '*) wants_manual=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' ReleaseIT '*) wants_signing=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' SshIT '* | *' SlurmIT '* | *' TutorialIT '*) wants_cluster=yes ;; esac
@@ -222,7 +231,7 @@ touch "$logs/build.started"
 # System tests and the tests of the commands run the distribution, which depends on nearly all modules.
 distribution="app/cli${system_tests:+ app/spring}"
 case "$system_tests${selected:-all}" in yes* | all | *app/cli*) ;; *) distribution='' ;; esac
-if [ -n "$mode" ]; then
+if [ -n "$mode" ] && [ "$mode" != --guest ]; then
   echo "Building Gridspace and its tests, with all linters …"
   with_linters "$all_modules" compile verify
 else

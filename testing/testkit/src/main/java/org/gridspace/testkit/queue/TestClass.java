@@ -70,6 +70,11 @@ public record TestClass(String module, String name, ConcurrencyRule concurrency)
         return name.endsWith("IT");
     }
 
+    /** Returns whether this system test boots a guest machine, which is too slow for {@code --all}. */
+    boolean needsGuest() {
+        return isSystemTest() && name.contains(".guest.");
+    }
+
     /** Returns the name without the package. */
     public String simpleName() {
         return name.substring(name.lastIndexOf('.') + 1);

@@ -91,8 +91,8 @@ public final class TestRun {
     /**
      * Runs the tests of a checkout that has been built, and returns the exit code.
      *
-     * @param arguments {@code --ci}, {@code --all} or {@code --release}, system properties for the tests, and simple
-     *     class names or module directories
+     * @param arguments {@code --ci}, {@code --all}, {@code --guest} or {@code --release}, system properties for the tests, and
+     *     simple class names or module directories
      */
     public static int run(Setting setting, List<String> arguments, PrintStream out)
             throws IOException, InterruptedException, ExecutionException {
@@ -116,7 +116,7 @@ public final class TestRun {
         }
         List<TestClass> classes = found.stream()
                 .filter(test -> names.contains(test.simpleName())
-                        || (all || !test.isSystemTest() || core.contains(test.simpleName()))
+                        || (isInSuite(test, arguments) || core.contains(test.simpleName()))
                                 && (names.isEmpty() || names.contains(test.module())))
                 .toList();
         List<String> options = Stream.concat(
@@ -143,6 +143,17 @@ public final class TestRun {
             return 1;
         }
         return report.count(Outcome.FAILED) == 0 && report.count(Outcome.PASSED) > 0 ? 0 : 1;
+    }
+
+    /** Returns whether the options select a class, apart from the core system tests. */
+    static boolean isInSuite(TestClass test, List<String> arguments) {
+        if (arguments.contains("--release")) {
+            return true;
+        }
+        if (test.needsGuest() || arguments.contains("--guest")) {
+            return test.needsGuest() && arguments.contains("--guest");
+        }
+        return !test.isSystemTest() || arguments.contains("--all");
     }
 
     private static List<String> coreSystemTests(Path checkout) throws IOException {

@@ -98,6 +98,21 @@ class SlowTestsTest {
         assertThat(runsIt("--all", NAME)).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "-Dseed=1, a.UnitTest",
+        "--ci, a.UnitTest",
+        "--all, a.UnitTest a.SystemIT",
+        "--guest, a.guest.BootIT",
+        "--release, a.UnitTest a.SystemIT a.guest.BootIT"
+    })
+    void suite_ofAnOption_hasGuestTestsOnlyForGuestAndRelease(String option, String expected) {
+        assertThat(List.of("a.UnitTest", "a.SystemIT", "a.guest.BootIT"))
+                .filteredOn(name ->
+                        TestRun.isInSuite(new TestClass("space", name, TestClass.ConcurrencyRule.ANY), List.of(option)))
+                .containsExactly(expected.split(" "));
+    }
+
     @Test
     void pass_afterAChange_countsOnlyIfTheInputsAreTheSame() throws Exception {
         finishWith(Outcome.PASSED);

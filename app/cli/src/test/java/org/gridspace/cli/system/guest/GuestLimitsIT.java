@@ -1,0 +1,67 @@
+package org.gridspace.cli.system.guest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the sandbox's limits under the packaged node, on a real kernel. Later tests change the node's settings. */
+@Tag("alone")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class GuestLimitsIT {
+    private static final String GROUP = "/sys/fs/cgroup/system.slice/gridspace.service";
+    private static final String STARTS = "$(grep -c 'Taking tasks from space shop' ~gridspace/node/node.log)";
+
+    private static Guest guest;
+
+    @BeforeAll
+    static void install(@TempDir Path folder) throws Exception {
+        guest = new Guest(folder);
+        guest.boot();
+        guest.installNode("slots = 3\nmemory = 4g\n"); // more than the guest has, so that three tasks run at once
+        guest.awaitSuccess("[ " + STARTS + " -gt 0 ]");
+    }
+
+    @AfterAll
+    static void switchOff() throws Exception {
+        if (guest != null) {
+            guest.close();
+        }
+    }
+
+    @Test
+    @Order(0)
+    void node_underItsUnit_runsTasksInAFullSandboxWithAControlGroup() throws Exception {
+        assertThat(outcomesOf()).isEmpty();
+        assertThat(guest.run("cat ~gridspace/node/node.log")).contains("Sandbox level full");
+        assertThat(guest.run("cat " + GROUP + "/gridspace-worker/cgroup.procs").lines())
+                .contains(nodeProcess());
+    }
+
+    /** Returns the outcomes of tasks that use up the given resources, after checking that the node is unharmed. */
+    private static List<String> outcomesOf(String... resources) throws InterruptedException {
+        String node = nodeProcess();
+        String[] args = Stream.concat(Stream.of("jini://" + Guest.HOST + "/shop"), Stream.of(resources))
+                .toArray(String[]::new);
+        List<String> lines = Guest.outcome(guest.startBeside(GreedyProgram.class, args))
+                .lines()
+                .toList();
+
+        assertThat(nodeProcess()).as("the node's process after %s", lines).isEqualTo(node);
+        assertThat(lines).endsWith("the next task ran", "the entry was kept");
+        return lines.subList(0, lines.size() - 2);
+    }
+
+    private static String nodeProcess() throws InterruptedException {
+        return guest.run("systemctl show -P MainPID gridspace");
+    }
+}
