@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads the limits of this process's control group (cgroup v2), as a container or a systemd unit sets them. Java
@@ -31,6 +32,18 @@ public record ControlGroup(Path root) {
     /** Returns the lowest memory limit of the group and the groups above it, in bytes; {@link Long#MAX_VALUE} if there is none. */
     public long memoryBytes() {
         return groups().stream().mapToLong(ControlGroup::memoryLimit).min().orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * Returns the lowest limit on processes and threads of the group, the groups above it and the kernel;
+     * {@link Long#MAX_VALUE} if none is known.
+     */
+    public long maxProcesses() {
+        return Stream.concat(
+                        groups().stream().map(group -> group.resolve("pids.max")),
+                        Stream.of("pid_max", "threads-max").map(root.resolve("proc/sys/kernel")::resolve))
+                .mapToLong(file -> number(file, "", Long.MAX_VALUE))
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     /**

@@ -40,6 +40,18 @@ class ControlGroupTest {
     }
 
     @Test
+    void maxProcesses_ofGroupsAndKernel_isTheLowest() throws IOException {
+        write("proc/self/cgroup", "0::/user/node");
+        write("proc/sys/kernel/pid_max", "32768");
+        write("proc/sys/kernel/threads-max", "9000");
+        write("sys/fs/cgroup/user/node/pids.max", "max");
+        assertThat(new ControlGroup(root).maxProcesses()).isEqualTo(9000);
+
+        write("sys/fs/cgroup/user/pids.max", "3000");
+        assertThat(new ControlGroup(root).maxProcesses()).isEqualTo(3000);
+    }
+
+    @Test
     void limits_withoutControlGroups_areAbsent() {
         assertThat(new ControlGroup(root).memoryBytes()).isEqualTo(Long.MAX_VALUE);
         assertThat(new ControlGroup(root).processors()).isEqualTo(Integer.MAX_VALUE);

@@ -15,16 +15,18 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.Os;
+import org.gridspace.policy.Resource;
 
 /**
  * The control group (version 2) that the service manager has delegated to the worker. Each sandbox process gets a group
- * below it, in which the kernel limits memory of every kind. See the kernel's {@code admin-guide/cgroup-v2}.
- * Thread-safe.
+ * of its own, in which the kernel limits processes and memory of every kind. These groups share a parent, whose limits leave
+ * room for the worker. See the kernel's {@code admin-guide/cgroup-v2}. Thread-safe.
  */
 final class DelegatedCgroup {
     private static final Logger LOG = System.getLogger(DelegatedCgroup.class.getName());
@@ -32,20 +34,36 @@ final class DelegatedCgroup {
     /** The group for the worker itself. A group that limits its subgroups must not contain processes. */
     private static final String WORKER = "gridspace-worker";
 
+    /** The parent of the groups of all sandbox processes. */
+    private static final String SANDBOXES = "gridspace-sandboxes";
+
     private static final String PROCESSES = "cgroup.procs";
 
-    private final Path root;
+    /** The number of bubblewrap's own processes in a sandbox. */
+    private static final int WRAPPERS = 2;
+
+    private final Path sandboxes;
+    private final long sharedBytes;
     private final Queue<Path> unused = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    private DelegatedCgroup(Path root) {
-        this.root = root;
+    private DelegatedCgroup(Path sandboxes, long sharedBytes) {
+        this.sandboxes = sandboxes;
+        this.sharedBytes = sharedBytes;
     }
 
-    /** Takes over the control group of this process, or returns empty if it has not been delegated. */
-    static Optional<DelegatedCgroup> claim() {
+    /**
+     * Takes over the control group of this process, or returns empty if it has not been delegated.
+     *
+     * @param sharedBytes the memory limit of all sandbox processes together
+     */
+    static Optional<DelegatedCgroup> claim(long sharedBytes) {
         return Os.isLinux()
-                ? claim(Path.of("/proc/self/cgroup"), Path.of("/sys/fs/cgroup"), DelegatedCgroup::userManagerDelegates)
+                ? claim(
+                        Path.of("/proc/self/cgroup"),
+                        Path.of("/sys/fs/cgroup"),
+                        DelegatedCgroup::userManagerDelegates,
+                        sharedBytes)
                 : Optional.empty();
     }
 
@@ -56,7 +74,8 @@ final class DelegatedCgroup {
      * @param mount the mount point of the unified hierarchy
      * @param isUserUnitDelegated asks the user's service manager about a unit, because only the system's marks its groups
      */
-    static Optional<DelegatedCgroup> claim(Path membership, Path mount, Predicate<String> isUserUnitDelegated) {
+    static Optional<DelegatedCgroup> claim(
+            Path membership, Path mount, Predicate<String> isUserUnitDelegated, long sharedBytes) {
         try {
             Optional<Path> own = Files.readAllLines(membership).stream()
                     .filter(line -> line.startsWith("0::/"))
@@ -65,13 +84,27 @@ final class DelegatedCgroup {
                     .findFirst();
             if (own.isPresent() && isExclusive(own.get()) && isDelegated(own.get(), isUserUnitDelegated)) {
                 moveOut(own.get());
-                Files.writeString(own.get().resolve("cgroup.subtree_control"), "+memory");
-                return Optional.of(new DelegatedCgroup(own.get()));
+                enableControllers(own.get());
+                Path sandboxes = Files.createDirectories(own.get().resolve(SANDBOXES));
+                enableControllers(sandboxes);
+                Files.writeString(sandboxes.resolve("memory.max"), Long.toString(sharedBytes));
+                writeIfSupported(sandboxes.resolve("pids.max"), Long.toString(maxProcesses() / 4 * 3));
+                return Optional.of(new DelegatedCgroup(sandboxes, sharedBytes));
             }
         } catch (IOException | SecurityException e) {
             LOG.log(Level.DEBUG, "Cannot use a control group; the worker measures the memory of tasks itself", e);
         }
         return Optional.empty();
+    }
+
+    private static void enableControllers(Path group) throws IOException {
+        writeIfSupported(group.resolve("cgroup.subtree_control"), "+pids");
+        Files.writeString(group.resolve("cgroup.subtree_control"), "+memory");
+    }
+
+    /** Returns the lowest limit on processes and threads that the worker shares with its sandboxes. */
+    private static long maxProcesses() {
+        return KernelLimits.atMostOwnProcesses(ControlGroup.own().maxProcesses());
     }
 
     private static boolean isDelegated(Path group, Predicate<String> isUserUnitDelegated) throws IOException {
@@ -140,16 +173,18 @@ final class DelegatedCgroup {
      * own measurements still limit the process.
      *
      * @param name a name that no other group has
-     * @return tells, once the process has exited, whether the kernel killed it at the limit
+     * @return supplies the reason, once the process has exited, if the kernel killed it for lack of memory
      */
-    BooleanSupplier confine(Process process, String name, long maxBytes) {
+    Supplier<Optional<ExitReason>> confine(Process process, String name, KernelLimits limits) {
         removeUnused();
-        Path group = root.resolve(name);
+        Path group = sandboxes.resolve(name);
+        long maxBytes = limits.memoryWithScratch();
         try {
             Files.createDirectory(group);
             Files.writeString(group.resolve("memory.max"), Long.toString(maxBytes));
             writeIfSupported(group.resolve("memory.swap.max"), "0");
             writeIfSupported(group.resolve("memory.oom.group"), "1");
+            writeIfSupported(group.resolve("pids.max"), Long.toString(limits.processes() + WRAPPERS));
             for (long pid : withDescendants(process.toHandle()).toList()) {
                 move(pid, group);
             }
@@ -159,23 +194,30 @@ final class DelegatedCgroup {
                     "Cannot set up the control group " + group + "; the worker measures the memory of tasks itself: "
                             + e);
         }
-        CompletableFuture<Boolean> wasKilled = process.onExit().thenApply(exited -> finish(group));
-        return () -> !process.isAlive() && wasKilled.join();
+        CompletableFuture<Optional<ExitReason>> kill = process.onExit().thenApply(exited -> finish(group, maxBytes));
+        return () -> process.isAlive() ? Optional.empty() : kill.join();
     }
 
-    /** Kills what remains in the group of a process that has exited, and returns whether it ran out of memory. */
-    private boolean finish(Path group) {
-        boolean wasKilled;
+    /** Kills what remains in the group of a process that has exited, and returns the reason if the kernel killed it. */
+    private Optional<ExitReason> finish(Path group, long maxBytes) {
+        List<String> events;
         try {
-            List<String> events = Files.readAllLines(group.resolve("memory.events"));
-            wasKilled = hasHappened(events, "oom") && hasHappened(events, "oom_kill");
+            events = Files.readAllLines(group.resolve("memory.events"));
         } catch (IOException e) {
-            wasKilled = false;
+            events = List.of();
         }
         writeIfSupported(group.resolve("cgroup.kill"), "1");
         unused.add(group);
         removeUnused();
-        return wasKilled;
+        if (!hasHappened(events, "oom_kill")) {
+            return Optional.empty();
+        }
+        String cause = hasHappened(events, "oom") // counts only in the group whose limit was reached, and above it
+                ? "; the policy allows " + (maxBytes >> 20) + " MiB in total"
+                : "; its worker ran out of memory, of which all tasks share at most " + (sharedBytes >> 20)
+                        + " MiB, including their temporary files";
+        LOG.log(Level.WARNING, "The kernel killed a sandbox process" + cause);
+        return Optional.of(ExitReason.measured(Resource.NATIVE_MEMORY, "the kernel killed it" + cause));
     }
 
     private static boolean hasHappened(List<String> events, String event) {

@@ -3,9 +3,10 @@ package org.gridspace.worker.sandbox;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.Texts;
 import org.gridspace.policy.Resource;
@@ -49,7 +50,7 @@ final class ExitState {
     private volatile boolean killed;
     private volatile @Nullable String lastStack;
     private volatile boolean finishesOnClose;
-    private volatile BooleanSupplier wasKilledByCgroup = () -> false;
+    private volatile Supplier<Optional<ExitReason>> kernelsKill = Optional::empty;
 
     /**
      * Starts tracking a newly started process and draining its standard error.
@@ -68,9 +69,9 @@ final class ExitState {
         this.tailThread = DaemonThreads.start("gridspace-child-output-" + process.pid(), tail);
     }
 
-    /** Sets the check whether the kernel has killed the process at the memory limit of its control group. */
-    void explainKillsBy(BooleanSupplier check) {
-        wasKilledByCgroup = check;
+    /** Sets the check whether the kernel has killed the process for lack of memory. */
+    void explainKillsBy(Supplier<Optional<ExitReason>> check) {
+        kernelsKill = check;
     }
 
     /** Records the start of a request. {@code sinceNanos} is a {@link System#nanoTime} value. */
@@ -181,6 +182,9 @@ final class ExitState {
             Thread.currentThread().interrupt();
         }
         ExitReason known = verdict.get();
+        if (known == null || (known.limit() == null && !isInterrupted())) {
+            known = kernelsKill.get().orElse(known); // a process that the kernel is killing also looks broken
+        }
         if (known == null) {
             known = reasonFromExitCode(code);
         }
@@ -195,12 +199,6 @@ final class ExitState {
     }
 
     private ExitReason reasonFromExitCode(int code) {
-        if (wasKilledByCgroup.getAsBoolean()) {
-            return ExitReason.measured(
-                    Resource.NATIVE_MEMORY,
-                    "the kernel killed it; the policy allows " + (new KernelLimits(profile).memoryWithScratch() >> 20)
-                            + " MiB in total");
-        }
         int signal = ExitSignalDecoder.of(code).orElse(0);
         if (signal == ExitSignalDecoder.XCPU) {
             return ExitReason.measured(Resource.CPU_TIME, "the kernel sent " + ExitSignalDecoder.displayName(signal));

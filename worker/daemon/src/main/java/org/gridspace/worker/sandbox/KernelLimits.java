@@ -76,6 +76,16 @@ final class KernelLimits {
                 + (profile.scratch() && !profile.everythingInside() ? profile.limit(Resource.SCRATCH) : 0);
     }
 
+    /** Returns the maximum number of threads of the JVM and of its programs together. */
+    long processes() {
+        return profile.limit(Resource.THREADS) + JVM_THREADS + profile.limit(Resource.PROCESSES);
+    }
+
+    /** Lowers a number of processes and threads to the worker's own hard limit. */
+    static long atMostOwnProcesses(long wanted) {
+        return atMostHard("Max processes", wanted);
+    }
+
     /**
      * Returns the kernel's data limit. The kernel counts whole stacks, whether used or not. If a policy allows many
      * threads, this limit is far above the real usage, so the worker also monitors the usage ({@link ResourceUsageMonitor}).
@@ -174,10 +184,7 @@ final class KernelLimits {
                 "--as=" + expected.get(ADDRESSES),
                 "--cpu=" + expected.get(CPU) + ":" + atMostHard(CPU, cpuSeconds() + CPU_GRACE_SECONDS)));
         if (countsApart) {
-            limits.add("--nproc="
-                    + atMostHard(
-                            "Max processes",
-                            profile.limit(Resource.THREADS) + JVM_THREADS + profile.limit(Resource.PROCESSES)));
+            limits.add("--nproc=" + atMostOwnProcesses(processes()));
         }
         return limits;
     }

@@ -2,6 +2,8 @@ package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
 
@@ -10,6 +12,11 @@ import org.gridspace.sandbox.runtime.protocol.FrameType;
  * that pipe. Thread-safe.
  */
 final class ReplyPipe implements TaskRequestHandler.ReplyChannel {
+    private static final Logger LOG = System.getLogger(ReplyPipe.class.getName());
+
+    /** A broken pipe is no reason to kill: the process is usually exiting, and its exit tells why. Deadlines end any other. */
+    private static final String BROKEN = "Cannot write to a sandbox process, which has closed its input";
+
     private final FrameOutput out;
     private final ExitState exitState;
 
@@ -38,7 +45,7 @@ final class ReplyPipe implements TaskRequestHandler.ReplyChannel {
         try {
             out.begin(question).send();
         } catch (IOException e) {
-            exitState.kill(ExitReason.CLOSED);
+            LOG.log(Level.DEBUG, BROKEN, e);
         }
     }
 
@@ -47,7 +54,7 @@ final class ReplyPipe implements TaskRequestHandler.ReplyChannel {
         try {
             out.begin(FrameType.CANCEL).number(task).send();
         } catch (IOException e) {
-            exitState.kill(ExitReason.CLOSED);
+            LOG.log(Level.DEBUG, BROKEN, e);
         }
     }
 }

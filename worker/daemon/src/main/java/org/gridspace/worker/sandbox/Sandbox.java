@@ -122,7 +122,13 @@ public final class Sandbox implements AutoCloseable {
     static Sandbox open(
             SandboxProfile profile, SandboxConfig config, SpareProcessTimeouts times, @Nullable SandboxImage image)
             throws PolicyProblem, IOException {
-        return open(profile, config, times, image, DelegatedCgroup.claim().orElse(null));
+        long sharedBytes = MachineMemory.sharedLimit(config.memory(), MachineMemory.total());
+        return open(
+                profile,
+                config,
+                times,
+                image,
+                DelegatedCgroup.claim(sharedBytes).orElse(null));
     }
 
     /** Opens a sandbox whose processes get control groups below the given one, if there is one. */

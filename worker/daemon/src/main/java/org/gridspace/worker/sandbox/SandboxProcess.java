@@ -80,10 +80,9 @@ public final class SandboxProcess implements TaskRunner {
         cpuTime.started();
     }
 
-    /** Has the kernel limit the memory of a process that is ready. */
+    /** Has the kernel limit the memory and the threads of a process that is ready. */
     void confine(DelegatedCgroup cgroup, String name) {
-        long maxBytes = new KernelLimits(context.profile()).memoryWithScratch();
-        exitState.explainKillsBy(cgroup.confine(process, name, maxBytes));
+        exitState.explainKillsBy(cgroup.confine(process, name, new KernelLimits(context.profile())));
     }
 
     /** Sets the check behind {@link #seesInputs}. */

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Uses an ordinary directory in place of the control group file system, and acts as the kernel itself. */
 class DelegatedCgroupIT {
@@ -40,7 +42,7 @@ class DelegatedCgroupIT {
     private Optional<DelegatedCgroup> claim(String subgroup) throws IOException {
         Path membership =
                 Files.writeString(mount.resolve("membership"), "0::/system.slice/gridspace.service" + subgroup + "\n");
-        return DelegatedCgroup.claim(membership, mount, "delegated.service"::equals);
+        return DelegatedCgroup.claim(membership, mount, "delegated.service"::equals, 900L << 20);
     }
 
     @Test
@@ -49,6 +51,7 @@ class DelegatedCgroupIT {
         assertThat(claim("")).isPresent();
         assertThat(service.resolve("gridspace-worker/cgroup.procs")).hasContent(SELF);
         assertThat(service.resolve("cgroup.subtree_control")).hasContent("+memory");
+        assertThat(service.resolve("gridspace-sandboxes/memory.max")).hasContent(Long.toString(900L << 20));
 
         Files.writeString(service.resolve("cgroup.procs"), "");
         assertThat(claim("/gridspace-worker")).isPresent();
@@ -64,7 +67,7 @@ class DelegatedCgroupIT {
             Files.writeString(group.resolve("cgroup.procs"), SELF + "\n");
             Path membership = Files.writeString(mount.resolve("membership"), "0::/" + name + "\n");
 
-            assertThat(DelegatedCgroup.claim(membership, mount, "delegated.service"::equals)
+            assertThat(DelegatedCgroup.claim(membership, mount, "delegated.service"::equals, 1)
                             .isPresent())
                     .isEqualTo(unit.startsWith("delegated"));
         }
@@ -80,8 +83,11 @@ class DelegatedCgroupIT {
         assertThat(service.toFile().list()).containsExactlyInAnyOrder("cgroup.controllers", "cgroup.procs");
     }
 
-    @Test
-    void borrow_withAGroup_limitsAllProcessesAndExplainsTheKernelsKill() throws Exception {
+    /** The kernel counts {@code oom} only at the process's own limit. The worker may give up on a process that is dying. */
+    @ParameterizedTest
+    @CsvSource({"1, false, the policy allows", "0, false, share at most 900 MiB", "1, true, the policy allows"})
+    void borrow_withAGroup_limitsAllProcessesAndExplainsTheKernelsKill(int oom, boolean isClosed, String reason)
+            throws Exception {
         delegate();
         JobJar jar = JobJar.of(LevelTasks.class, Invoke.class);
         try (Sandbox sandbox = Sandbox.open(
@@ -98,20 +104,27 @@ class DelegatedCgroupIT {
             assertThat(members(group))
                     .containsAll(outermost.descendants().map(ProcessHandle::pid).toList());
 
-            Files.writeString(group.resolve("memory.events"), "max 7\noom 1\noom_kill 1\n");
+            Files.writeString(group.resolve("memory.events"), "max 7\noom " + oom + "\noom_kill 1\n");
             List<ProcessHandle> all =
                     Stream.concat(Stream.of(outermost), outermost.descendants()).toList();
+            assertThat(all)
+                    .allSatisfy(each -> assertThat(Path.of("/proc/" + each.pid(), "oom_score_adj"))
+                            .hasContent("1000"));
             all.forEach(ProcessHandle::destroyForcibly); // the kernel kills the whole group
+            if (isClosed) {
+                process.close();
+            }
 
             var death = catchThrowableOfType(
                     SandboxProcessDiedException.class, () -> process.load(jar.sha256(), jar.bytes()));
             assertThat(death.limit()).contains("native-memory");
+            assertThat(death).hasMessageContaining(reason);
             assertThat(death.isMeasured()).isTrue();
         }
     }
 
     private Path groupOf(ProcessHandle process) throws IOException {
-        try (Stream<Path> groups = Files.list(service)) {
+        try (Stream<Path> groups = Files.list(service.resolve("gridspace-sandboxes"))) {
             for (Path group : groups.toList()) {
                 if (members(group).contains(process.pid())) {
                     return group;

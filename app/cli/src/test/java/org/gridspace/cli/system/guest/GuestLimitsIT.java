@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the sandbox's limits under the packaged node, on a real kernel. Later tests change the node's settings. */
 @Tag("alone")
@@ -45,6 +47,50 @@ class GuestLimitsIT {
         assertThat(guest.run("cat ~gridspace/node/node.log")).contains("Sandbox level full");
         assertThat(guest.run("cat " + GROUP + "/gridspace-worker/cgroup.procs").lines())
                 .contains(nodeProcess());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"scratch", "heap", "native"})
+    @Order(1)
+    void tasks_fillingMemoryOnAllSlots_failWithTheLimitsName(String kind) throws Exception {
+        assertThat(outcomesOf(kind, kind, kind))
+                .hasSize(3)
+                .allMatch(line -> line.matches(".*exceeding the limit (native-)?memory: .*"));
+        assertThat(guest.run("grep '^oom ' " + GROUP + "/memory.events.local"))
+                .as("the times that the node's own limit was reached")
+                .isEqualTo("oom 0");
+    }
+
+    @Test
+    @Order(2)
+    void task_startingManyPrograms_leavesProcessesForTheNode() throws Exception {
+        guest.run("systemctl set-property --runtime gridspace TasksMax=600");
+        restartWorker("echo 'policy = /usr/share/gridspace/policy/programs.policy' >> /etc/gridspace/node.conf");
+
+        assertThat(outcomesOf("processes")).containsExactly("could not start all programs");
+        assertThat(Integer.valueOf(guest.run("cat " + GROUP + "/pids.peak"))).isBetween(450, 599);
+    }
+
+    /** As in a container, the node and its sandboxes are in one group that has a memory limit. */
+    @Test
+    @Order(3)
+    void tasks_fillingMemoryWithoutADelegatedGroup_areKilledInsteadOfTheNode() throws Exception {
+        restartWorker("""
+                mkdir /etc/systemd/system/gridspace.service.d
+                printf '[Service]\\nDelegate=no\\nMemoryMax=1G\\n' > /etc/systemd/system/gridspace.service.d/plain.conf
+                systemctl daemon-reload
+                systemctl restart gridspace""");
+
+        assertThat(outcomesOf("scratch", "scratch", "native"))
+                .hasSize(3)
+                .allMatch(line -> line.contains("out of memory"));
+        assertThat(guest.run("ls " + GROUP)).doesNotContain("gridspace-");
+    }
+
+    private static void restartWorker(String script) throws InterruptedException {
+        String before = guest.run("echo " + STARTS);
+        guest.run(script);
+        guest.awaitSuccess("[ " + STARTS + " -gt " + before + " ]");
     }
 
     /** Returns the outcomes of tasks that use up the given resources, after checking that the node is unharmed. */
