@@ -151,7 +151,8 @@ final class SpaceExecutor extends AbstractExecutorService
     @Override
     public <T> EntryConsumer consume(
             TypedSpace space, Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
-        return SpaceClients.consume(space, query, retry, results, tasksOf(results, handler), consumers);
+        ConsumeOptions options = ConsumeOptions.builder().results(results).build();
+        return SpaceClients.consume(space, query, retry, results, tasksOf(options, handler), consumers);
     }
 
     @Override
@@ -162,11 +163,11 @@ final class SpaceExecutor extends AbstractExecutorService
     @Override
     public <T> EntryConsumer consume(
             TypedSpace space, Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
-        return SpaceClients.consume(space, query, options, tasksOf(options.results(), handler), consumers);
+        return SpaceClients.consume(space, query, options, tasksOf(options, handler), consumers);
     }
 
-    private <T> HandlerTasks<T> tasksOf(ResultOptions results, EntryHandler<? super T> handler) {
-        return new HandlerTasks<>(master.forConsumers(), creator, results.acceptedFromUntrusted(), handler);
+    private <T> HandlerTasks<T> tasksOf(ConsumeOptions options, EntryHandler<? super T> handler) {
+        return new HandlerTasks<>(master.forConsumers(), creator, options, handler);
     }
 
     @Override

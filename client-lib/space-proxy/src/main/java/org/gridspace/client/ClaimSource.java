@@ -187,7 +187,7 @@ final class ClaimSource<T> {
             consumer.stop(denial);
         } else if (why instanceof RequestDenied) { // a limit of the space
             consumer.log.warn("cannot claim an entry, and tries again: " + why.getMessage());
-            consumer.pause(ConsumerTimes.OUTAGE_PAUSE_NANOS.longest());
+            consumer.threads.pause(ConsumerTimes.OUTAGE_PAUSE_NANOS.longest());
         } else if (pause("waits for the space " + client.address().name() + ", which is unreachable") > outageNanos) {
             consumer.stop(new GridUnavailable(
                     "the space has been unreachable for longer than " + Timeout.SPACE_OUTAGE.property() + " allows: "
@@ -212,7 +212,7 @@ final class ClaimSource<T> {
             nanos = pauseNanos;
             lastedNanos = consumer.clock.getAsLong() - obstacleSinceNanos;
         }
-        consumer.pause(nanos);
+        consumer.threads.pause(nanos);
         return lastedNanos;
     }
 }

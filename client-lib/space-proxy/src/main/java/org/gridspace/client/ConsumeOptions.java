@@ -2,6 +2,7 @@ package org.gridspace.client;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.client.argument.JiniDurations;
@@ -50,6 +51,16 @@ public final class ConsumeOptions {
         return settings.grace == null ? Duration.ofMillis(Timeout.CONSUMER_GRACE.millis()) : settings.grace;
     }
 
+    /** Returns how long a handler may run, if that is limited. */
+    public Optional<Duration> timeout() {
+        return settings.timeoutMillis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(settings.timeoutMillis));
+    }
+
+    /** Returns the same limit, or 0. */
+    long timeoutMillis() {
+        return settings.timeoutMillis;
+    }
+
     /** Returns whether entries are claimed ahead of quick handlers. */
     public boolean claimsAhead() {
         return settings.claimsAhead == null
@@ -90,6 +101,7 @@ public final class ConsumeOptions {
         private int threads = 1;
         private ResultOptions results = ResultOptions.DEFAULT;
         private @Nullable Duration grace;
+        private long timeoutMillis;
         private @Nullable Boolean claimsAhead;
         private @Nullable Consumer<? super FailedAttempt> onFailure;
         private boolean outlastsOutages = true;
@@ -102,6 +114,7 @@ public final class ConsumeOptions {
             threads = other.threads;
             results = other.results;
             grace = other.grace;
+            timeoutMillis = other.timeoutMillis;
             claimsAhead = other.claimsAhead;
             onFailure = other.onFailure;
             outlastsOutages = other.outlastsOutages;
@@ -136,6 +149,22 @@ public final class ConsumeOptions {
          */
         public Builder grace(Duration limit) {
             grace = Duration.ofMillis(JiniDurations.millis(limit));
+            return this;
+        }
+
+        /**
+         * Sets how long a handler may run for one entry. The attempt then fails, the handler is interrupted, and its results are
+         * discarded. A handler that ignores the interrupt keeps its thread, and the consumer goes on with a new one; a sandbox ends
+         * instead. The default is no limit.
+         *
+         * @param limit must be positive
+         */
+        public Builder timeout(Duration limit) {
+            if (Objects.requireNonNull(limit, "timeout must not be null").isNegative() || limit.isZero()) {
+                throw new IllegalArgumentException("a handler's timeout must be positive, but was " + limit);
+            }
+            long millis = JiniDurations.millis(limit);
+            timeoutMillis = millis == Long.MAX_VALUE ? 0 : Math.max(1, millis);
             return this;
         }
 

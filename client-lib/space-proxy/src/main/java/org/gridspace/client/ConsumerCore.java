@@ -1,23 +1,18 @@
 package org.gridspace.client;
 
 import java.lang.ref.WeakReference;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.gridspace.client.consumer.ClaimWindow;
 import org.gridspace.client.consumer.ConsumerLog;
 import org.gridspace.client.consumer.ConsumerMachine;
 import org.gridspace.client.consumer.ConsumerTimes;
 import org.gridspace.client.consumer.HandlerRunner;
-import org.gridspace.client.consumer.Lane;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.consumer.ThreadRunner;
 import org.gridspace.client.session.ClientEnvironment;
@@ -25,12 +20,11 @@ import org.gridspace.common.ExitDrain;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.GridException;
-import org.gridspace.failure.GridUnavailable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life cycle of a consumer: its threads, its state, and its end, also when the JVM exits. Each thread serves one lane of a
- * {@link ConsumerMachine}, whose actions the {@link ConsumerDriver} performs. Thread-safe.
+ * The life cycle of a consumer: its start, its state, and its end, also when the JVM exits. Each of its {@link ConsumerThreads}
+ * serves one lane of a {@link ConsumerMachine}, whose actions the {@link ConsumerDriver} performs. Thread-safe.
  */
 final class ConsumerCore<T> implements EntryConsumer {
     final Query<T> query;
@@ -40,13 +34,12 @@ final class ConsumerCore<T> implements EntryConsumer {
     final ConsumerLog log;
     final ClaimSource<T> source;
     final ClaimWindow window;
+    final ConsumerThreads threads;
+    final ConsumerDriver<T> driver;
     final ConsumerMachine machine;
 
-    private final ConsumerDriver<T> driver;
     private final @Nullable TestHooks hooks;
     private final long graceMillis;
-    private final List<LaneThread> lanes = new ArrayList<>(); // the last one is the timer's
-    private final AtomicInteger runningLanes = new AtomicInteger();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> threadsEnded = new CompletableFuture<>();
     private final BooleanSupplier exitAction = this::drain;
@@ -73,11 +66,9 @@ final class ConsumerCore<T> implements EntryConsumer {
                 isOnThreads ? ClaimWindow.Route.THREADS : ClaimWindow.Route.WORKERS,
                 options.claimsAhead() && options.retry().policy().attempts() > 1,
                 clock);
-        int count = isOnThreads ? runner.slots() : 1;
-        for (int i = 1; i <= count + 1; i++) {
-            lanes.add(new LaneThread(i <= count ? Integer.toString(i) : "timer"));
-        }
-        this.driver = new ConsumerDriver<>(this, runner, lanes.get(count), List.copyOf(lanes.subList(0, count)));
+        this.threads = new ConsumerThreads(
+                this, "gridspace-consumer-" + EntryType.simpleName(className()), isOnThreads ? runner.slots() : 1);
+        this.driver = new ConsumerDriver<>(this, runner);
         this.machine = driver.machine;
     }
 
@@ -90,19 +81,15 @@ final class ConsumerCore<T> implements EntryConsumer {
         driver.runner
                 .closed()
                 .thenAccept(why -> Optional.ofNullable(self.get()).ifPresent(it -> it.stop(why.orElse(null))));
-        runningLanes.set(lanes.size());
-        lanes.forEach(LaneThread::startThread);
+        threads.start();
         if (hooks != null) {
-            hooks.onConsumer(new TestHooks.RunningConsumer(className(), threads(), () -> stop(null), source::idleMark));
+            hooks.onConsumer(
+                    new TestHooks.RunningConsumer(className(), threads.all, () -> stop(null), source::idleMark));
         }
         return this;
     }
 
-    private List<Thread> threads() {
-        return lanes.stream().map(lane -> lane.thread).toList();
-    }
-
-    private void end() {
+    void end() {
         ExitDrain.remove(exitAction);
         source.close();
         ended.complete(null);
@@ -141,12 +128,7 @@ final class ConsumerCore<T> implements EntryConsumer {
     private int awaitClaims() throws InterruptedException {
         long startNanos = clock.getAsLong();
         for (boolean hasTold = false; ; hasTold = true) {
-            for (LaneThread lane : lanes) {
-                if (Stream.of(lane.thread.getStackTrace()).anyMatch(ConsumerCore::isExit)) { // it will never go on
-                    machine.onExitCalled(lane);
-                    lane.replaceThread();
-                }
-            }
+            threads.replaceExiting();
             int open = awaitEnd(ConsumerTimes.TICK_NANOS) ? 0 : openClaims();
             if (open == 0
                     || ExitDrain.isCutShort()
@@ -158,11 +140,6 @@ final class ConsumerCore<T> implements EntryConsumer {
                         + (ExitDrain.isExiting() ? " before the program exits" : ""));
             }
         }
-    }
-
-    private static boolean isExit(StackTraceElement frame) {
-        return frame.getClassName().equals(Runtime.class.getName())
-                && frame.getMethodName().equals("exit");
     }
 
     /** Returns the number of claims that have not ended. */
@@ -177,26 +154,11 @@ final class ConsumerCore<T> implements EntryConsumer {
         }
         isStopping = true;
         machine.onStop();
-        lanes.forEach(LaneThread::wake); // ends their pauses
+        threads.onStop();
     }
 
     boolean isStopping() {
         return isStopping;
-    }
-
-    /** Lets one of the consumer's threads wait for the given time, or until the consumer stops. */
-    void pause(long nanos) {
-        long startNanos = environment.nanoTime();
-        for (long left = nanos; left > 0 && !isStopping; left = nanos - (environment.nanoTime() - startNanos)) {
-            park(left);
-        }
-    }
-
-    private void park(long nanos) {
-        environment.park(this, nanos);
-        if (Thread.interrupted()) {
-            stop(new GridUnavailable(this + " has ended unexpectedly, because its thread was interrupted", null));
-        }
     }
 
     /** Waits for at most the given time until the threads have ended, and returns whether they have. */
@@ -222,7 +184,9 @@ final class ConsumerCore<T> implements EntryConsumer {
         } else if (ended.isDone()) {
             return State.STOPPED;
         }
-        return source.isWaiting() || !driver.runner.hasWorker() || machine.isAside() ? State.WAITING : State.RUNNING;
+        return source.isWaiting() || !driver.runner.hasWorker() || machine.isAside() || threads.areAllStuck()
+                ? State.WAITING
+                : State.RUNNING;
     }
 
     @Override
@@ -238,7 +202,7 @@ final class ConsumerCore<T> implements EntryConsumer {
     public void close() {
         stop(null);
         try {
-            if (!threads().contains(Thread.currentThread())) {
+            if (!threads.all.contains(Thread.currentThread())) {
                 awaitEnd(Long.MAX_VALUE);
             }
         } catch (InterruptedException e) {
@@ -253,80 +217,5 @@ final class ConsumerCore<T> implements EntryConsumer {
 
     private String className() {
         return query.template().entry().type().className();
-    }
-
-    /** A lane and the thread that serves it. */
-    private final class LaneThread extends Lane {
-        private final String name;
-        private volatile Thread thread;
-
-        LaneThread(String suffix) {
-            this.name = "gridspace-consumer-" + EntryType.simpleName(className()) + "-" + suffix;
-            this.thread = environment.thread(this::runToEnd, name);
-        }
-
-        void startThread() {
-            thread.start();
-        }
-
-        void replaceThread() {
-            thread = environment.thread(this::runToEnd, name);
-            thread.start();
-        }
-
-        @Override
-        protected void wake() {
-            environment.unpark(thread);
-        }
-
-        /** Another thread's handler can use up the heap, which is free again as soon as that handler has failed. */
-        @SuppressWarnings("checkstyle:IllegalCatch") // the boundary of a thread
-        private void runToEnd() {
-            try {
-                if (ExitDrain
-                        .isExiting()) { // too late to be drained; the pause slows a loop that restarts the consumer
-                    pause(ConsumerTimes.END_NANOS);
-                    stop(null);
-                }
-                runDespiteLackOfMemory(false);
-            } catch (RuntimeException | Error e) {
-                stop(new GridUnavailable(ConsumerCore.this + " has ended unexpectedly: " + e, e));
-                runDespiteLackOfMemory(true); // the other threads may need this one to finish
-            } finally {
-                if (runningLanes.decrementAndGet() == 0) {
-                    end();
-                }
-            }
-        }
-
-        private void runDespiteLackOfMemory(boolean hasFailed) {
-            for (boolean isAgain = false; ; isAgain = true) {
-                try {
-                    if (hasFailed || isAgain) {
-                        machine.onLaneFailed(this);
-                    }
-                    if (isAgain) {
-                        log.warn("has run out of memory, and continues");
-                    }
-                    run();
-                    return;
-                } catch (OutOfMemoryError e) {
-                    environment.park(this, ConsumerTimes.TICK_NANOS); // allocates nothing
-                }
-            }
-        }
-
-        private void run() {
-            for (long idleNanos = 1; idleNanos > 0; ) {
-                Runnable action = machine.next(this, clock.getAsLong());
-                if (action == null) {
-                    idleNanos = machine.idleNanos(this);
-                    park(idleNanos);
-                }
-                while (action != null) {
-                    action = driver.perform(this, action);
-                }
-            }
-        }
     }
 }

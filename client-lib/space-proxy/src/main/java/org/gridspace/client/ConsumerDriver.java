@@ -42,7 +42,7 @@ final class ConsumerDriver<T> implements ConsumerEffects {
     private final ClaimSource<T> source;
     private final boolean isOnThreads;
 
-    ConsumerDriver(ConsumerCore<T> consumer, HandlerRunner<T> runner, Lane timer, List<? extends Lane> lanes) {
+    ConsumerDriver(ConsumerCore<T> consumer, HandlerRunner<T> runner) {
         this.consumer = consumer;
         this.runner = runner;
         this.source = consumer.source;
@@ -53,8 +53,10 @@ final class ConsumerDriver<T> implements ConsumerEffects {
                 runner,
                 consumer.window,
                 gateOf(consumer.environment),
-                consumer.query.template().isSelective());
-        this.machine = new ConsumerMachine(parts, timer, lanes, consumer.clock.getAsLong());
+                consumer.query.template().isSelective(),
+                isOnThreads ? consumer.options.timeoutMillis() : 0);
+        this.machine = new ConsumerMachine(
+                parts, consumer.threads.timer, consumer.threads.working, consumer.clock.getAsLong());
     }
 
     private static synchronized SoloGate gateOf(ClientEnvironment process) {

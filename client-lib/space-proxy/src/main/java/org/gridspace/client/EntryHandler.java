@@ -14,7 +14,8 @@ import org.gridspace.annotation.PublicApi;
 @FunctionalInterface
 public interface EntryHandler<T> extends Serializable {
     /**
-     * Processes an entry. {@link Attempt#current} tells which attempt this is. The thread is interrupted if the claim is lost.
+     * Processes an entry. {@link Attempt#current} tells which attempt this is. The thread is interrupted if the claim is lost, or at
+     * the {@linkplain ConsumeOptions.Builder#timeout timeout}.
      *
      * @return the records or {@code Entry} objects to write, possibly none; the entry is removed in the same commit
      * @throws Reject to make the entry dead at once

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.gridspace.client.consumer.ConsumerMachine;
 import org.gridspace.client.consumer.OpenClaim;
 import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.consumer.ThreadRunner;
 import org.gridspace.client.consumer.Verdict;
 import org.gridspace.common.ExitDrain;
 import org.gridspace.common.StackTraces;
@@ -138,6 +139,13 @@ final class Settlement<T> extends OpenClaim {
         }
         driver.machine.onFailure(this, consumer.clock.getAsLong()).run();
         return release(Release.Kind.FAILED, SessionClaim.storedReason(failed), failed.thrown());
+    }
+
+    @Override
+    protected void failForTimeout(StackTraceElement[] stack) {
+        Throwable timeout = Verdict.timeout(consumer.options.timeoutMillis(), stack);
+        consumer.log.warn("interrupts the handler of " + claim + ", and discards its results", timeout);
+        settle(Verdict.ofThrown(timeout, ThreadRunner.class), false);
     }
 
     @Override

@@ -1,9 +1,14 @@
 package org.gridspace.grid.consume;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.Reject;
 import org.gridspace.client.consumer.RunningAttempt;
@@ -70,5 +75,62 @@ public record HandlerTask<T>(
         var reject = new Reject(reason);
         reject.setStackTrace(new StackTraceElement[0]); // these frames are not the handler's
         return new Verdict.Rejected(reason, reject);
+    }
+
+    /**
+     * Gives a handler a time limit on a worker, because only there is its start known.
+     *
+     * @param isInSandbox whether the process runs nothing but this task, and may therefore be ended
+     */
+    public record Timed<T>(EntryHandler<? super T> handler, long timeoutMillis, boolean isInSandbox)
+            implements EntryHandler<T> {
+        /** The time for which a handler may run on after its interrupt. */
+        private static final long INTERRUPTED_MILLIS = 1_000;
+
+        /** The exit code of the Unix command {@code timeout}. */
+        static final int TIMED_OUT = 124;
+
+        @Override
+        public Collection<?> handle(T entry) throws Exception {
+            RunningAttempt attempt = Objects.requireNonNull(RunningAttempt.ofThisThread());
+            var run = new FutureTask<Collection<?>>(() -> attempt.call(() -> handler.handle(entry)));
+            var thread = new Thread(run, "gridspace-handler");
+            thread.setDaemon(true);
+            thread.start();
+            try {
+                return run.get(timeoutMillis, TimeUnit.MILLISECONDS);
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof Error error) {
+                    throw error;
+                }
+                throw e.getCause() instanceof Exception thrown ? thrown : e;
+            } catch (TimeoutException e) {
+                throw end(thread);
+            } finally {
+                run.cancel(true); // the task itself may have been interrupted
+            }
+        }
+
+        @SuppressWarnings({"SystemExitOutsideMain", "checkstyle:RegexpSinglelineJava"}) // nothing else stops a thread
+        private TimeoutException end(Thread thread) throws InterruptedException {
+            TimeoutException timeout = Verdict.timeout(timeoutMillis, stackOf(thread));
+            thread.interrupt();
+            if (isInSandbox) {
+                thread.join(INTERRUPTED_MILLIS);
+                if (thread.isAlive()) {
+                    timeout.printStackTrace(System.err); // becomes the task's output
+                    System.exit(TIMED_OUT);
+                }
+            }
+            return timeout;
+        }
+
+        private static StackTraceElement[] stackOf(Thread thread) {
+            try {
+                return thread.getStackTrace();
+            } catch (SecurityException deniedByPolicy) {
+                return new StackTraceElement[0];
+            }
+        }
     }
 }

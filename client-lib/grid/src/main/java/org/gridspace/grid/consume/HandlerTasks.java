@@ -1,5 +1,6 @@
 package org.gridspace.grid.consume;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.RunningAttempt;
@@ -26,9 +28,11 @@ import org.gridspace.client.consumer.Verdict.Returned;
 import org.gridspace.common.Backoff;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.StackTraces;
+import org.gridspace.failure.DeathCertificate;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.RequestDenied;
+import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.outcome.JobTasks;
 import org.gridspace.grid.state.HandlerAttempt;
 import org.gridspace.grid.state.JobContext;
@@ -68,6 +72,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     private final EntryHandler<? super T> handler;
     private final Class<?> program;
     private final Set<Class<?>> accepted;
+    private final long timeoutMillis;
     private final boolean areAllTrusted;
     private final Map<TaskFuture<?>, Run> unfinished = new ConcurrentHashMap<>();
     private final AtomicBoolean isCounting = new AtomicBoolean();
@@ -93,15 +98,18 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
      * Announces the job.
      *
      * @param creator the class that created the executor
-     * @param accepted the classes that untrusted workers may return
      * @throws IllegalArgumentException if the handler cannot be serialized, or no worker can ever be trusted
      */
-    public HandlerTasks(Job job, Class<?> creator, Set<Class<?>> accepted, EntryHandler<? super T> handler) {
+    public HandlerTasks(Job job, Class<?> creator, ConsumeOptions options, EntryHandler<? super T> handler) {
         this.job = job;
         this.context = job.context();
-        this.handler = Objects.requireNonNull(handler, "handler must not be null");
-        this.program = TaskFuture.programOf(handler, creator);
-        this.accepted = accepted;
+        this.program = TaskFuture.programOf(Objects.requireNonNull(handler, "handler must not be null"), creator);
+        this.timeoutMillis = options.timeout().map(Duration::toMillis).orElse(0L);
+        this.handler = timeoutMillis == 0
+                ? handler
+                : new HandlerTask.Timed<T>(
+                        handler, timeoutMillis, context.grid().placement() != WorkerPlacement.IN_PROCESS);
+        this.accepted = options.results().acceptedFromUntrusted();
         this.areAllTrusted = context.grid().placement() != WorkerPlacement.STANDING
                 || context.trusted().isRequired();
         if (!areAllTrusted) {
@@ -235,6 +243,12 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
                 : reason.startsWith("the task's code is not available");
     }
 
+    private static int exitCodeOf(Throwable failure) {
+        return failure instanceof TaskFailed failed
+                ? failed.certificate().flatMap(DeathCertificate::exitCode).orElse(0)
+                : 0;
+    }
+
     /** One task for one entry. */
     private final class Run {
         private final T entry;
@@ -306,6 +320,9 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
                 return isTrusted ? new Failed(reason, failure, Cause.of(failure)) : new Failed(reason);
             } else if (context.lifecycle().abortCause() != null) {
                 return new Returned();
+            } else if (timeoutMillis > 0 && exitCodeOf(failure) == HandlerTask.Timed.TIMED_OUT) {
+                Throwable timeout = Verdict.timeout(timeoutMillis, new StackTraceElement[0]);
+                return new Failed(timeout + ", and has ignored its interrupt", timeout, Cause.ORDINARY);
             }
             String reason = failure instanceof GridException
                     ? String.valueOf(failure.getMessage())

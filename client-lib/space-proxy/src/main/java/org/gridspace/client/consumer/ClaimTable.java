@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.gridspace.client.consumer.ConsumerEffects.Send;
 import org.gridspace.client.consumer.OpenClaim.Phase;
@@ -123,6 +124,19 @@ final class ClaimTable {
         lane.wakeIfIdle();
         if (isOnThreads && lane.awaited != claim) {
             lanes.withdraw(lane.request);
+        }
+    }
+
+    /** Fails the attempts whose handlers have run for too long on their lanes' threads. */
+    void failOverdue(long timeoutMillis, long nowNanos) {
+        for (OpenClaim claim : open) {
+            if (claim.phase == Phase.RUNNING
+                    && TimeUnit.NANOSECONDS.toMillis(nowNanos - claim.startedNanos) >= timeoutMillis) {
+                StackTraceElement[] stack = claim.lane().abandonThread();
+                lanes.post(() -> claim.failForTimeout(stack));
+                move(claim, Phase.SETTLING);
+                claim.lane().awaited = claim;
+            }
         }
     }
 

@@ -45,6 +45,11 @@ public final class ConsumerLog {
         warn(warnings, what, null);
     }
 
+    /** Logs a warning with a stack trace, unless there have been many warnings recently. */
+    public void warn(String what, Throwable thrown) {
+        warn(warnings, what, thrown);
+    }
+
     /** Logs a failed attempt. The stack trace is part of the warning only if the entry is dead. */
     public void failed(String what, @Nullable Throwable thrown, boolean isDead) {
         warn(isDead ? deaths : warnings, what, isDead ? thrown : null);

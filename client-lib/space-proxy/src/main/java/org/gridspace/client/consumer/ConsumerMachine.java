@@ -44,6 +44,7 @@ public final class ConsumerMachine {
     private final ClaimAdmission admission;
     private final SoloGate.Member gate;
     private final boolean isOnThreads;
+    private final long timeoutMillis;
     private final Lanes lanes;
     private final ClaimTable claims;
     private final TokenBucket yields;
@@ -67,9 +68,15 @@ public final class ConsumerMachine {
      *
      * @param gate the gate that all consumers of the process share
      * @param isSelective whether the query has conditions
+     * @param timeoutMillis the time limit of a handler on a lane's thread, or 0
      */
     public record Parts(
-            ConsumerEffects effects, HandlerRunner<?> runner, ClaimWindow window, SoloGate gate, boolean isSelective) {}
+            ConsumerEffects effects,
+            HandlerRunner<?> runner,
+            ClaimWindow window,
+            SoloGate gate,
+            boolean isSelective,
+            long timeoutMillis) {}
 
     public ConsumerMachine(Parts parts, Lane timer, List<? extends Lane> working, long nowNanos) {
         this.effects = parts.effects();
@@ -78,6 +85,7 @@ public final class ConsumerMachine {
         this.gate = parts.gate().new Member(timer::wake);
         this.admission = new ClaimAdmission(new StepAsideRule(parts.isSelective()), gate);
         this.isOnThreads = window.route() == ClaimWindow.Route.THREADS;
+        this.timeoutMillis = parts.timeoutMillis();
         this.lanes = new Lanes(timer, working);
         this.claims = new ClaimTable(lanes, isOnThreads);
         this.yields = new TokenBucket(YIELDS_PER_SECOND, nowNanos);
@@ -402,6 +410,7 @@ public final class ConsumerMachine {
         boolean mayBatch =
                 !isOnThreads && batchSize() > 1 && claim.facts.attempt().number() == 1;
         Runnable action = () -> claim.start(mayBatch, isAlone);
+        claim.startedNanos = now;
         claims.move(claim, Phase.RUNNING);
         nextEntry(lane);
         update(); // the end of a turn, or a probe, concerns the other lanes
@@ -508,6 +517,9 @@ public final class ConsumerMachine {
         lanes.working.forEach(lane -> collect(lane.request));
         List.copyOf(claims.open).forEach(this::onReplied); // in case an event was lost for lack of memory
         claims.retryRefused(isStopping ? ConsumerTimes.LAST_REFUSAL_NANOS : ConsumerTimes.REFUSAL_NANOS, now);
+        if (timeoutMillis > 0) {
+            claims.failOverdue(timeoutMillis, now);
+        }
         long patienceNanos = window.patienceNanos();
         boolean recallsAll = claims.hasOverdue(patienceNanos, runner.slots(), now);
         if (recallsAll) {

@@ -34,6 +34,9 @@ public abstract class Lane {
     /** Makes the lane's thread ask for its next action. Must neither block nor take a lock. */
     protected abstract void wake();
 
+    /** Gives the lane a new thread, because the present one is stuck in a handler. Returns the stack of that thread. */
+    protected abstract StackTraceElement[] abandonThread();
+
     final void wakeIfIdle() {
         if (isIdle) {
             isIdle = false;

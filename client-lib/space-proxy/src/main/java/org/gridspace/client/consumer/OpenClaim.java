@@ -49,6 +49,8 @@ public abstract class OpenClaim implements HandlerRunner.Receiver {
     /** The time of the claim, or of the first refusal of its results. */
     long sinceNanos;
 
+    long startedNanos;
+
     /** The time of the latest recall, or of the latest try to commit refused results. */
     long triedNanos;
 
@@ -101,6 +103,9 @@ public abstract class OpenClaim implements HandlerRunner.Receiver {
      * @param isAwaited whether the lane waits for the reply
      */
     protected abstract void settle(Verdict verdict, boolean isAwaited);
+
+    /** Fails the attempt, because its handler has not returned in time. */
+    protected abstract void failForTimeout(StackTraceElement[] stack);
 
     /** Fails the attempt, because its handler has ended the program. */
     protected abstract void failForExit();

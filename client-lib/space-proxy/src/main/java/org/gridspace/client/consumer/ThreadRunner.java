@@ -56,6 +56,7 @@ public final class ThreadRunner<T> implements HandlerRunner<T> {
 
     @Override
     public void tick() {
+        slots.removeIf(slot -> !slot.thread.isAlive());
         slots.forEach(Slot::interruptIfLost);
     }
 

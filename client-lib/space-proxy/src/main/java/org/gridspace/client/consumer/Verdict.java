@@ -2,6 +2,7 @@ package org.gridspace.client.consumer;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import org.gridspace.common.StackTraces;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,14 @@ public sealed interface Verdict {
     static Verdict ofThrown(Throwable thrown, Class<?> caller) {
         Verdict decided = decidedBy(thrown);
         return decided != null ? decided : new Failed(StackTraces.summary(thrown, caller), thrown, Cause.of(thrown));
+    }
+
+    /** Returns the exception for a handler that has exceeded its time limit, and has the given stack. */
+    static TimeoutException timeout(long limitMillis, StackTraceElement[] stack) {
+        var timeout = new TimeoutException("the handler has not finished within "
+                + (limitMillis % 1_000 == 0 ? limitMillis / 1_000 + " s" : limitMillis + " ms"));
+        timeout.setStackTrace(stack);
+        return timeout;
     }
 
     /** Returns the verdict of the outermost {@link Decision} among an exception and its causes, or null if there is none. */

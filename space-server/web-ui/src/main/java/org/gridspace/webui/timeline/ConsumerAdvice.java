@@ -14,7 +14,7 @@ final class ConsumerAdvice {
     private static final Map<String, String> REMEDIES = Map.of(
             Advice.STRAGGLERS,
             "Each task handles one entry, and the other entries continue meanwhile. If the handler can hang, set"
-                    + " wall-time in the workers' policy, so that the attempt fails and the entry is retried.",
+                    + " a timeout in its ConsumeOptions, or wall-time in the workers' policy, so that the attempt fails and the entry is retried.",
             Advice.FAILING_MACHINE,
             "Compare the files, memory, policy and Java version of the failing worker with the others, or stop it. Each"
                     + " failure costs an entry one attempt.",

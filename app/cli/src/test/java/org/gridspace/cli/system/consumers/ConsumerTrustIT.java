@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.gridspace.cli.SecuredGrid;
 import org.gridspace.client.Claim;
@@ -254,6 +255,44 @@ class ConsumerTrustIT {
             assertThatThrownBy(consumer::await).isInstanceOf(PolicyDenied.class).hasMessageContaining("revoked");
             assertThat(consumer.state()).isEqualTo(EntryConsumer.State.FAILED);
         }
+    }
+
+    private record Hanging() implements EntryHandler<Work> {
+        @Override
+        public Collection<?> handle(Work work) throws InterruptedException {
+            if (work.action().equals("sleep")) {
+                new Semaphore(0).acquire();
+            } else if (work.action().equals("ignore")) {
+                new Semaphore(0).acquireUninterruptibly();
+            }
+            return List.of(new Done(work.number(), true));
+        }
+    }
+
+    @Test
+    @Order(4)
+    void handlers_thatHangInASandbox_failAtTheirTimeout() throws Exception {
+        startTrustedWorker();
+        write("sleep", 0, 1);
+        write("ignore", 1, 2);
+        write("plain", 2, 5);
+        ConsumeOptions options = ConsumeOptions.builder()
+                .retry(Retry.attempts(1))
+                .timeout(Duration.ofSeconds(3))
+                .build();
+        try (GridExecutor pool = grid.executor("hanging")) {
+            pool.consume(WORK, options, new Hanging());
+
+            assertThat(awaitResults(3)).hasSize(3);
+            await().atMost(LONG).until(() -> space.dead(WORK).count() == 2);
+        }
+
+        assertThat(space.dead(WORK))
+                .allSatisfy(dead -> assertThat(dead.reason())
+                        .contains(
+                                "within 3 s",
+                                dead.entry().number() == 0 ? "ConsumerTrustIT.java" : "ignored its interrupt"));
+        space.removeDead(WORK);
     }
 
     @Test

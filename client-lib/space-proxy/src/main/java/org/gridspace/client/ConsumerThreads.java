@@ -1,0 +1,223 @@
+package org.gridspace.client;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.gridspace.client.consumer.ConsumerTimes;
+import org.gridspace.client.consumer.Lane;
+import org.gridspace.client.session.ClientEnvironment;
+import org.gridspace.common.ExitDrain;
+import org.gridspace.failure.GridUnavailable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each lane of a consumer a thread, and a new one if a handler does not return. Thread-safe: the monitor of the consumer's
+ * machine guards which thread serves a lane.
+ */
+final class ConsumerThreads {
+    /** The number of threads whose handlers may run past their timeout, before their lanes get no new threads. */
+    static final int MAX_ABANDONED = 256;
+
+    final Lane timer;
+    final List<? extends Lane> working;
+
+    /** The threads that have not ended, including the abandoned ones. */
+    final List<Thread> all = new CopyOnWriteArrayList<>();
+
+    private final ConsumerCore<?> consumer;
+    private final ClientEnvironment environment;
+    private final List<ServedLane> lanes = new ArrayList<>();
+    private final Queue<ServedLane> vacant = new ArrayDeque<>();
+    private int runningLanes;
+    private int abandoned;
+    private volatile boolean areAllVacant;
+
+    ConsumerThreads(ConsumerCore<?> consumer, String name, int count) {
+        this.consumer = consumer;
+        this.environment = consumer.environment;
+        for (int i = 1; i <= count; i++) {
+            lanes.add(new ServedLane(name + "-" + i));
+        }
+        this.working = List.copyOf(lanes);
+        lanes.add(new ServedLane(name + "-timer"));
+        this.timer = lanes.get(count);
+    }
+
+    void start() {
+        synchronized (consumer.machine) {
+            runningLanes = lanes.size();
+            lanes.forEach(ServedLane::startThread);
+        }
+    }
+
+    /** Returns whether no handler can start, because all threads are in handlers that have timed out. */
+    boolean areAllStuck() {
+        return areAllVacant;
+    }
+
+    /** Ends the threads' pauses, and lets every lane finish. */
+    void onStop() {
+        synchronized (consumer.machine) {
+            fillVacancies();
+            lanes.forEach(ServedLane::wake);
+        }
+    }
+
+    /** Replaces the threads on which the program has called {@code System.exit}, and which will therefore never go on. */
+    void replaceExiting() {
+        for (ServedLane lane : lanes) {
+            Thread thread = lane.thread;
+            if (thread != null && Stream.of(thread.getStackTrace()).anyMatch(ConsumerThreads::isExit)) {
+                synchronized (consumer.machine) {
+                    consumer.machine.onExitCalled(lane);
+                    lane.abandonThread();
+                }
+            }
+        }
+    }
+
+    private static boolean isExit(StackTraceElement frame) {
+        return frame.getClassName().equals(Runtime.class.getName())
+                && frame.getMethodName().equals("exit");
+    }
+
+    private void fillVacancies() {
+        while (!vacant.isEmpty() && (abandoned - vacant.size() < MAX_ABANDONED || consumer.isStopping())) {
+            vacant.element().startThread();
+            vacant.remove();
+        }
+        areAllVacant = vacant.size() == working.size();
+    }
+
+    /** Lets one of these threads wait for the given time, or until the consumer stops. */
+    void pause(long nanos) {
+        long startNanos = environment.nanoTime();
+        for (long left = nanos;
+                left > 0 && !consumer.isStopping();
+                left = nanos - (environment.nanoTime() - startNanos)) {
+            park(left);
+        }
+    }
+
+    private void park(long nanos) {
+        environment.park(this, nanos);
+        if (Thread.interrupted()) {
+            consumer.stop(new GridUnavailable(
+                    consumer + " has ended unexpectedly, because its thread was interrupted", null));
+        }
+    }
+
+    private final class ServedLane extends Lane {
+        private final String name;
+        private volatile @Nullable Thread thread;
+
+        ServedLane(String name) {
+            this.name = name;
+        }
+
+        void startThread() {
+            Thread fresh = environment.thread(this::runToEnd, name);
+            thread = fresh;
+            fresh.start();
+            all.add(fresh);
+        }
+
+        @Override
+        protected StackTraceElement[] abandonThread() {
+            Thread old = thread;
+            if (old == null) {
+                return new StackTraceElement[0];
+            }
+            vacant.add(this);
+            thread = null;
+            abandoned++;
+            fillVacancies();
+            return old.getStackTrace();
+        }
+
+        @Override
+        protected void wake() {
+            Thread present = thread;
+            if (present != null) {
+                environment.unpark(present);
+            }
+        }
+
+        private boolean isMine() {
+            return thread == Thread.currentThread();
+        }
+
+        @SuppressWarnings("checkstyle:IllegalCatch") // the boundary of a thread
+        private void runToEnd() {
+            try {
+                if (ExitDrain
+                        .isExiting()) { // too late to be drained; the pause slows a loop that restarts the consumer
+                    pause(ConsumerTimes.END_NANOS);
+                    consumer.stop(null);
+                }
+                runDespiteLackOfMemory(false);
+            } catch (RuntimeException | Error e) {
+                consumer.stop(new GridUnavailable(consumer + " has ended unexpectedly: " + e, e));
+                runDespiteLackOfMemory(true); // the other threads may need this one to finish
+            } finally {
+                if (onThreadEnded()) {
+                    consumer.end();
+                }
+                all.remove(Thread.currentThread());
+            }
+        }
+
+        /** Returns whether the last lane has ended. */
+        private boolean onThreadEnded() {
+            synchronized (consumer.machine) {
+                if (isMine()) {
+                    return --runningLanes == 0;
+                }
+                abandoned--;
+                fillVacancies();
+                return false;
+            }
+        }
+
+        /** Another thread's handler can use up the heap, which is free again as soon as that handler has failed. */
+        private void runDespiteLackOfMemory(boolean hasFailed) {
+            for (boolean isAgain = false; isMine(); isAgain = true) {
+                try {
+                    if (hasFailed || isAgain) {
+                        consumer.machine.onLaneFailed(this);
+                    }
+                    if (isAgain) {
+                        consumer.log.warn("has run out of memory, and continues");
+                    }
+                    run();
+                    return;
+                } catch (OutOfMemoryError e) {
+                    environment.park(this, ConsumerTimes.TICK_NANOS); // allocates nothing
+                }
+            }
+        }
+
+        private void run() {
+            for (long idleNanos = 1; idleNanos > 0; ) {
+                long nowNanos = consumer.clock.getAsLong();
+                Runnable action;
+                synchronized (consumer.machine) {
+                    if (!isMine()) {
+                        return;
+                    }
+                    action = consumer.machine.next(this, nowNanos);
+                }
+                if (action == null) {
+                    idleNanos = consumer.machine.idleNanos(this);
+                    park(idleNanos);
+                }
+                while (action != null) {
+                    action = consumer.driver.perform(this, action);
+                }
+            }
+        }
+    }
+}
