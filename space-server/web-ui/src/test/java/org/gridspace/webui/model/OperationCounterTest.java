@@ -15,6 +15,7 @@ import org.gridspace.insight.Question;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
@@ -22,8 +23,10 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
+import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.webui.NothingNoted;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +147,20 @@ class OperationCounterTest {
         look();
         assertThat(counter.total()).isEqualTo(new OperationCounter.Count(1_000, 0, 0));
         assertThat(counter.of(1).written()).isEqualTo(1_000);
+    }
+
+    @Test
+    void writes_whileGroupsTakeTurns_doNotIncludeTheTurns() {
+        begin();
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.TURNS));
+        look();
+        write(1);
+        var template = new Template(1, PackedFields.pack(new byte[1][]));
+        Outcome claimed = apply(new Command.Origin(session, ++sequence)
+                .asks(n -> new ClaimRequest.Claim(n, template, 0, new RetryPolicy(1, 0, 0), 1, 0, 0)));
+        look();
+        assertThat(claimed).isInstanceOf(Outcome.Attempted.class);
+        assertThat(counter.total().written()).isEqualTo(1);
     }
 
     @Test

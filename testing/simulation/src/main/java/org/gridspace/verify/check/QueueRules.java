@@ -23,6 +23,7 @@ import org.gridspace.verify.history.RecordedRequest.QueueStep.Kind;
  *   <li>A key of {@code once} gives one entry. A write with {@code unless} is skipped only if a match can have existed,
  *       and is written only if none must have existed.
  *   <li>An entry is claimed only after the older ones of its group can have been committed, and no group stays blocked.
+ *       The parallel group has no such order, but never more than its number of claims.
  *   <li>The claims in any span of time fit into the token bucket, and none falls into a pause.
  * </ul>
  */
@@ -56,6 +57,23 @@ final class QueueRules {
 
         boolean isGoneBefore(Operation other) {
             return commits.stream().anyMatch(commit -> commit.precedes(other));
+        }
+
+        boolean isParallel() {
+            return step(write).group() == QueueStep.PARALLEL_GROUP;
+        }
+
+        /** Returns whether the entry's last claim was certainly open when another operation returned. */
+        boolean isHeldAtEndOf(Operation other) {
+            if (claims.isEmpty()) {
+                return false;
+            }
+            Operation last = claims.get(claims.size() - 1);
+            return claims.stream().allMatch(claim -> claim.equals(last) || claim.precedes(last))
+                    && last.responded().order() <= other.responded().order()
+                    && commits.stream()
+                            .anyMatch(commit ->
+                                    commit.result() instanceof OperationResult.Done && other.precedes(commit));
         }
 
         @Override
@@ -98,6 +116,7 @@ final class QueueRules {
                                     step(one.write).group() == step(entry.write).group())
                             .toList());
         }
+        checkParallelGroup();
         checkLimit();
         steps(Kind.FINAL_CLAIM)
                 .filter(claim -> claim.result() instanceof OperationResult.Nothing)
@@ -160,7 +179,7 @@ final class QueueRules {
             add(entry + " was written although its group had " + other, other.write, entry.write);
         }
         for (Operation claim : entry.claims) {
-            if (other.mayBeGoneBy(claim)) {
+            if (entry.isParallel() || other.mayBeGoneBy(claim)) {
                 continue;
             }
             if (!mayBeOlder) {
@@ -176,6 +195,18 @@ final class QueueRules {
     /** Returns whether the condition of an entry allows it to be written after another one of its group. */
     private static boolean mayFollow(Entry entry, Entry older) {
         return step(entry.write).kind() != Kind.UNLESS || older.mayBeGoneBy(entry.write);
+    }
+
+    private void checkParallelGroup() {
+        for (Operation claim : claims) {
+            List<Entry> held = entries.values().stream()
+                    .filter(entry -> entry.isParallel() && entry.isHeldAtEndOf(claim))
+                    .toList();
+            if (held.size() > QueueStep.PARALLEL_CLAIMS) {
+                add("one group had too many claims at a time: " + held, claim);
+                return;
+            }
+        }
     }
 
     /** Checks that the claims within any span of time needed no more than a full bucket and what the span has added. */

@@ -3,8 +3,8 @@ package org.gridspace.verify.claim;
 import static org.gridspace.verify.claim.ClaimWorkload.required;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import org.gridspace.client.Claim;
 import org.gridspace.client.Query;
@@ -16,11 +16,10 @@ import org.gridspace.verify.history.RecordedRequest.QueueStep;
 import org.gridspace.verify.history.RecordedRequest.QueueStep.Kind;
 
 /**
- * Writes entries with conditions, claims them one at a time per group, and limits and pauses their class, all at random. A
- * space below feature level 7 refuses everything but the plain writes. Confined to one thread.
+ * Writes entries with conditions, claims them by group, and limits and pauses their class, all at random. A
+ * space below feature level 7 refuses everything but the plain writes, and one below level 8 the parallel claims. Confined to one thread.
  */
 public final class QueueWorkload {
-    private static final int GROUPS = 4;
     private static final int KEYS = 12;
 
     /** Outlasts every history. */
@@ -52,7 +51,11 @@ public final class QueueWorkload {
     public void step(int maxWaitMillis) {
         int dice = random.nextInt(100);
         if (dice < 40) {
-            write(dice < 12 ? Kind.WRITE : dice < 26 ? Kind.ONCE : Kind.UNLESS);
+            write(
+                    dice < 12 ? Kind.WRITE : dice < 26 ? Kind.ONCE : Kind.UNLESS,
+                    random.nextInt(QueueStep.PARALLEL_GROUP));
+        } else if (dice < 42) {
+            claimInParallel();
         } else if (dice < 86) {
             claim(Kind.CLAIM, random.nextBoolean() ? 0 : random.nextInt(maxWaitMillis));
         } else if (dice < 90) {
@@ -73,8 +76,8 @@ public final class QueueWorkload {
         } while (claimed instanceof OperationResult.Found);
     }
 
-    private void write(Kind kind) {
-        var order = new Order(key, random.nextInt(GROUPS), client.newNumber());
+    private void write(Kind kind, int group) {
+        var order = new Order(key, group, client.newNumber());
         int once = kind == Kind.ONCE ? 1 + random.nextInt(KEYS) : 0;
         client.execute(new QueueStep(kind, order.id(), order.group(), once), () -> {
             if (kind == Kind.WRITE) {
@@ -89,20 +92,36 @@ public final class QueueWorkload {
     }
 
     private OperationResult claim(Kind kind, long waitMillis) {
-        var made = new AtomicReference<Claim<Order>>();
-        OperationResult result = client.execute(new QueueStep(kind, 0, 0, 0), () -> {
-            space.claim(orders.oneAtATime("group"), RETRY, Duration.ofMillis(waitMillis))
-                    .ifPresent(made::set);
-            Claim<Order> claim = made.get();
-            return claim == null
-                    ? new OperationResult.Nothing()
-                    : new OperationResult.Found(List.of(claim.entry().id()));
-        });
-        Claim<Order> claim = made.get();
-        if (claim != null && (kind == Kind.FINAL_CLAIM || client.handle())) {
-            decide(claim, kind == Kind.FINAL_CLAIM ? 0 : random.nextInt(100));
+        var made = new ArrayList<Claim<Order>>();
+        OperationResult result = claim(kind, orders.oneAtATime("group"), waitMillis, made);
+        if (!made.isEmpty() && (kind == Kind.FINAL_CLAIM || client.handle())) {
+            decide(made.get(0), kind == Kind.FINAL_CLAIM ? 0 : random.nextInt(100));
         }
         return result;
+    }
+
+    /** Writes one entry more than the parallel group may have claims, and tries to claim all of them. */
+    private void claimInParallel() {
+        Query<Order> query =
+                orders.where("group").is(QueueStep.PARALLEL_GROUP).atATime(QueueStep.PARALLEL_CLAIMS, "group");
+        var made = new ArrayList<Claim<Order>>();
+        for (int i = 0; i <= QueueStep.PARALLEL_CLAIMS; i++) {
+            write(Kind.WRITE, QueueStep.PARALLEL_GROUP);
+            claim(Kind.CLAIM, query, 0, made);
+        }
+        made.forEach(claim -> decide(claim, random.nextInt(100)));
+    }
+
+    private OperationResult claim(Kind kind, Query<Order> query, long waitMillis, List<Claim<Order>> made) {
+        return client.execute(new QueueStep(kind, 0, 0, 0), () -> {
+            Claim<Order> claim =
+                    space.claim(query, RETRY, Duration.ofMillis(waitMillis)).orElse(null);
+            if (claim == null) {
+                return new OperationResult.Nothing();
+            }
+            made.add(claim);
+            return new OperationResult.Found(List.of(claim.entry().id()));
+        });
     }
 
     private void decide(Claim<Order> claim, int dice) {

@@ -321,6 +321,12 @@ public sealed interface RecordedRequest extends Serializable {
         /** The period of the limit. */
         public static final int PERIOD_MILLIS = 400;
 
+        /** The group of which several entries may be claimed at a time. The other groups have lower numbers. */
+        public static final int PARALLEL_GROUP = 4;
+
+        /** The number of claims that {@link #PARALLEL_GROUP} may have at a time. */
+        public static final int PARALLEL_CLAIMS = 2;
+
         /** The kind of request. A skipped write has the result {@link OperationResult.Nothing}. */
         public enum Kind {
             /** Writes an entry. */
@@ -329,7 +335,7 @@ public sealed interface RecordedRequest extends Serializable {
             ONCE,
             /** Writes an entry unless its group has one. */
             UNLESS,
-            /** Claims the oldest entry of any free group. */
+            /** Claims the oldest ready entry of a group that may have another claim. */
             CLAIM,
             /** Like {@link #CLAIM}, but waits for retries, and nothing is dead, paused or limited. */
             FINAL_CLAIM,

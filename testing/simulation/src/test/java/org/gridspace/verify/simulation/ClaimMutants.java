@@ -70,6 +70,19 @@ final class ClaimMutants {
                 sends(
                         Claim.class,
                         old -> new Claim(old.sequence(), old.template(), old.timeoutMillis(), old.retry(), 1, 0)));
+        all.put(
+                "a group gets too many claims",
+                sends(
+                        Claim.class,
+                        old -> new Claim(
+                                old.sequence(),
+                                old.template(),
+                                old.timeoutMillis(),
+                                old.retry(),
+                                old.count(),
+                                old.ahead(),
+                                old.groupField(),
+                                2 * old.groupLimit() - 1)));
         all.put("a limit is too high", throttles(Throttle.Kind.LIMIT, Throttle.Kind.LIMIT, 100));
         all.put("a pause is ignored", throttles(Throttle.Kind.PAUSE, Throttle.Kind.RESUME, 0));
         all.put("a pause never ends", throttles(Throttle.Kind.RESUME, Throttle.Kind.PAUSE, 0));

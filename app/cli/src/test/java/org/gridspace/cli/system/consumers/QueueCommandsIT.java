@@ -51,6 +51,25 @@ class QueueCommandsIT extends ShopWithCommands {
         await().atMost(LONG).until(() -> space.count(WORK).total() == 0);
     }
 
+    @Test
+    void consume_atATime_goesOnBehindADeadEntry() {
+        space.writeAll(List.of(new Work(1, "a"), new Work(0, "a"), new Work(0, "a")), TypedSpace.FOREVER);
+
+        consume(
+                Work.class,
+                "--at-a-time=2",
+                "--per=action",
+                "--attempts=1",
+                "--",
+                "sh",
+                "-c",
+                "exit $(jq .fields.number)");
+
+        await().atMost(LONG).until(() -> space.count(WORK).equals(new Counts(0, 0, 0, 1)));
+        assertThat(inShop("consume", "Work", "--at-a-time=2", "--", "true").err())
+                .contains("--per FIELD");
+    }
+
     private Ran inShop(String command, String... arguments) {
         return Ran.gridspace(Stream.of(
                         command.split(" "),
