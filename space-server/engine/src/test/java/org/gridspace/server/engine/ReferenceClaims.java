@@ -165,17 +165,19 @@ final class ReferenceClaims {
                 .filter(matches.and(item -> item.taker == null))
                 .sorted(Comparator.comparingLong(ReferenceClaims::placeOf))
                 .toList();
-        var offered = new ArrayList<Item>();
-        for (Item item : ready) {
+        Item first = null;
+        long firstRank = Long.MAX_VALUE;
+        for (int i = 0; i < ready.size() && placeOf(ready.get(i)) < firstRank; i++) {
+            Item item = ready.get(i);
             String key = group.apply(item);
             boolean isOffered = key == null || seen.add(key) && Collections.frequency(busy, key) < claim.groupLimit();
             if (isOffered && throttles.isOpen(item) && ReferenceSpace.isFree(item, true, null)) {
-                offered.add(item);
+                long rank = Math.max(placeOf(item), turns.turnOf(claim, item));
+                first = rank < firstRank ? item : first;
+                firstRank = Math.min(rank, firstRank);
             }
         }
-        return offered.stream()
-                .min(Comparator.comparingLong(item -> Math.max(placeOf(item), turns.turnOf(claim, item))))
-                .orElse(null);
+        return first;
     }
 
     private static long placeOf(Item item) {
