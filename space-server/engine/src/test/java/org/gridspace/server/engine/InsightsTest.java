@@ -252,6 +252,21 @@ class InsightsTest extends EngineScenario {
     }
 
     @Test
+    void claim_whoseGroupHasAllItsSeveralClaims_doesNotBlameADeadEntry() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.TURNS));
+        release(writeAndClaim("open"), ClaimRequest.Release.Kind.REJECTED, 0);
+        writeAndClaim("open");
+        writeAndClaim("open");
+        writeTexts(base, "open", "1");
+        var retry = new RetryPolicy(1, 0, 0);
+        apply(origin().asks(n -> new ClaimRequest.Claim(n, template(base, null, null), FOREVER, retry, 1, 0, 0, 2)));
+
+        assertThat(ask(new Question.Explain(1), Answer.Explanation.class).proof())
+                .extracting(Answer.Proof::obstacle, Answer.Proof::dead)
+                .containsExactly(Answer.Obstacle.GROUP, 0L);
+    }
+
+    @Test
     void entriesThatComeWhileOneLooks_areLookedAtToo() {
         for (int i = 0; i < 100; i++) {
             writeTexts(base, "open", "1");

@@ -52,7 +52,7 @@ final class HeldEntryAnalyzer {
         List<DiagnosisClaim> claims = new ArrayList<>(
                 List.of(
                         new DiagnosisClaim.Advice(
-                                "This claim takes one entry at a time per value of a field, and each ready entry waits for an unfinished one of its group.")));
+                                "This claim takes one entry at a time, or a set number, per value of a field, and each ready entry waits for an unfinished one of its group.")));
         found.found().fitting().stream()
                 .filter(row -> row.hold().keeping() != Row.Keeping.DELAYED
                         && row.hold().keeping() != Row.Keeping.DEAD)

@@ -18,6 +18,7 @@ import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.session.BlockedRequest;
+import org.gridspace.server.engine.session.MatchParameters;
 import org.gridspace.server.engine.work.SpaceState;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +123,9 @@ final class BlockedRequestScan implements InspectionTask {
             return new Answer.Gone();
         }
         matching.removeIf((long id) -> !store.table().contains(id));
+        if (waitsOnlyForHeldEntries()) {
+            matching.removeIf((long id) -> !store.attempts().get(id).isReady());
+        }
         List<NearMissCollector.Candidate> close = nearMisses.first(MAX_SHOWN, store.table()::contains);
         Answer.Explanation known = baseExplanation.get();
         return new Answer.Explanation(
@@ -138,6 +142,15 @@ final class BlockedRequestScan implements InspectionTask {
                 known.classes(),
                 known.before(),
                 proof(close));
+    }
+
+    /** Returns whether a claim waits for full groups that allow several entries. Delayed and dead entries are then no cause. */
+    private boolean waitsOnlyForHeldEntries() {
+        BlockedRequest wait = state.waits().get(requester.request());
+        MatchParameters.Claims claims = wait == null ? null : wait.parameters().claims();
+        return claims != null
+                && claims.groupLimit() > 1
+                && matching.longStream().anyMatch(id -> obstacleOf(id) == Answer.Obstacle.GROUP);
     }
 
     private long candidateCount() {

@@ -191,7 +191,7 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
         }
     }
 
-    /** Returns the listed claims that take one entry at a time per group, oldest first. */
+    /** Returns the listed claims that have groups, oldest first. */
     public Collection<BlockedRequest> listedGrouped() {
         return listedGrouped.values();
     }
