@@ -176,7 +176,7 @@ class GroupTurnsTest extends ConsumerRig {
     void limitOfATenant_forSeveralConsumersAndAcrossARestart_holds(int claims) throws Exception {
         IntStream.range(0, 3).forEach(tenant -> writePages(tenant, 300));
         consume(claims, 12, false);
-        consume(claims, 12, true);
+        consume(claims, 24, true); // a pool claims more entries than it has slots, and these would not start
         consume(claims, 12, false);
         awaitStarted(3 * claims);
         mayFinish.release(400);
