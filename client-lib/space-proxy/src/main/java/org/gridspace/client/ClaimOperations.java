@@ -13,7 +13,9 @@ import net.jini.core.entry.Entry;
 import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.consumer.Verdict;
+import org.gridspace.client.session.ClientEnvironment;
 import org.gridspace.client.session.Session;
+import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.vocabulary.EntryCounts;
@@ -100,10 +102,11 @@ final class ClaimOperations {
 
     <T> Optional<Claim<T>> claim(Query<T> query, Retry retry, Duration timeout) throws InterruptedException {
         long timeoutMillis = JiniDurations.millis(timeout);
-        long startNanos = System.nanoTime();
+        ClientEnvironment environment = SpaceRoutes.environment(space.address().spaceId());
+        long startNanos = environment.nanoTime();
         for (long left = timeoutMillis;
                 ;
-                left = Math.max(0, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))) {
+                left = Math.max(0, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - startNanos))) {
             RemoteTypedSpace.requireUninterrupted();
             Optional<SessionClaim<T>> found = RemoteTypedSpace.await(
                             new ClaimCall<>(sessionFor(query), space.guards(), query, retry, left, 1, 0)

@@ -7,11 +7,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.session.ClientEnvironment;
+import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.common.StackTraces;
 import org.gridspace.failure.GridUnavailable;
 import org.jspecify.annotations.Nullable;
@@ -113,14 +116,14 @@ final class NamedSchedule {
 
     /** Follows the stored schedule, because another program may have declared it later than this one. */
     private List<Object> run(Schedule schedule, long storedMillis, Function<? super Instant, ?> function) {
-        long startNanos = System.nanoTime();
+        long startNanos = environment().nanoTime();
         ScheduleTiming timing = ScheduleTiming.of(schedule, storedMillis, nowMillis(), this::spaceMillis);
         RUNNING.set(name);
         try {
             Object result = function.apply(Instant.ofEpochMilli(timing.dueMillis()));
             Objects.requireNonNull(result, "the function of a schedule must return an entry");
             var results = new ArrayList<Object>(result instanceof Collection<?> several ? several : List.of(result));
-            long spentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            long spentMillis = TimeUnit.NANOSECONDS.toMillis(environment().nanoTime() - startNanos);
             results.add(next(schedule, Math.max(0, timing.delayMillis() - spentMillis), timing.nextMillis()));
             return results;
         } catch (RuntimeException e) {
@@ -148,10 +151,16 @@ final class NamedSchedule {
             return nowMillis();
         }
         try {
-            return BlockingCalls.await(space.standard().client().onlooker().timeOfDayMillis(nowMillis()));
+            CompletableFuture<Long> time = space.standard().client().onlooker().timeOfDayMillis(nowMillis());
+            environment().await(time, Long.MAX_VALUE);
+            return BlockingCalls.await(time);
         } catch (RemoteException e) {
             throw TypedExceptionTranslator.translate(e);
         }
+    }
+
+    private ClientEnvironment environment() {
+        return SpaceRoutes.environment(space.standard().address().spaceId());
     }
 
     private long nowMillis() {

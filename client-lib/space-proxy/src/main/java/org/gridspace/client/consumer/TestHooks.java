@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.entry.PackedEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +42,10 @@ public abstract class TestHooks {
         return BY_SPACE.get(spaceId);
     }
 
-    /** Returns the time of day for the clients of a space, which is the system's unless the space belongs to a test. */
+    /** Returns the time of day for the clients of a space, which is their environment's unless the space belongs to a test. */
     public static long timeOfDayMillis(UUID spaceId) {
         TestHooks hooks = of(spaceId);
-        return hooks == null ? System.currentTimeMillis() : hooks.currentTimeMillis();
+        return hooks == null ? SpaceRoutes.environment(spaceId).currentTimeMillis() : hooks.currentTimeMillis();
     }
 
     /** Starts to receive calls. */

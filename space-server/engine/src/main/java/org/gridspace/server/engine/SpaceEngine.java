@@ -214,6 +214,11 @@ public final class SpaceEngine {
         return state.access();
     }
 
+    /** Returns how often this engine has examined an entry. This measure of its work is not part of the replicated state. */
+    public long examinedEntries() {
+        return state.store().table().lookups();
+    }
+
     /** Returns the number of sessions. */
     public int sessionCount() {
         return sessions.size();

@@ -105,7 +105,8 @@ public final class SpaceService {
         this(engineFactory, log, hostClock, timer, leadershipListener, permits, JvmHeapBudget.ofThisProcess());
     }
 
-    SpaceService(
+    /** Creates a service whose data must fit into the given budget. */
+    public SpaceService(
             EngineFactory engineFactory,
             Function<CommandLog.Replica, CommandLog> log,
             HostClock hostClock,

@@ -16,46 +16,41 @@ final class FaultInjector {
 
     private final Simulation simulation;
     private final SimulationKernel kernel;
-    private final SimulatedConsensus consensus;
-    private final List<SimulatedHost> nodes;
+    private final SimulatedCluster cluster;
     private final List<Runnable> enabledFaults = new ArrayList<>();
     private final int perMille;
     private final boolean clocksJump;
     private final OutageInjector outage;
     /** No new fault is injected before this time. */
     private long calmUntilMillis;
-    /** No replica restarts before this time. */
-    private long downUntilMillis;
 
     private boolean healed;
 
     FaultInjector(
             Simulation simulation,
-            SimulatedConsensus consensus,
-            List<SimulatedHost> nodes,
+            SimulatedCluster cluster,
             boolean losesTail,
             long leaseMillis) {
         this.outage = new OutageInjector(simulation, this, leaseMillis);
         this.simulation = simulation;
         this.kernel = simulation.kernel();
-        this.consensus = consensus;
-        this.nodes = nodes;
+        this.cluster = cluster;
         this.perMille = kernel.percent(10) ? 0 : 5 + kernel.below(100);
         maybeEnable(70, this::cutConnection);
         maybeEnable(50, this::stallConnection);
         maybeEnable(60, this::killClient);
         maybeEnable(40, this::pauseClient);
         maybeEnable(70, this::depose);
-        maybeEnable(50, this::killReplica);
-        maybeEnable(30, this::killAll);
+        maybeEnable(50, cluster::killReplica);
+        maybeEnable(30, cluster::killAll);
         if (losesTail) {
             enabledFaults.add(this::loseTail);
         }
         if (simulation.profile().hasOutages()) {
             enabledFaults.add(outage::arm);
         }
-        maybeEnable(50, this::saveSnapshot);
-        maybeEnable(50, this::installSnapshot);
+        maybeEnable(50, cluster::saveSnapshot);
+        maybeEnable(50, cluster::installSnapshot);
         clocksJump = maybeEnable(50, this::jumpClock);
     }
 
@@ -90,27 +85,15 @@ final class FaultInjector {
     /** Stops injecting faults and restarts all replicas that are down. */
     void stop() {
         healed = true;
-        startAll();
-    }
-
-    private void startAll() {
-        downUntilMillis = 0;
-        nodes.forEach(host -> {
-            if (!host.isUp()) {
-                host.start();
-            }
-        });
-        electRandomLeader();
+        cluster.startAll();
     }
 
     /**
      * Kills all replicas for {@code millis}, and injects no other fault until {@code calmMillis} after their restart.
      */
     void takeAllDown(long millis, long calmMillis) {
-        downUntilMillis = kernel.nowMillis() + millis;
-        calmUntilMillis = downUntilMillis + calmMillis;
-        nodes.stream().filter(SimulatedHost::isUp).toList().forEach(this::kill);
-        kernel.inMillis(millis, this::startAll);
+        calmUntilMillis = kernel.nowMillis() + millis + calmMillis;
+        cluster.takeAllDown(millis);
     }
 
     /** Returns whether new faults are currently suppressed. */
@@ -120,21 +103,6 @@ final class FaultInjector {
 
     OutageInjector outage() {
         return outage;
-    }
-
-    /** Makes the given replica the legitimate leader. */
-    void elect(SimulatedHost host) {
-        consensus.elect(host.log());
-    }
-
-    private void electRandomLeader() {
-        if (consensus.leader() != null) {
-            return;
-        }
-        List<SimulatedHost> up = nodes.stream().filter(SimulatedHost::isUp).toList();
-        if (2 * up.size() > nodes.size()) {
-            elect(up.get(kernel.below(up.size())));
-        }
     }
 
     // Client faults
@@ -187,93 +155,18 @@ final class FaultInjector {
     // Replica faults
 
     private void depose() {
-        SimulatedLog old = consensus.leader();
-        if (old == null) {
-            return;
-        }
-        consensus.depose();
-        boolean unaware = kernel.percent(50);
-        kernel.inMillis(kernel.between(0, unaware ? 3_000 : 50), () -> {
-            if (!consensus.isLedBy(old) && !old.isClosed()) {
-                old.follow();
-            }
-        });
-        electSoon();
-        if (unaware) { // Some clients stay with the old leader while others find the new one.
-            kernel.inMillis(
-                    kernel.between(1, 400),
-                    () -> simulation.activeClients().stream()
-                            .filter(client -> kernel.percent(50))
-                            .forEach(this::cut));
-        }
-    }
-
-    private void electSoon() {
-        kernel.inMillis(kernel.between(1, 300), this::electRandomLeader);
-    }
-
-    private void killReplica() {
-        List<SimulatedHost> up = nodes.stream().filter(SimulatedHost::isUp).toList();
-        if (!up.isEmpty()) {
-            SimulatedHost host = up.get(kernel.below(up.size()));
-            kill(host);
-            electSoon();
-        }
-    }
-
-    private void kill(SimulatedHost host) {
-        simulation.recorder().note("replica " + host.number() + " is killed");
-        host.kill();
-        kernel.inMillis(kernel.between(20, 1_500), () -> {
-            if (!host.isUp() && kernel.nowMillis() >= downUntilMillis) {
-                simulation.recorder().note("replica " + host.number() + " starts");
-                host.start();
-                electSoon();
-            }
-        });
-    }
-
-    private void killAll() {
-        nodes.stream().filter(SimulatedHost::isUp).toList().forEach(this::kill);
-        electSoon();
-    }
-
-    private void saveSnapshot() {
-        List<SimulatedHost> up = nodes.stream().filter(SimulatedHost::isUp).toList();
-        if (!up.isEmpty()) {
-            SimulatedHost host = up.get(kernel.below(up.size()));
-            simulation.recorder().note("replica " + host.number() + " writes a snapshot to its disk");
-            host.save();
-        }
-    }
-
-    /** Installs another replica's snapshot on a follower that lags behind. */
-    private void installSnapshot() {
-        List<SimulatedHost> up = nodes.stream().filter(SimulatedHost::isUp).toList();
-        for (SimulatedHost host : up) {
-            for (SimulatedHost other : up) {
-                if (!host.log().believesItLeads()
-                        && host.log().applied() < other.log().applied()) {
-                    simulation
-                            .recorder()
-                            .note("replica " + host.number() + " installs a snapshot from replica " + other.number());
-                    host.install(other);
-                    return;
-                }
-            }
-        }
+        cluster.depose(() -> simulation.activeClients().stream()
+                .filter(client -> kernel.percent(50))
+                .forEach(this::cut));
     }
 
     /** Simulates a power failure on all hosts, which loses the unsynced end of the log. */
     private void loseTail() {
-        nodes.stream().filter(SimulatedHost::isUp).toList().forEach(this::kill);
-        consensus.loseTail(kernel.below(MAX_LOST_COMMANDS + 1));
-        nodes.forEach(SimulatedHost::discardSnapshotOfLostCommands);
-        electSoon();
+        cluster.loseTail(MAX_LOST_COMMANDS);
     }
 
     private void jumpClock() {
-        SimulatedHost host = nodes.get(kernel.below(nodes.size()));
+        SimulatedHost host = cluster.someHost();
         long ahead = kernel.between(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS);
         simulation.recorder().note("replica " + host.number() + "'s wall clock jumps to an offset of " + ahead + " ms");
         host.setWallAhead(ahead);

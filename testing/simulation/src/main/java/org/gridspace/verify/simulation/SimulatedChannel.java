@@ -162,7 +162,7 @@ final class SimulatedChannel extends SocketChannel implements SimulatedConnectio
         byte[] bytes = new byte[length];
         from.get(bytes);
         byte[] sent = machine.sent(bytes);
-        if (sent.length > 0) {
+        if (sent.length > 0 && !machine.isDead()) {
             link.sendToServer(sent);
         }
         return length;

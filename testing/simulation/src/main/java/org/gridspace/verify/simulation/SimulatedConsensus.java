@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.verify.history.HistoryRecorder;
 import org.gridspace.verify.history.HistoryTime;
@@ -26,6 +27,7 @@ final class SimulatedConsensus {
 
     private final List<SimulatedLog> logs = new ArrayList<>();
     private @Nullable SimulatedLog leader;
+    private Consumer<SimulatedLogEntry> observer = slot -> {};
 
     SimulatedConsensus(SimulationKernel kernel, HistoryRecorder recorder, DefectInjectionHooks hooks) {
         this.kernel = kernel;
@@ -35,6 +37,11 @@ final class SimulatedConsensus {
 
     DefectInjectionHooks hooks() {
         return hooks;
+    }
+
+    /** Sets the receiver of each command at the moment of its commit. */
+    void onCommit(Consumer<SimulatedLogEntry> receiver) {
+        observer = receiver;
     }
 
     int size() {
@@ -85,6 +92,7 @@ final class SimulatedConsensus {
     void commit(SimulatedLogEntry slot) {
         slots.add(slot);
         moments.add(recorder.now());
+        observer.accept(slot);
         logs.forEach(SimulatedLog::moreCommitted);
     }
 

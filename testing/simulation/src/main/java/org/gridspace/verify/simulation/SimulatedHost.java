@@ -3,14 +3,18 @@ package org.gridspace.verify.simulation;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
+import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.server.service.EngineFactory;
 import org.gridspace.server.service.HostClock;
 import org.gridspace.server.service.LeadershipListener;
@@ -37,6 +41,9 @@ final class SimulatedHost {
     private @Nullable HostInstance process;
     private byte @Nullable [] savedSnapshot;
     private int savedAt;
+    private Supplier<JvmHeapBudget> heaps = JvmHeapBudget::ofThisProcess;
+    /** The events of the network and the log that wait for the end of a pause. */
+    private final Deque<Runnable> deferred = new ArrayDeque<>();
 
     /** One run of the host process, from its start until it is killed. */
     private final class HostInstance implements LeadershipListener {
@@ -51,7 +58,7 @@ final class SimulatedHost {
                     SimulatedHost.this::wallMillis,
                     () -> kernel.nowNanos() - TimeUnit.MILLISECONDS.toNanos(sleptMillis),
                     () -> kernel.nowMillis() - unreportedSleepMillis);
-            service = new SpaceService(engineFactory, this::createLog, clock, this::alarm, this);
+            service = new SpaceService(engineFactory, this::createLog, clock, this::alarm, this, SpaceAccessControl.unsecured(), heaps.get());
         }
 
         private CommandLog createLog(CommandLog.Replica replica) {
@@ -130,7 +137,22 @@ final class SimulatedHost {
         return kernel.nowMillis() + wallAheadMillis;
     }
 
-    /** Stops the timers of the process for some time. The caller must keep all other events away from the host meanwhile. */
+    /** Makes later processes of this host use a simulated heap instead of the JVM's. */
+    void useHeap(SimulatedHeap heap) {
+        heaps = heap::newBudget;
+    }
+
+    /** Runs a task now, or after the pause if the process is paused. Tasks keep their order. */
+    void whenRunning(Runnable task) {
+        if (deferred.isEmpty() && kernel.nowMillis() >= frozenUntilMillis) {
+            task.run();
+            return;
+        }
+        deferred.add(task);
+        kernel.inMillis(Math.max(0, frozenUntilMillis - kernel.nowMillis()), () -> deferred.remove().run());
+    }
+
+    /** Stops the process for some time. The caller must not kill, elect or depose it meanwhile. */
     void pause(long millis) {
         frozenUntilMillis = kernel.nowMillis() + millis;
     }
@@ -241,7 +263,7 @@ final class SimulatedHost {
         if (present == null) {
             return false;
         }
-        var end = new SimulatedServerEndpoint(link, present.service, present.connections, places);
+        var end = new SimulatedServerEndpoint(this, link, present.service, present.connections, places);
         present.connections.add(end);
         link.server(end);
         return true;

@@ -57,7 +57,7 @@ final class SimulatedLog implements CommandLog {
         receivers.put(slot, receiver);
         uncommitted.add(slot);
         nextCommitNanos = Math.max(nextCommitNanos, kernel.nowNanos() + kernel.around(COMMIT_MICROS) * 1000);
-        kernel.atNanos(nextCommitNanos, () -> commit(slot));
+        kernel.atNanos(nextCommitNanos, () -> host.whenRunning(() -> commit(slot)));
     }
 
     /** Commits a command, provided that this replica is still the leader. */
@@ -77,12 +77,12 @@ final class SimulatedLog implements CommandLog {
     @Override
     public void confirmLeadership(Runnable task) {
         int seen = consensus.size();
-        kernel.inMicros(kernel.around(COMMIT_MICROS), () -> {
+        kernel.inMicros(kernel.around(COMMIT_MICROS), () -> host.whenRunning(() -> {
             if (!closed && leads && consensus.isLedBy(this)) {
                 confirmations.add(new PendingConfirmation(seen, task));
                 runConfirmations();
             }
-        });
+        }));
     }
 
     private void runConfirmations() {
@@ -134,7 +134,7 @@ final class SimulatedLog implements CommandLog {
     void moreCommitted() {
         if (!applying && !closed && !isolated) {
             applying = true;
-            kernel.inMicros(kernel.around(leads ? APPLY_MICROS : 4 * APPLY_MICROS), this::applySome);
+            kernel.inMicros(kernel.around(leads ? APPLY_MICROS : 4 * APPLY_MICROS), () -> host.whenRunning(this::applySome));
         }
     }
 

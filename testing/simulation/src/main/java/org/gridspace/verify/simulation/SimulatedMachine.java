@@ -5,7 +5,10 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.gridspace.client.session.ClientConfig;
 import org.gridspace.client.session.ClientEnvironment;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * suspended as with SIGSTOP. Its monotonic clock starts at a random value and therefore overflows for some seeds.
  */
 final class SimulatedMachine extends ClientEnvironment {
-    private static final long EPOCH_MILLIS = 1_700_000_000_000L;
+    static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
     private final SimulationKernel kernel;
     private final SimulatedNetwork network;
@@ -33,6 +36,9 @@ final class SimulatedMachine extends ClientEnvironment {
     private @Nullable SimulatedThread caller;
     private final @Nullable RequestMutator mutator;
     private @Nullable SimulatedChannel channel;
+    private final Set<Long> secrets = new HashSet<>();
+    private Consumer<String> warnings = text -> {};
+    private long wallAheadMillis;
     private boolean suspended;
     private boolean dead;
     private boolean sessionClosed;
@@ -55,12 +61,14 @@ final class SimulatedMachine extends ClientEnvironment {
 
     @Override
     public long currentTimeMillis() {
-        return EPOCH_MILLIS + kernel.nowMillis();
+        return EPOCH_MILLIS + kernel.nowMillis() + wallAheadMillis;
     }
 
     @Override
     public long secureRandomLong() {
-        return kernel.bits();
+        long secret = kernel.bits();
+        secrets.add(secret);
+        return secret;
     }
 
     @Override
@@ -144,6 +152,27 @@ final class SimulatedMachine extends ClientEnvironment {
     /** Blocks the calling thread, which must belong to this machine, for the given time. */
     void sleep(long micros) {
         SimulatedThread.current().block(micros * 1000);
+    }
+
+    /** Sets how far the wall clock is ahead. */
+    void setWallAhead(long millis) {
+        wallAheadMillis = millis;
+    }
+
+    /** Returns whether this machine has drawn a secure random number, such as a half of a session's ID. */
+    boolean hasDrawn(long secret) {
+        return secrets.contains(secret);
+    }
+
+    /** Sets the receiver of the warnings that the client library logs on this machine. */
+    void onWarning(Consumer<String> receiver) {
+        warnings = receiver;
+    }
+
+    void warn(String text) {
+        if (!dead) {
+            warnings.accept(text);
+        }
     }
 
     /** Runs a task now, or when the process resumes if it is suspended. */

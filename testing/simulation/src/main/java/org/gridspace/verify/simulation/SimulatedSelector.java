@@ -88,7 +88,7 @@ final class SimulatedSelector extends AbstractSelector {
             SimulatedThread caller = SimulatedThread.current();
             waiter = caller;
             try {
-                caller.block(millis == 0 ? Long.MAX_VALUE : millis * 1_000_000);
+                caller.blockInterruptibly(millis == 0 ? Long.MAX_VALUE : millis * 1_000_000);
             } finally {
                 waiter = null;
             }

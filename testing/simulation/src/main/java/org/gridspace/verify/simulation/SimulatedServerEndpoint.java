@@ -29,6 +29,7 @@ final class SimulatedServerEndpoint implements SimulatedConnection.Endpoint, Rep
     /** Sequence number of the requests that open, attach to and close a session. */
     private static final long SESSION_REQUEST_SEQUENCE = 1;
 
+    private final SimulatedHost host;
     private final SimulatedConnection link;
     private final SpaceService service;
     private final SessionConnection attachment;
@@ -39,10 +40,12 @@ final class SimulatedServerEndpoint implements SimulatedConnection.Endpoint, Rep
     private boolean ended;
 
     SimulatedServerEndpoint(
+            SimulatedHost host,
             SimulatedConnection link,
             SpaceService service,
             List<SimulatedServerEndpoint> siblings,
             Supplier<List<ReplicaEndpoint>> places) {
+        this.host = host;
         this.link = link;
         this.service = service;
         this.siblings = siblings;
@@ -73,6 +76,10 @@ final class SimulatedServerEndpoint implements SimulatedConnection.Endpoint, Rep
 
     @Override
     public void received(byte[] bytes) {
+        host.whenRunning(() -> read(bytes));
+    }
+
+    private void read(byte[] bytes) {
         if (ended) {
             return;
         }
@@ -97,6 +104,10 @@ final class SimulatedServerEndpoint implements SimulatedConnection.Endpoint, Rep
 
     @Override
     public void disconnected() {
+        host.whenRunning(this::detach);
+    }
+
+    private void detach() {
         if (!ended) {
             ended = true;
             siblings.remove(this);

@@ -18,6 +18,7 @@ final class SimulatedThread extends Thread {
     private boolean parked;
 
     private boolean permit;
+    private boolean isInterruptible;
 
     private enum State {
         RUNNING,
@@ -25,7 +26,7 @@ final class SimulatedThread extends Thread {
         WAKING
     }
 
-    /** Thrown to terminate the threads of a killed machine. Product code never catches it. */
+    /** Thrown to terminate the threads of a killed machine. Code that catches it can neither block nor send. */
     static final class KilledError extends Error {
         private static final long serialVersionUID = 1L;
 
@@ -64,16 +65,43 @@ final class SimulatedThread extends Thread {
         } catch (KilledError e) {
             // Expected when the machine is killed.
         } catch (Throwable e) { // Top of the thread's stack: the main thread rethrows the failure.
-            kernel.fail(e);
+            fail(e);
         } finally {
             machine.ended(this);
             kernel.scheduler().leave();
         }
     }
 
-    /** Fails the simulation with an error that occurred in this thread. */
+    /** Fails the simulation with an error that occurred in this thread, unless that merely follows from its machine's death. */
     void fail(Throwable problem) {
-        kernel.fail(problem);
+        if (!machine.isDead()) {
+            kernel.fail(problem);
+        }
+    }
+
+    SimulatedMachine machine() {
+        return machine;
+    }
+
+    @Override
+    public void interrupt() {
+        super.interrupt();
+        if (isInterruptible) {
+            unblock();
+        }
+    }
+
+    /** Like {@link #block}, but also returns if this thread is interrupted. The interrupt status stays set. */
+    void blockInterruptibly(long nanos) {
+        requireAlive();
+        if (!isInterrupted()) {
+            isInterruptible = true;
+            try {
+                block(nanos);
+            } finally {
+                isInterruptible = false;
+            }
+        }
     }
 
     /**
@@ -122,7 +150,7 @@ final class SimulatedThread extends Thread {
         if (!permit) {
             parked = true;
             try {
-                block(nanos);
+                blockInterruptibly(nanos);
             } finally {
                 parked = false;
             }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * while faults are injected into its log, network and clocks. Then all faults heal, the sessions expire, and a final
  * client takes the remaining entries.
  */
-public final class Simulation implements SimulationContext, SimulatedNetwork {
+public final class Simulation implements SimulationContext {
     private static final long SESSION_LEASE_MILLIS = 2_000;
     /** Session lease for seeds with outages. It must be long compared with the client library's retry delays. */
     private static final long LONG_LEASE_MILLIS = 10_000;
@@ -65,13 +65,10 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
 
     private static final long CONNECT_MILLIS = 400;
     private static final long ACKNOWLEDGE_MILLIS = 20;
-    private static final String NETWORK = "10.0.0.";
-    private static final int PORT = 4711;
 
     private final SimulationKernel kernel;
     private final long leaseMillis;
     private final ClientConfig times;
-    private final Map<UUID, SimulatedMachine> machines = new LinkedHashMap<>();
     private final HistoryRecorder recorder;
     private final SimulationSettings settings;
     private final SimulationCounters counters;
@@ -79,7 +76,7 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
     private final boolean usesGcHeap;
     private final GcWorkloadState gcState;
     private final SimulatedConsensus consensus;
-    private final List<SimulatedHost> nodes = new ArrayList<>();
+    private final SimulatedCluster cluster;
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Set<Long> orphans = new TreeSet<>();
     private final FaultInjector faults;
@@ -100,10 +97,8 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
         leaseMillis = profile.hasOutages() ? LONG_LEASE_MILLIS : SESSION_LEASE_MILLIS;
         times = new ClientConfig(leaseMillis, leaseMillis / 3, CONNECT_MILLIS, ACKNOWLEDGE_MILLIS);
         consensus = new SimulatedConsensus(kernel, recorder, hooks);
-        for (int i = 0; i < settings.replicas(); i++) {
-            nodes.add(new SimulatedHost(kernel, consensus, profile.limits(), i));
-        }
-        faults = new FaultInjector(this, consensus, nodes, losesTail, leaseMillis);
+        cluster = new SimulatedCluster(kernel, recorder, consensus, profile.limits(), settings.replicas());
+        faults = new FaultInjector(this, cluster, losesTail, leaseMillis);
     }
 
     /**
@@ -136,11 +131,11 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
     public static Outcome run(long seed, SimulationSettings settings, DefectInjectionHooks hooks) {
         var simulation = new Simulation(seed, settings, hooks);
         @Nullable RuntimeException failure = failureOf(simulation::simulate);
-        @Nullable RuntimeException atEnd = failureOf(simulation::end);
+        @Nullable RuntimeException atEnd = failureOf(simulation.cluster::end);
         return new Outcome(simulation.recorder.history(), failure == null ? atEnd : failure);
     }
 
-    private static @Nullable RuntimeException failureOf(Runnable task) {
+    static @Nullable RuntimeException failureOf(Runnable task) {
         try {
             task.run();
             return null;
@@ -158,12 +153,10 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
     public record Outcome(History history, @Nullable RuntimeException failure) {}
 
     private void simulate() {
-        ClientLogFilter.install();
-        nodes.forEach(SimulatedHost::start);
-        faults.elect(nodes.get(0));
+        cluster.start();
         // Otherwise the space reaches the feature level that these workloads require only in a later term, or never.
         if (usesGcHeap || profile.claims() && kernel.percent(EARLY_UPGRADE_PERCENT)) {
-            nodes.get(0).log().replica().raiseLevel(FeatureLevel.NEWEST);
+            cluster.hosts().get(0).log().replica().raiseLevel(FeatureLevel.NEWEST);
         }
         for (int i = 0; i < settings.clients(); i++) {
             newClient();
@@ -185,22 +178,6 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
             heal();
         }
         return over;
-    }
-
-    /**
-     * Terminates all simulated threads and removes the state that the client library keeps for the simulated processes.
-     */
-    private void end() {
-        kernel.scheduler().end();
-        machines.values().forEach(SimulatedMachine::kill);
-        try {
-            machines.values().forEach(SimulatedMachine::finish);
-        } finally {
-            machines.keySet().forEach(identity -> {
-                SpaceRoutes.unregisterSimulated(identity);
-                SpaceClients.forget(identity);
-            });
-        }
     }
 
     private boolean isWorkDone() {
@@ -319,34 +296,12 @@ public final class Simulation implements SimulationContext, SimulatedNetwork {
 
     @Override
     public SimulatedMachine newMachine() {
-        return new SimulatedMachine(kernel, this, times, consensus.hooks());
+        return new SimulatedMachine(kernel, cluster, times, consensus.hooks());
     }
 
     @Override
     public RemoteSpace spaceFor(SimulatedMachine machine) {
-        var identity = new UUID(kernel.bits(), kernel.bits());
-        machines.put(identity, machine);
-        SpaceRoutes.registerSimulated(identity, machine);
-        List<SpaceAddress.Replica> replicas = new ArrayList<>();
-        nodes.forEach(host -> replicas.add(new SpaceAddress.Replica(NETWORK + host.number(), PORT)));
-        String first = replicas.get(kernel.below(replicas.size())).host();
-        return new RemoteSpace(
-                new SpaceAddress(first, PORT, identity, "simulated", replicas), null, Identity.ANONYMOUS);
-    }
-
-    @Override
-    public boolean connect(SimulatedConnection link, InetSocketAddress address) {
-        int number = address.getAddress().getAddress()[3];
-        return nodes.get(number).accept(link, this::places);
-    }
-
-    /** Returns the replica addresses. The leader is marked only some of the time. */
-    private List<ReplicaEndpoint> places() {
-        boolean known = kernel.percent(70);
-        return nodes.stream()
-                .map(host -> new ReplicaEndpoint(
-                        NETWORK + host.number(), PORT, known && host.isUp() && consensus.isLedBy(host.log())))
-                .toList();
+        return cluster.spaceFor(machine);
     }
 
     @Override

@@ -3,6 +3,7 @@ package org.gridspace.verify.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.verify.history.HistoryNote;
 import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedRequest;
@@ -17,7 +18,8 @@ class OutageInjectorTest {
         var simulation = new Simulation(1, SimulationSettings.DEFAULT, DefectInjectionHooks.NONE);
         SimulationKernel kernel = simulation.kernel();
         var consensus = new SimulatedConsensus(kernel, simulation.recorder(), DefectInjectionHooks.NONE);
-        OutageInjector outage = new FaultInjector(simulation, consensus, List.of(), false, LEASE_MILLIS).outage();
+        var cluster = new SimulatedCluster(kernel, simulation.recorder(), consensus, EngineLimits.DEFAULT, 0);
+        OutageInjector outage = new FaultInjector(simulation, cluster, false, LEASE_MILLIS).outage();
         var client = new SimulatedClient(simulation, 1, 1);
         for (long item = 1; item <= 2; item++) {
             outage.arm();

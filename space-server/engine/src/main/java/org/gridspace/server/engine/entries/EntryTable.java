@@ -51,6 +51,7 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
     private int size;
     private int expiring;
     private long fieldBytes;
+    private long lookups;
     private boolean @Nullable [] shared; // pages that a snapshot may reference
 
     /**
@@ -179,7 +180,13 @@ public final class EntryTable implements DeadlineQueue.DeadlineSource {
         return fieldBytes;
     }
 
+    /** Returns how often the fields of an entry have been looked up. The number differs between replicas. */
+    public long lookups() {
+        return lookups;
+    }
+
     public byte[] fields(long id) {
+        lookups++;
         int row = rowOf(id);
         byte[] found = fieldPages[row >>> PAGE_BITS][row & PAGE - 1];
         if (found == null) {
