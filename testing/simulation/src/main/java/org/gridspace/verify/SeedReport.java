@@ -23,7 +23,7 @@ public record SeedReport(
 
     /** Returns the command line that reproduces this simulation. */
     public String command() {
-        return "gridspace verify --seed " + seed + " --steps " + settings.steps() + " --clients " + settings.clients()
+        return "gridspace verify " + (settings.hasConsumers() ? "--consumers " : "") + "--seed " + seed + " --steps " + settings.steps() + " --clients " + settings.clients()
                 + " --replicas " + settings.replicas();
     }
 

@@ -11,8 +11,10 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.verify.check.CheckResult;
+import org.gridspace.verify.check.ConsumerChecker;
 import org.gridspace.verify.check.HistoryChecker;
 import org.gridspace.verify.check.Violation;
+import org.gridspace.verify.simulation.ConsumerSimulation;
 import org.gridspace.verify.simulation.DefectInjectionHooks;
 import org.gridspace.verify.simulation.Simulation;
 import org.gridspace.verify.simulation.SimulationSettings;
@@ -37,14 +39,23 @@ public final class SimulationVerifier {
 
     /** Simulates and checks one seed. A seed produces the same history in every run and on every machine. */
     public SeedReport run(long seed) {
+        if (settings.hasConsumers()) {
+            return runConsumers(seed);
+        }
         Simulation.Outcome outcome = Simulation.run(seed, settings, hooks);
         RuntimeException failure = outcome.failure();
         if (failure != null) {
-            var violation = new Violation(Violation.Kind.FAILURE, reason(failure), List.of());
-            return new SeedReport(seed, settings, outcome.history(), List.of(violation), 0);
+            return new SeedReport(seed, settings, outcome.history(), violationsOf(failure), 0);
         }
         CheckResult verdict = new HistoryChecker().check(outcome.history());
         return new SeedReport(seed, settings, outcome.history(), verdict.violations(), verdict.undecided());
+    }
+
+    private SeedReport runConsumers(long seed) {
+        ConsumerSimulation.Outcome outcome = ConsumerSimulation.run(seed, settings, hooks);
+        RuntimeException failure = outcome.failure();
+        List<Violation> violations = failure == null ? ConsumerChecker.check(outcome.plan(), outcome.events()) : violationsOf(failure);
+        return new SeedReport(seed, settings, outcome.history(), violations, 0);
     }
 
     /**
@@ -79,7 +90,7 @@ public final class SimulationVerifier {
     public SeedReport shrink(SeedReport report) {
         int steps = 1;
         while (!report.passed() && steps < settings.steps()) {
-            var fewer = new SimulationSettings(steps, settings.clients(), settings.replicas());
+            var fewer = new SimulationSettings(steps, settings.clients(), settings.replicas(), settings.hasConsumers());
             SeedReport shorter = new SimulationVerifier(fewer, hooks).run(report.seed());
             if (!shorter.passed()) {
                 return shorter;
@@ -89,8 +100,9 @@ public final class SimulationVerifier {
         return report;
     }
 
-    private static String reason(RuntimeException failure) {
+    private static List<Violation> violationsOf(RuntimeException failure) {
         StackTraceElement[] where = failure.getStackTrace();
-        return failure + (where.length == 0 ? "" : " at " + where[0]);
+        String reason = failure + (where.length == 0 ? "" : " at " + where[0]);
+        return List.of(new Violation(Violation.Kind.FAILURE, reason, List.of()));
     }
 }

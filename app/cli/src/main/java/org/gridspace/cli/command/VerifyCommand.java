@@ -88,6 +88,12 @@ public final class VerifyCommand extends BaseCommand implements HelpFooterProvid
     private int replicas;
 
     @Option(
+            names = "--consumers",
+            description = "Simulate programs that run consumers and schedules, and also check that they finish"
+                    + " their entries once the faults have ended. --steps is then the largest number of entries.")
+    private boolean consumers;
+
+    @Option(
             names = "--html",
             paramLabel = "FILE",
             description = "HTML file for the history of the first failing seed, or of the last"
@@ -109,10 +115,11 @@ public final class VerifyCommand extends BaseCommand implements HelpFooterProvid
         double seconds = (System.nanoTime() - started) / 1e9;
         out().printf(
                         Locale.ROOT,
-                        "%d seeds from %d, %d operations, %.1f seeds/s%s%n",
+                        "%d seeds from %d, %d %s, %.1f seeds/s%s%n",
                         histories,
                         firstSeed(),
                         operations,
+                        consumers ? "events" : "operations",
                         histories / Math.max(seconds, 1e-3),
                         undecided == 0 ? "" : ", " + undecided + " groups of operations were too complex to check");
         if (last == null || last.passed()) {
@@ -130,7 +137,7 @@ public final class VerifyCommand extends BaseCommand implements HelpFooterProvid
     private boolean count(SeedReport report) {
         last = report;
         histories++;
-        operations += report.history().operations().size();
+        operations += (consumers ? report.history().notes() : report.history().operations()).size();
         undecided += report.undecided();
         return report.passed();
     }
@@ -143,7 +150,7 @@ public final class VerifyCommand extends BaseCommand implements HelpFooterProvid
             throw UsageErrors.of("--minutes " + minutes + ": must be greater than 0");
         }
         try {
-            return new SimulationSettings(steps, clients, replicas);
+            return new SimulationSettings(steps, clients, replicas, consumers);
         } catch (IllegalArgumentException e) {
             throw UsageErrors.of(String.valueOf(e.getMessage()));
         }
@@ -203,7 +210,7 @@ public final class VerifyCommand extends BaseCommand implements HelpFooterProvid
 
     @Override
     public String[] footer() {
-        return new String[] {"  gridspace verify --minutes 10", "  gridspace verify --seed 4711 --html history.html"};
+        return new String[] {"  gridspace verify --minutes 10", "  gridspace verify --consumers", "  gridspace verify --seed 4711 --html history.html"};
     }
 
     @Override

@@ -32,6 +32,12 @@ public record Violation(Kind kind, String explanation, List<Integer> operations)
         CLAIMS("claims"),
         /** Conditions of writes hold, a group's entries are claimed in order, and claims respect limits and pauses. */
         QUEUES("queues"),
+        /** A consumer runs a handler only within a claim, and ends the claim as the handler has decided. */
+        HANDLERS("handlers"),
+        /** Once the faults have ended, consumers finish all entries in time, and schedules go on. */
+        PROGRESS("progress"),
+        /** The cost of a command does not depend on the entries of other classes. */
+        WORK("work per command"),
         /** The product does not throw unexpected exceptions or stop serving clients. */
         FAILURE("failure");
 

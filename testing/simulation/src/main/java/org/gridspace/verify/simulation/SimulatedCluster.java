@@ -48,6 +48,12 @@ final class SimulatedCluster implements SimulatedNetwork {
         return hosts.stream().filter(SimulatedHost::isUp).toList();
     }
 
+    /** Returns whether all hosts are up, and one of them leads and serves clients. */
+    boolean isServing() {
+        return up().size() == hosts.size()
+                && hosts.stream().anyMatch(host -> consensus.isLedBy(host.log()) && host.service().isOpen());
+    }
+
     /** Starts all hosts, and makes the first one the leader. */
     void start() {
         ClientLogFilter.install();

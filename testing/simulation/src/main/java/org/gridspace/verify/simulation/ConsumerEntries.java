@@ -1,0 +1,52 @@
+package org.gridspace.verify.simulation;
+
+import java.util.List;
+import org.gridspace.verify.history.ConsumerPlan.Job;
+import org.gridspace.verify.history.ConsumerPlan.Kind;
+
+/** The entry classes in a simulation of consumers. */
+final class ConsumerEntries {
+    /** The class of each queue. */
+    static final List<Class<? extends Work>> QUEUES = List.of(Order.class, Mail.class);
+
+    private ConsumerEntries() {}
+
+    /** An entry that stands for a job of the plan. */
+    interface Work {
+        int number();
+    }
+
+    record Order(int number, int part, int group, boolean isReadable) implements Work {
+        Order {
+            requireReadable(isReadable);
+        }
+    }
+
+    record Mail(int number, int part, int group, boolean isReadable) implements Work {
+        Mail {
+            requireReadable(isReadable);
+        }
+    }
+
+    record Result(int number) {}
+
+    /** The entry that the schedule writes. */
+    record Report(long dueMillis) {}
+
+    /** An entry of the idle class, whose consumer waits for a state that no entry has. */
+    record Archived(String state) {}
+
+    /** Returns the entry for a job. Must be called outside the simulated programs. */
+    static Work of(Job job) {
+        boolean isReadable = job.kind() != Kind.UNREADABLE;
+        return job.queue() == 0
+                ? new Order(job.number(), job.part(), job.group(), isReadable)
+                : new Mail(job.number(), job.part(), job.group(), isReadable);
+    }
+
+    private static void requireReadable(boolean isReadable) {
+        if (!isReadable && Thread.currentThread() instanceof SimulatedThread) {
+            throw new IllegalArgumentException("the programs cannot read this entry");
+        }
+    }
+}
