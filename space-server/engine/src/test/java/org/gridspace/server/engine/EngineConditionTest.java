@@ -9,6 +9,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedFields;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
@@ -16,6 +17,8 @@ import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.server.engine.entries.GroupTable;
 import org.gridspace.vocabulary.AttemptedEntry;
+import org.gridspace.vocabulary.Comparison;
+import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
@@ -194,6 +197,30 @@ class EngineConditionTest extends EngineScenario {
         assertThat(claimAll()).isEmpty();
         assertThat(completed).singleElement().asString().startsWith(oldest + ":");
         assertThat(take(base, null, null)).isNotEqualTo("nothing");
+    }
+
+    @Test
+    void limit_newToken_searchesForNoClaimOfAnotherClass() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.TOKENS_BY_CLASS));
+        int idle = define(new EntryType(List.of(level("Idle", "state"))));
+        for (int i = 0; i < 1_000; i++) {
+            write(idle, "done");
+        }
+        byte[] done = PackedFields.unpack(template(idle, "done").fields(), 1)[0];
+        var isNotDone = List.of(new Condition(0, Comparison.NOT_EQUAL, done));
+        claim(new Template(idle, template(idle, (String) null).fields(), isNotDone), -1, FOREVER);
+        ask(n -> new ClaimRequest.Throttle(n, "Sub", ClaimRequest.Throttle.Kind.LIMIT, 1, 1_000));
+        write(sub, "a", "b", "c");
+        write(sub, "d", "e", "f");
+        assertThat(claimAll()).hasSize(1);
+        claim(template(base, null, null), -1, FOREVER);
+        long examined = engine.examinedEntries();
+
+        now += 1_000;
+        apply(new ServiceCommand.Tick());
+
+        assertThat(completed).hasSize(1);
+        assertThat(engine.examinedEntries() - examined).isBetween(1L, 50L);
     }
 
     private void assertRefused(int type, String text) {

@@ -30,7 +30,7 @@ import org.gridspace.entry.WholeNumbers;
  *   <li>The space stores how its time relates to the wall clock. Delays count the time of pauses and sleep, and a write
  *       can name the time of day at which it is due. Groups compare whole numbers by value across the versions of a
  *       class. So do the templates that have the flag {@code EntryType.ANY_WIDTH}, and their conditions. Groups take turns,
- *       and a claim can allow several entries of a group at a time.
+ *       and a claim can allow several entries of a group at a time. A new token retries only the claims of its class.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.
@@ -70,6 +70,9 @@ public final class FeatureLevel {
 
     /** The first level at which groups take turns, and at which a claim can allow several entries of a group at a time. */
     public static final int TURNS = 8;
+
+    /** The first level at which a new token or the end of a pause retries only the blocked claims of its class. */
+    public static final int TOKENS_BY_CLASS = 8;
 
     /** The newest level that this release supports. */
     public static final int NEWEST = 8;

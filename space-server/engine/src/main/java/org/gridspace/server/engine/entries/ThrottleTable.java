@@ -2,7 +2,9 @@ package org.gridspace.server.engine.entries;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.command.SpaceTime;
@@ -18,7 +20,7 @@ public final class ThrottleTable {
 
     private final TreeMap<String, Row> rows = new TreeMap<>();
     private long nextTokenMillis = SpaceTime.NEVER;
-    private boolean hasOpened;
+    private final Set<String> opened = new TreeSet<>();
 
     /**
      * The state of one class name.
@@ -84,7 +86,7 @@ public final class ThrottleTable {
     /** Pauses or resumes a class, which keeps its limit. Returns false if there are too many rows. */
     public boolean setPaused(String className, boolean isPaused) {
         Row old = rows.getOrDefault(className, Row.NONE);
-        hasOpened = true;
+        opened.add(className);
         return put(className, new Row(isPaused, old.claims(), old.periodMillis(), old.credit(), old.atMillis()));
     }
 
@@ -94,7 +96,7 @@ public final class ThrottleTable {
      */
     public boolean limit(ClaimRequest.Throttle request, long nowMillis) {
         Row old = rows.getOrDefault(request.className(), Row.NONE);
-        hasOpened = true;
+        opened.add(request.className());
         if (request.claims() == old.claims() && request.periodMillis() == old.periodMillis()) {
             return true;
         }
@@ -148,23 +150,30 @@ public final class ThrottleTable {
         return nextTokenMillis;
     }
 
-    /** Fills the empty buckets that have a token by now. Returns whether any class may have opened since the last call. */
-    public boolean reopen(long nowMillis) {
-        boolean isDue = nextTokenMillis <= nowMillis;
-        if (isDue) {
-            rows.replaceAll((name, row) ->
-                    row.nextTokenMillis() <= nowMillis ? row.after(nowMillis - row.atMillis(), 0, nowMillis) : row);
+    /** Fills the empty buckets that have a token by now. Returns the class names that may have opened since the last call. */
+    public List<String> reopen(long nowMillis) {
+        if (nextTokenMillis <= nowMillis) {
+            for (Map.Entry<String, Row> each : rows.entrySet()) {
+                Row row = each.getValue();
+                if (row.nextTokenMillis() <= nowMillis) {
+                    each.setValue(row.after(nowMillis - row.atMillis(), 0, nowMillis));
+                    opened.add(each.getKey());
+                }
+            }
             findNextToken();
         }
-        boolean opened = isDue || hasOpened;
-        hasOpened = false;
-        return opened;
+        if (opened.isEmpty()) {
+            return List.of();
+        }
+        List<String> names = List.copyOf(opened);
+        opened.clear();
+        return names;
     }
 
     /** Lets time pass for the buckets alone. */
     void age(long millis) {
         rows.replaceAll((name, row) -> row.after(millis, 0, row.atMillis()));
         findNextToken();
-        hasOpened = true;
+        opened.addAll(rows.keySet());
     }
 }

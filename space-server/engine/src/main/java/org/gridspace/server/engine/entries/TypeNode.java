@@ -167,6 +167,15 @@ public final class TypeNode {
         return statistics;
     }
 
+    /** Returns whether a template of this type can match an entry of the named class or of its subclasses. */
+    public boolean overlaps(String className) {
+        return hasWithin(className) || otherVersions.stream().anyMatch(other -> other.type().hasWithin(className));
+    }
+
+    private boolean hasWithin(String className) {
+        return type.isOrExtends(className) || children.stream().anyMatch(child -> child.hasWithin(className));
+    }
+
     /** Returns whether this type is {@code other} or one of its subtypes. */
     public boolean isWithin(TypeNode other) {
         for (TypeNode node = this; node != null; node = node.parent) {

@@ -3,7 +3,13 @@ package org.gridspace.server.engine.session;
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectRBTreeMap;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.CompiledTemplate;
@@ -23,6 +29,7 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
     private int listed;
     private int listedIfExists;
     private final Long2ObjectRBTreeMap<BlockedRequest> listedGrouped = new Long2ObjectRBTreeMap<>();
+    private final Map<TypeNode, Set<BlockedRequest>> listedClaims = new LinkedHashMap<>();
     private int expiringCount;
     private long templateBytes;
 
@@ -182,6 +189,14 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
     private void count(BlockedRequest wait, int change) {
         listed += change;
         listedIfExists += wait.parameters().kind().ifExists() ? change : 0;
+        if (wait.parameters().claims() != null) {
+            Set<BlockedRequest> claims = listedClaims.computeIfAbsent(wait.pattern(0).type(), type -> new LinkedHashSet<>());
+            if (change > 0) {
+                claims.add(wait);
+            } else {
+                claims.remove(wait);
+            }
+        }
         if (wait.parameters().isGrouped()) {
             if (change > 0) {
                 listedGrouped.put(wait.order(), wait);
@@ -189,6 +204,13 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
                 listedGrouped.remove(wait.order());
             }
         }
+    }
+
+    /** Returns the listed claims whose template has one of the given types, in no particular order. */
+    public Stream<BlockedRequest> listedClaims(Predicate<TypeNode> types) {
+        return listedClaims.entrySet().stream()
+                .filter(each -> !each.getValue().isEmpty() && types.test(each.getKey()))
+                .flatMap(each -> each.getValue().stream());
     }
 
     /** Returns the listed claims that have groups, oldest first. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.StreamSupport;
+import java.util.stream.Stream;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
@@ -353,12 +353,9 @@ public final class EntryMatcher {
      * Runs before and after a command, because a group's entries may be in no set in between.
      */
     public void serveClaims() {
-        if (store.throttles().reopen(context.nowMillis())) {
-            StreamSupport.stream(waits.all().spliterator(), false)
-                    .filter(wait -> wait.isListed() && wait.parameters().claims() != null)
-                    .sorted(Comparator.comparingLong(BlockedRequest::order))
-                    .toList()
-                    .forEach(this::retry);
+        List<String> opened = store.throttles().reopen(context.nowMillis());
+        if (!opened.isEmpty()) {
+            retryClaims(opened);
         }
         GroupTable groups = store.groups();
         if (groups.hasAnyChanged()) {
@@ -374,6 +371,24 @@ public final class EntryMatcher {
             }
         }
         groups.watch(!waits.listedGrouped().isEmpty());
+    }
+
+    /** Claims with groups whose entries have changed keep their place among those of the classes that have opened. */
+    private void retryClaims(List<String> opened) {
+        Stream.concat(waits.listedClaims(type -> isOpenedBy(opened, type)), waits.listedGrouped().stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(BlockedRequest::order))
+                .toList()
+                .forEach(wait -> {
+                    if (isOpenedBy(opened, wait.pattern(0).type()) || store.groups().hasChanged(wait.pattern(0))) {
+                        retry(wait);
+                    }
+                });
+    }
+
+    /** A retry can cost a scan, so the claims of other classes are left alone. */
+    private boolean isOpenedBy(List<String> opened, TypeNode type) {
+        return context.level() < FeatureLevel.TOKENS_BY_CLASS || opened.stream().anyMatch(type::overlaps);
     }
 
     /** Ends a blocked request with the given outcome. */
