@@ -49,7 +49,7 @@ final class ConsumerPlanner {
         long tokenMillis = kernel.percent(50) ? kernel.between(1_100, 3_000) : kernel.between(5, 300);
         return new Queue(
                 kernel.percent(30) ? 2 : 1,
-                kernel.randomShare(40, 1),
+                kernel.percent(25) ? 1 : kernel.randomShare(30, 4),
                 claims,
                 claims * tokenMillis,
                 1 + kernel.below(5),

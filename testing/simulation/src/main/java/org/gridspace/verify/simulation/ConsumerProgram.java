@@ -139,7 +139,7 @@ final class ConsumerProgram {
             query = part == 0 ? query.where("part").lessThan(1) : query.where("part").isNot(0);
         }
         if (queue.groupLimit() > 0) {
-            query = query.oneAtATime("group");
+            query = query.atATime(queue.groupLimit(), "group");
         }
         int slots = 1 + kernel.below(4);
         boolean isPool = kernel.percent(35);
