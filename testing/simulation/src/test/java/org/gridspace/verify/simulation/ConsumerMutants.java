@@ -46,14 +46,21 @@ public final class ConsumerMutants implements BiFunction<String, Long, List<Stri
                 loader.loadClass(ConsumerMutants.class.getName()).getConstructor().newInstance();
     }
 
+    /** Returns all violations if no mutant has the name. */
     @Override
     public List<String> apply(String name, Long seed) {
-        Mutant mutant = Objects.requireNonNull(ALL.get(name));
-        replaced = mutant.results();
-        return new SimulationVerifier(SimulationSettings.CONSUMERS).run(seed).violations().stream()
-                .filter(violation -> violation.kind() == mutant.kind())
-                .map(Violation::explanation)
-                .toList();
+        Mutant mutant = ALL.get(name);
+        replaced = mutant == null ? Map.of() : mutant.results();
+        ClassLoader before = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(getClass().getClassLoader()); // finds the classes of entries
+        try {
+            return new SimulationVerifier(SimulationSettings.CONSUMERS).run(seed).violations().stream()
+                    .filter(violation -> mutant == null || violation.kind() == mutant.kind())
+                    .map(Violation::explanation)
+                    .toList();
+        } finally {
+            Thread.currentThread().setContextClassLoader(before);
+        }
     }
 
     /** Tells a mutated method whether to return {@link #result}. */

@@ -68,6 +68,7 @@ class ConsumerSimulationTest {
         for (long seed : LongStream.concat(LongStream.of(known), LongStream.rangeClosed(1, USUAL_SEEDS)).distinct().toArray()) {
             List<String> violations = mutated.apply(mutant, seed);
             if (!violations.isEmpty()) {
+                assertThat(mutated.apply("none", seed)).as("seed %d without the mutant", seed).isEmpty();
                 reporter.publishEntry(mutant, "seed " + seed + ": " + violations.get(0));
                 return;
             }
