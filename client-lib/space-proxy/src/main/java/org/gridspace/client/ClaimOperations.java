@@ -106,7 +106,8 @@ final class ClaimOperations {
         long startNanos = environment.nanoTime();
         for (long left = timeoutMillis;
                 ;
-                left = Math.max(0, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - startNanos))) {
+                left = Math.max(
+                        0, timeoutMillis - TimeUnit.NANOSECONDS.toMillis(environment.nanoTime() - startNanos))) {
             RemoteTypedSpace.requireUninterrupted();
             Optional<SessionClaim<T>> found = RemoteTypedSpace.await(
                             new ClaimCall<>(sessionFor(query), space.guards(), query, retry, left, 1, 0)

@@ -23,8 +23,8 @@ public record SeedReport(
 
     /** Returns the command line that reproduces this simulation. */
     public String command() {
-        return "gridspace verify " + (settings.hasConsumers() ? "--consumers " : "") + "--seed " + seed + " --steps " + settings.steps() + " --clients " + settings.clients()
-                + " --replicas " + settings.replicas();
+        return "gridspace verify " + (settings.hasConsumers() ? "--consumers " : "") + "--seed " + seed + " --steps "
+                + settings.steps() + " --clients " + settings.clients() + " --replicas " + settings.replicas();
     }
 
     /** Returns whether no violation was found. */

@@ -54,7 +54,8 @@ public final class SimulationVerifier {
     private SeedReport runConsumers(long seed) {
         ConsumerSimulation.Outcome outcome = ConsumerSimulation.run(seed, settings, hooks);
         RuntimeException failure = outcome.failure();
-        List<Violation> violations = failure == null ? ConsumerChecker.check(outcome.plan(), outcome.events()) : violationsOf(failure);
+        List<Violation> violations =
+                failure == null ? ConsumerChecker.check(outcome.plan(), outcome.events()) : violationsOf(failure);
         return new SeedReport(seed, settings, outcome.history(), violations, 0);
     }
 

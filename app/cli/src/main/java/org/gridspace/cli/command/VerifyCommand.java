@@ -210,7 +210,11 @@ public final class VerifyCommand extends BaseCommand implements HelpFooterProvid
 
     @Override
     public String[] footer() {
-        return new String[] {"  gridspace verify --minutes 10", "  gridspace verify --consumers", "  gridspace verify --seed 4711 --html history.html"};
+        return new String[] {
+            "  gridspace verify --minutes 10",
+            "  gridspace verify --consumers",
+            "  gridspace verify --seed 4711 --html history.html"
+        };
     }
 
     @Override

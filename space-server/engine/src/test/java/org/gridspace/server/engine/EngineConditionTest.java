@@ -19,8 +19,6 @@ import org.gridspace.server.engine.entries.GroupTable;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
-import org.gridspace.vocabulary.Comparison;
-import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.MatchKind;

@@ -27,7 +27,8 @@ public final class ConsumerChecker {
             if (each.event() instanceof ConsumerEvent.Examined work && work.entries() > allowedWork(work.stored())) {
                 into(found, Violation.Kind.WORK)
                         .accept("At " + each.millis() + " ms, the command " + work.command() + " examined "
-                                + work.entries() + " entries, although the classes in use had only " + work.stored() + ".");
+                                + work.entries() + " entries, although the classes in use had only " + work.stored()
+                                + ".");
             }
         }
         return found;

@@ -53,7 +53,10 @@ final class ConsumerOutcomeRules {
                     + dueTimes.size() + " different times.");
         }
         if (plan.scheduleMillis() > 0
-                && scheduledMillis.stream().filter(time -> time >= drainedMillis).count() < 2) {
+                && scheduledMillis.stream()
+                                .filter(time -> time >= drainedMillis)
+                                .count()
+                        < 2) {
             late.accept("The schedule of " + plan.scheduleMillis() + " ms did not go on after " + drainedMillis
                     + " ms, although the faults had ended.");
         }
@@ -69,7 +72,8 @@ final class ConsumerOutcomeRules {
         } else if (event instanceof ConsumerEvent.Ended ended) {
             onEnded(Objects.requireNonNull(claims.get(ended.claim())), ended.ending());
         } else if (event instanceof ConsumerEvent.Buried dead && (!buried.add(dead.job()) || !isDead(dead.job()))) {
-            wrong.accept("At " + now + " ms, " + dead.job() + " was dead after " + failuresOf(dead.job()) + " failures.");
+            wrong.accept(
+                    "At " + now + " ms, " + dead.job() + " was dead after " + failuresOf(dead.job()) + " failures.");
         } else if (event instanceof ConsumerEvent.FoundResult found && !results.add(found.job())) {
             wrong.accept("The space holds two results of " + found.job() + ".");
         } else if (event instanceof ConsumerEvent.FoundTime found) {

@@ -32,8 +32,10 @@ final class ConsumerQueueRules {
     void check(List<ConsumerEvent.Timed> events) {
         for (ConsumerEvent.Timed each : events) {
             if (each.event() instanceof Claimed claimed) {
-                onClaimed(claimed, why -> violations.accept(
-                        "At " + each.millis() + " ms, " + claimed.job() + " was claimed " + why + "."));
+                onClaimed(
+                        claimed,
+                        why -> violations.accept(
+                                "At " + each.millis() + " ms, " + claimed.job() + " was claimed " + why + "."));
             } else if (each.event() instanceof ConsumerEvent.Ended ended) {
                 Job job = open.remove(ended.claim());
                 if (job != null && ended.ending() == ConsumerEvent.Ending.COMMITTED) {

@@ -42,8 +42,12 @@ final class HandlerRules {
         long startedMillis = -1;
         long finishedMillis = Long.MAX_VALUE;
         boolean runsAlone;
-        @Nullable Ending decided;
-        @Nullable Ending ending;
+
+        @Nullable
+        Ending decided;
+
+        @Nullable
+        Ending ending;
 
         Claim(Claimed facts, long claimedMillis) {
             this.facts = facts;
@@ -95,7 +99,9 @@ final class HandlerRules {
 
     private void onStarted(ConsumerEvent.Started started) {
         Claim claim = latestByJobAndProgram.get(List.of(started.job().number(), started.program()));
-        if (claim == null || claim.startedMillis >= 0 || claim.ending != null && !isLoss(claim.ending) && !hasTimedOut(claim)) {
+        if (claim == null
+                || claim.startedMillis >= 0
+                || claim.ending != null && !isLoss(claim.ending) && !hasTimedOut(claim)) {
             violations.accept("At " + now + " ms, program " + started.program() + " started to handle " + started.job()
                     + " without a claim for that run.");
             return;
@@ -167,7 +173,7 @@ final class HandlerRules {
     }
 
     private void report(Claim claim, String what) {
-        violations.accept("At " + now + " ms, claim " + claim.facts.claim() + " of " + claim.facts.job() + " by program "
-                + claim.facts.program() + " " + what + ".");
+        violations.accept("At " + now + " ms, claim " + claim.facts.claim() + " of " + claim.facts.job()
+                + " by program " + claim.facts.program() + " " + what + ".");
     }
 }

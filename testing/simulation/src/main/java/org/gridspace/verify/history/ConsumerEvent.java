@@ -16,7 +16,13 @@ public sealed interface ConsumerEvent {
      * @param spaceMillis the time by which the space fills the buckets of limits
      */
     record Claimed(
-            long claim, Job job, int program, int failedAttempts, boolean isAhead, boolean followsCrash, long spaceMillis)
+            long claim,
+            Job job,
+            int program,
+            int failedAttempts,
+            boolean isAhead,
+            boolean followsCrash,
+            long spaceMillis)
             implements ConsumerEvent {}
 
     /** A claim has ended. */

@@ -1,20 +1,16 @@
 package org.gridspace.verify.simulation;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
-import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.server.engine.SpaceEngine;
-import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
@@ -52,7 +48,11 @@ final class ClaimObserver {
         this.events = events;
         this.programOfSecret = programOfSecret;
         var codec = new EntryCodec();
-        plan.jobs().forEach(job -> jobsByFields.put(ByteBuffer.wrap(codec.packObject(ConsumerEntries.of(job)).fields()), job));
+        plan.jobs()
+                .forEach(job -> jobsByFields.put(
+                        ByteBuffer.wrap(
+                                codec.packObject(ConsumerEntries.of(job)).fields()),
+                        job));
     }
 
     void apply(SimulatedLogEntry slot) {
@@ -70,25 +70,35 @@ final class ClaimObserver {
             } else if (answered.add(asked.origin())) { // a repeated request has no effect
                 request = asked.request();
             }
-        } else if (command instanceof ServiceCommand.OpenSession opening && outcome instanceof Outcome.SessionOpened opened) {
-            programs.put(opened.session(), programOfSecret.applyAsInt(opening.id().low()));
-        } else if (command instanceof IdempotentCommand.DefineType type && outcome instanceof Outcome.TypeDefined defined) {
+        } else if (command instanceof ServiceCommand.OpenSession opening
+                && outcome instanceof Outcome.SessionOpened opened) {
+            programs.put(
+                    opened.session(), programOfSecret.applyAsInt(opening.id().low()));
+        } else if (command instanceof IdempotentCommand.DefineType type
+                && outcome instanceof Outcome.TypeDefined defined) {
             classNames.put(defined.typeId(), type.type().className());
         }
         endLostClaims(command, outcome);
         onRequest(request, outcome);
         outcomes.forEach(this::onOutcome);
         if (request instanceof ClaimRequest.Throttle change && change.kind() == ClaimRequest.Throttle.Kind.PAUSE) {
-            events.accept(new ConsumerEvent.Paused(queueOf(change.className()), true)); // after the claims that were due before it
+            events.accept(new ConsumerEvent.Paused(
+                    queueOf(change.className()), true)); // after the claims that were due before it
         }
         reportWork(command, examined, Math.max(storedBefore, stored));
     }
 
     private void endLostClaims(Command command, Outcome outcome) {
-        boolean isClosing = outcome instanceof Outcome.Done && (command instanceof IdempotentCommand.CloseSession || command instanceof IdempotentCommand.AbandonSession);
+        boolean isClosing = outcome instanceof Outcome.Done
+                && (command instanceof IdempotentCommand.CloseSession
+                        || command instanceof IdempotentCommand.AbandonSession);
         new LinkedHashMap<>(open).forEach((claim, held) -> {
             if (!engine.hasSession(held.session())) {
-                end(claim, isClosing && command.session() == held.session() ? Ending.SESSION_CLOSED : Ending.SESSION_EXPIRED);
+                end(
+                        claim,
+                        isClosing && command.session() == held.session()
+                                ? Ending.SESSION_CLOSED
+                                : Ending.SESSION_EXPIRED);
             }
         });
     }
@@ -102,17 +112,20 @@ final class ClaimObserver {
         } else if (request instanceof Request.Abort abort) {
             end(abort.transaction(), Ending.RETURNED);
         } else if (request instanceof ClaimRequest.Release release) {
-            end(release.transaction(), switch (release.kind()) {
-                case FAILED, FAILED_WITH_DELAY -> Ending.FAILED;
-                case REJECTED -> Ending.REJECTED;
-                case POSTPONED -> Ending.POSTPONED;
-            });
+            end(
+                    release.transaction(),
+                    switch (release.kind()) {
+                        case FAILED, FAILED_WITH_DELAY -> Ending.FAILED;
+                        case REJECTED -> Ending.REJECTED;
+                        case POSTPONED -> Ending.POSTPONED;
+                    });
         } else if (request instanceof ClaimRequest.Revive && outcome instanceof Outcome.Committed removed) {
             for (long id : removed.entryIds()) {
                 stored--;
                 events.accept(new ConsumerEvent.Buried(Objects.requireNonNull(jobsById.get(id))));
             }
-        } else if (request instanceof ClaimRequest.Throttle change && change.kind() == ClaimRequest.Throttle.Kind.RESUME) {
+        } else if (request instanceof ClaimRequest.Throttle change
+                && change.kind() == ClaimRequest.Throttle.Kind.RESUME) {
             events.accept(new ConsumerEvent.Paused(queueOf(change.className()), false));
         }
     }
@@ -155,7 +168,9 @@ final class ClaimObserver {
                 || request instanceof Request.ReadContents
                 || request instanceof Request.WriteBatch
                 || request instanceof ClaimRequest.Claim claim
-                        && ConsumerEntries.Archived.class.getName().equals(classNames.get(claim.template().typeIdWithoutFlags()));
+                        && ConsumerEntries.Archived.class
+                                .getName()
+                                .equals(classNames.get(claim.template().typeIdWithoutFlags()));
         double work = (double) examined / ConsumerChecker.allowedWork(entries);
         if (!readsOtherClass && work > mostWork) {
             mostWork = work;

@@ -27,7 +27,8 @@ final class ClientLogFilter {
     /** Installs the filter. Records from threads outside a simulation are logged as usual. */
     static void install() {
         LOGGERS.forEach(logger -> logger.setFilter(ClientLogFilter::isLoggable));
-        HOST_LOGGERS.forEach(logger -> logger.setFilter(logRecord -> !(Thread.currentThread() instanceof SimulatedThread)));
+        HOST_LOGGERS.forEach(
+                logger -> logger.setFilter(logRecord -> !(Thread.currentThread() instanceof SimulatedThread)));
     }
 
     private static boolean isLoggable(LogRecord logRecord) {

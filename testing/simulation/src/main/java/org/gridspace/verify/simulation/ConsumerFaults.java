@@ -94,10 +94,13 @@ final class ConsumerFaults {
     }
 
     private void disturb(ConsumerProgram program, String what, Consumer<Long> start, Runnable end) {
-        last("program " + program.number() + " " + what, millis -> {
-            simulation.record(new ConsumerEvent.Disturbed(program.number(), millis + 1));
-            start.accept(millis);
-        }, end);
+        last(
+                "program " + program.number() + " " + what,
+                millis -> {
+                    simulation.record(new ConsumerEvent.Disturbed(program.number(), millis + 1));
+                    start.accept(millis);
+                },
+                end);
     }
 
     private void cut(ConsumerProgram program) {
@@ -124,7 +127,8 @@ final class ConsumerFaults {
     }
 
     private void misleadProgram(ConsumerProgram program) {
-        last("program " + program.number() + " has a wrong clock",
+        last(
+                "program " + program.number() + " has a wrong clock",
                 millis -> program.machine().setWallAhead(clockError()),
                 () -> program.machine().setWallAhead(0));
     }
@@ -173,7 +177,8 @@ final class ConsumerFaults {
         if (kernel.percent(50)) {
             last("all hosts are paused", millis -> cluster.hosts().forEach(host -> host.pause(millis)), () -> {});
         } else {
-            last("all hosts sleep" + (isReported ? "" : " unnoticed"),
+            last(
+                    "all hosts sleep" + (isReported ? "" : " unnoticed"),
                     millis -> cluster.hosts().forEach(host -> host.sleep(millis, isReported)),
                     () -> {});
         }

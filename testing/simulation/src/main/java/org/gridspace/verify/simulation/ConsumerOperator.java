@@ -67,7 +67,8 @@ final class ConsumerOperator {
         }
         try (Stream<ConsumerEntries.Result> results = typed.contents(Query.of(ConsumerEntries.Result.class));
                 Stream<ConsumerEntries.Report> reports = typed.contents(Query.of(ConsumerEntries.Report.class))) {
-            results.forEach(result -> simulation.record(new ConsumerEvent.FoundResult(plan.jobs().get(result.number()))));
+            results.forEach(result ->
+                    simulation.record(new ConsumerEvent.FoundResult(plan.jobs().get(result.number()))));
             reports.forEach(report -> simulation.record(new ConsumerEvent.FoundTime(report.dueMillis())));
         }
         simulation.finish();

@@ -22,7 +22,8 @@ final class ConsumerPlanner {
                 ConsumerEntries.QUEUES.stream().map(type -> queue(kernel)).toList();
         long leaseMillis = kernel.percent(25) ? 30_000 : 8_000;
         long scheduleMillis = kernel.percent(60) ? 1_000 * kernel.between(2, 10) : 0;
-        List<Kind> unusual = Stream.of(Kind.values()).filter(kind -> kernel.percent(40)).toList();
+        List<Kind> unusual =
+                Stream.of(Kind.values()).filter(kind -> kernel.percent(40)).toList();
         int groups = 1 + kernel.below(12);
         int slowPercent = kernel.randomShare(50, 10);
         int bad = 0;
@@ -30,7 +31,8 @@ final class ConsumerPlanner {
         for (int i = 0; i < entries; i++) {
             int index = kernel.below(queues.size());
             Queue queue = queues.get(index);
-            Kind kind = unusual.isEmpty() || kernel.percent(85) ? Kind.PLAIN : unusual.get(kernel.below(unusual.size()));
+            Kind kind =
+                    unusual.isEmpty() || kernel.percent(80) ? Kind.PLAIN : unusual.get(kernel.below(unusual.size()));
             boolean needsTimeout = kind == Kind.HANGING || kind == Kind.DEAF;
             if (needsTimeout && queue.timeoutMillis() == 0 || !kind.isHealthy() && ++bad > MOST_BAD_ENTRIES) {
                 kind = Kind.PLAIN;
@@ -38,7 +40,8 @@ final class ConsumerPlanner {
             long workMillis = kernel.percent(slowPercent) ? kernel.between(10, 2_000) : kernel.below(2);
             boolean isSlow = queue.claims() > 0 && queue.periodMillis() / queue.claims() > 500;
             if (!isSlow || jobs.stream().filter(job -> job.queue() == index).count() < SLOW_ENTRIES) {
-                jobs.add(new Job(jobs.size(), index, kernel.below(queue.parts()), kernel.below(groups), kind, workMillis));
+                jobs.add(new Job(
+                        jobs.size(), index, kernel.below(queue.parts()), kernel.below(groups), kind, workMillis));
             }
         }
         return new ConsumerPlan(queues, jobs, leaseMillis, scheduleMillis);
@@ -53,6 +56,6 @@ final class ConsumerPlanner {
                 claims,
                 claims * tokenMillis,
                 1 + kernel.below(5),
-                0);
+                kernel.percent(50) ? kernel.between(2_500, 5_000) : 0);
     }
 }

@@ -115,14 +115,19 @@ final class ConsumerProgram {
         for (int queue = 0; queue < plan.queues().size(); queue++) {
             for (int part = 0; part < plan.queues().get(queue).parts(); part++) {
                 if (servesAll || kernel.percent(60)) {
-                    consumers.add(consume(typed, ConsumerEntries.QUEUES.get(queue), plan.queues().get(queue), part));
+                    consumers.add(consume(
+                            typed,
+                            ConsumerEntries.QUEUES.get(queue),
+                            plan.queues().get(queue),
+                            part));
                 }
             }
         }
         if (plan.scheduleMillis() > 0 && (servesAll || kernel.percent(60))) {
             Schedule schedule = Schedule.every(Duration.ofMillis(plan.scheduleMillis()));
             consumers.add(retrying(
-                    machine, () -> typed.schedule("report", schedule, due -> new ConsumerEntries.Report(due.toEpochMilli()))));
+                    machine,
+                    () -> typed.schedule("report", schedule, due -> new ConsumerEntries.Report(due.toEpochMilli()))));
         }
         while (!isStopping) {
             machine.park(this, Long.MAX_VALUE);
@@ -133,10 +138,13 @@ final class ConsumerProgram {
         simulation.exit(this);
     }
 
-    private <T extends Work> EntryConsumer consume(TypedSpace typed, Class<T> type, ConsumerPlan.Queue queue, int part) {
+    private <T extends Work> EntryConsumer consume(
+            TypedSpace typed, Class<T> type, ConsumerPlan.Queue queue, int part) {
         Query<T> query = Query.of(type);
         if (queue.parts() > 1) {
-            query = part == 0 ? query.where("part").lessThan(1) : query.where("part").isNot(0);
+            query = part == 0
+                    ? query.where("part").lessThan(1)
+                    : query.where("part").isNot(0);
         }
         if (queue.groupLimit() > 0) {
             query = query.atATime(queue.groupLimit(), "group");
@@ -148,6 +156,9 @@ final class ConsumerProgram {
                         .backoff(Duration.ofMillis(100), Duration.ofMillis(ConsumerPlan.DELAY_MILLIS)))
                 .threads(slots)
                 .claimAhead(kernel.percent(75));
+        if (queue.timeoutMillis() > 0) {
+            options.timeout(Duration.ofMillis(queue.timeoutMillis()));
+        }
         machine.warn("consumes " + query + " on " + slots + (isPool ? " slots" : " threads"));
         if (!isPool) {
             return typed.consume(query, options.build(), entry -> handle(entry, false));
@@ -188,7 +199,8 @@ final class ConsumerProgram {
         Query<Result> results = Query.of(Result.class);
         return switch (job.kind()) {
             case PLAIN, UNREADABLE -> List.of(result);
-            case CONDITIONAL -> List.of(Write.of(result).unless(results.where("number").is(-1)));
+            case CONDITIONAL ->
+                List.of(Write.of(result).unless(results.where("number").is(-1)));
             case FLAKY -> Attempt.current().number() > 1 ? List.of(result) : fail();
             case POSTPONING -> {
                 if (simulation.isFirstPostponement(job)) {
@@ -199,9 +211,11 @@ final class ConsumerProgram {
             case THROWING -> fail();
             case REJECTING -> throw new Reject("this entry is bad");
             case CRASHING -> isInPool ? fail() : crash();
-            case INVALID -> IntStream.range(0, TOO_MANY_CONDITIONS)
-                    .mapToObj(i -> Write.of(result).unless(results.where("number").lessThan(0)))
-                    .toList();
+            case INVALID ->
+                IntStream.range(0, TOO_MANY_CONDITIONS)
+                        .mapToObj(i ->
+                                Write.of(result).unless(results.where("number").lessThan(0)))
+                        .toList();
             case HANGING, DEAF -> hang(job, isInPool);
         };
     }

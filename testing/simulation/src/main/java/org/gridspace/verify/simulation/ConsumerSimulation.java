@@ -62,7 +62,10 @@ public final class ConsumerSimulation {
      * @param failure the exception that ended the simulation, or {@code null}
      */
     public record Outcome(
-            ConsumerPlan plan, List<ConsumerEvent.Timed> events, History history, @Nullable RuntimeException failure) {}
+            ConsumerPlan plan,
+            List<ConsumerEvent.Timed> events,
+            History history,
+            @Nullable RuntimeException failure) {}
 
     private ConsumerSimulation(long seed, SimulationSettings settings, DefectInjectionHooks hooks) {
         this.settings = settings;
@@ -160,7 +163,8 @@ public final class ConsumerSimulation {
 
     private void startProgram(boolean servesAll) {
         if (phase != Phase.READING) {
-            var program = new ConsumerProgram(this, programs.size() + 1, servesAll, hasFaults() && kernel.percent(brokenPercent));
+            var program = new ConsumerProgram(
+                    this, programs.size() + 1, servesAll, hasFaults() && kernel.percent(brokenPercent));
             note("program " + program.number() + " starts" + (program.isBroken() ? ", and is broken" : ""));
             programs.add(program);
             if (servesAll) {
@@ -185,7 +189,8 @@ public final class ConsumerSimulation {
         if (!program.machine().isDead()) {
             record(new ConsumerEvent.Exited(program.number()));
             program.machine().kill();
-            kernel.inMillis(kernel.between(1, ConsumerPlan.RESTART_MILLIS), () -> startProgram(servingAll.contains(program)));
+            kernel.inMillis(
+                    kernel.between(1, ConsumerPlan.RESTART_MILLIS), () -> startProgram(servingAll.contains(program)));
         }
     }
 

@@ -26,11 +26,7 @@ final class FaultInjector {
 
     private boolean healed;
 
-    FaultInjector(
-            Simulation simulation,
-            SimulatedCluster cluster,
-            boolean losesTail,
-            long leaseMillis) {
+    FaultInjector(Simulation simulation, SimulatedCluster cluster, boolean losesTail, long leaseMillis) {
         this.outage = new OutageInjector(simulation, this, leaseMillis);
         this.simulation = simulation;
         this.kernel = simulation.kernel();

@@ -29,11 +29,18 @@ final class SimulatedCluster implements SimulatedNetwork {
     /** No replica restarts before this time. */
     private long downUntilMillis;
 
-    SimulatedCluster(SimulationKernel kernel, HistoryRecorder recorder, SimulatedConsensus consensus, EngineLimits limits, int replicas) {
+    SimulatedCluster(
+            SimulationKernel kernel,
+            HistoryRecorder recorder,
+            SimulatedConsensus consensus,
+            EngineLimits limits,
+            int replicas) {
         this.kernel = kernel;
         this.recorder = recorder;
         this.consensus = consensus;
-        this.hosts = IntStream.range(0, replicas).mapToObj(number -> new SimulatedHost(kernel, consensus, limits, number)).toList();
+        this.hosts = IntStream.range(0, replicas)
+                .mapToObj(number -> new SimulatedHost(kernel, consensus, limits, number))
+                .toList();
     }
 
     List<SimulatedHost> hosts() {
@@ -51,7 +58,9 @@ final class SimulatedCluster implements SimulatedNetwork {
     /** Returns whether all hosts are up, and one of them leads and serves clients. */
     boolean isServing() {
         return up().size() == hosts.size()
-                && hosts.stream().anyMatch(host -> consensus.isLedBy(host.log()) && host.service().isOpen());
+                && hosts.stream()
+                        .anyMatch(host ->
+                                consensus.isLedBy(host.log()) && host.service().isOpen());
     }
 
     /** Starts all hosts, and makes the first one the leader. */

@@ -58,7 +58,14 @@ final class SimulatedHost {
                     SimulatedHost.this::wallMillis,
                     () -> kernel.nowNanos() - TimeUnit.MILLISECONDS.toNanos(sleptMillis),
                     () -> kernel.nowMillis() - unreportedSleepMillis);
-            service = new SpaceService(engineFactory, this::createLog, clock, this::alarm, this, SpaceAccessControl.unsecured(), heaps.get());
+            service = new SpaceService(
+                    engineFactory,
+                    this::createLog,
+                    clock,
+                    this::alarm,
+                    this,
+                    SpaceAccessControl.unsecured(),
+                    heaps.get());
         }
 
         private CommandLog createLog(CommandLog.Replica replica) {
@@ -149,7 +156,9 @@ final class SimulatedHost {
             return;
         }
         deferred.add(task);
-        kernel.inMillis(Math.max(0, frozenUntilMillis - kernel.nowMillis()), () -> deferred.remove().run());
+        kernel.inMillis(
+                Math.max(0, frozenUntilMillis - kernel.nowMillis()),
+                () -> deferred.remove().run());
     }
 
     /** Stops the process for some time. The caller must not kill, elect or depose it meanwhile. */

@@ -77,12 +77,14 @@ final class SimulatedLog implements CommandLog {
     @Override
     public void confirmLeadership(Runnable task) {
         int seen = consensus.size();
-        kernel.inMicros(kernel.around(COMMIT_MICROS), () -> host.whenRunning(() -> {
-            if (!closed && leads && consensus.isLedBy(this)) {
-                confirmations.add(new PendingConfirmation(seen, task));
-                runConfirmations();
-            }
-        }));
+        kernel.inMicros(
+                kernel.around(COMMIT_MICROS),
+                () -> host.whenRunning(() -> {
+                    if (!closed && leads && consensus.isLedBy(this)) {
+                        confirmations.add(new PendingConfirmation(seen, task));
+                        runConfirmations();
+                    }
+                }));
     }
 
     private void runConfirmations() {
@@ -134,7 +136,8 @@ final class SimulatedLog implements CommandLog {
     void moreCommitted() {
         if (!applying && !closed && !isolated) {
             applying = true;
-            kernel.inMicros(kernel.around(leads ? APPLY_MICROS : 4 * APPLY_MICROS), () -> host.whenRunning(this::applySome));
+            kernel.inMicros(
+                    kernel.around(leads ? APPLY_MICROS : 4 * APPLY_MICROS), () -> host.whenRunning(this::applySome));
         }
     }
 

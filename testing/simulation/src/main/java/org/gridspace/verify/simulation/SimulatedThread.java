@@ -83,6 +83,12 @@ final class SimulatedThread extends Thread {
         return machine;
     }
 
+    /** Returns no frames for a waiting thread, whose real stack depends on timing and would get into the reason of a failure. */
+    @Override
+    public StackTraceElement[] getStackTrace() {
+        return state == State.RUNNING ? super.getStackTrace() : new StackTraceElement[0];
+    }
+
     @Override
     public void interrupt() {
         super.interrupt();

@@ -1,27 +1,18 @@
 package org.gridspace.verify.simulation;
 
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
-import java.util.UUID;
 import org.gridspace.client.RemoteSpace;
-import org.gridspace.client.SpaceAddress;
-import org.gridspace.client.SpaceClients;
 import org.gridspace.client.session.ClientConfig;
-import org.gridspace.client.session.SpaceRoutes;
-import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.verify.history.BrokenSession;
 import org.gridspace.verify.history.History;
 import org.gridspace.verify.history.HistoryRecorder;
 import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedRequest;
-import org.gridspace.wire.ReplicaEndpoint;
 import org.jspecify.annotations.Nullable;
 
 /**

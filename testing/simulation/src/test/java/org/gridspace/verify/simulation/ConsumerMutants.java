@@ -21,15 +21,29 @@ public final class ConsumerMutants implements BiFunction<String, Long, List<Stri
 
     static final Map<String, Mutant> ALL = Map.of(
             "a suspect goes back at every token of a slow limit",
-            new Mutant(1, Violation.Kind.PROGRESS, Map.of("org.gridspace.client.consumer.ClaimAdmission.mayReturnSuspect", arguments -> true)),
+            new Mutant(
+                    1,
+                    Violation.Kind.PROGRESS,
+                    Map.of("org.gridspace.client.consumer.ClaimAdmission.mayReturnSuspect", arguments -> true)),
             "invalid results are sent again forever",
-            new Mutant(1, Violation.Kind.PROGRESS, Map.of("org.gridspace.client.RequestRefused.isInvalid", arguments -> false)),
+            new Mutant(
+                    1,
+                    Violation.Kind.PROGRESS,
+                    Map.of("org.gridspace.client.RequestRefused.isInvalid", arguments -> false)),
             "a token retries the claims of all classes",
-            new Mutant(1, Violation.Kind.WORK, Map.of("org.gridspace.server.engine.work.EntryMatcher.isOpenedBy", arguments -> true)),
+            new Mutant(
+                    1,
+                    Violation.Kind.WORK,
+                    Map.of("org.gridspace.server.engine.work.EntryMatcher.isOpenedBy", arguments -> true)),
             "a schedule believes a wrong clock",
-            new Mutant(1, Violation.Kind.PROGRESS, Map.of(
-                    TIMING + ".of", ConsumerMutants::timingByProgramClock,
-                    TIMING + ".latestPlausibleMillis", arguments -> Long.MAX_VALUE)));
+            new Mutant(
+                    1,
+                    Violation.Kind.PROGRESS,
+                    Map.of(
+                            TIMING + ".of",
+                            ConsumerMutants::timingByProgramClock,
+                            TIMING + ".latestPlausibleMillis",
+                            arguments -> Long.MAX_VALUE)));
 
     private static volatile Map<String, Function<Object[], Object>> replaced = Map.of();
 
@@ -42,8 +56,9 @@ public final class ConsumerMutants implements BiFunction<String, Long, List<Stri
         var loader = new MutatingClassLoader(ALL.values().stream()
                 .flatMap(mutant -> mutant.results().keySet().stream())
                 .collect(Collectors.toSet()));
-        return (BiFunction<String, Long, List<String>>)
-                loader.loadClass(ConsumerMutants.class.getName()).getConstructor().newInstance();
+        return (BiFunction<String, Long, List<String>>) loader.loadClass(ConsumerMutants.class.getName())
+                .getConstructor()
+                .newInstance();
     }
 
     /** Returns all violations if no mutant has the name. */
@@ -54,10 +69,11 @@ public final class ConsumerMutants implements BiFunction<String, Long, List<Stri
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(getClass().getClassLoader()); // finds the classes of entries
         try {
-            return new SimulationVerifier(SimulationSettings.CONSUMERS).run(seed).violations().stream()
-                    .filter(violation -> mutant == null || violation.kind() == mutant.kind())
-                    .map(Violation::explanation)
-                    .toList();
+            return new SimulationVerifier(SimulationSettings.CONSUMERS)
+                    .run(seed).violations().stream()
+                            .filter(violation -> mutant == null || violation.kind() == mutant.kind())
+                            .map(Violation::explanation)
+                            .toList();
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
@@ -77,7 +93,8 @@ public final class ConsumerMutants implements BiFunction<String, Long, List<Stri
     private static Object timingByProgramClock(Object[] arguments) {
         var schedule = (Schedule) arguments[0];
         long now = (Long) arguments[2];
-        long next = schedule.next(Instant.ofEpochMilli(Math.max((Long) arguments[1], now))).toEpochMilli();
+        long next = schedule.next(Instant.ofEpochMilli(Math.max((Long) arguments[1], now)))
+                .toEpochMilli();
         long period = schedule.next(Instant.ofEpochMilli(next)).toEpochMilli() - next;
         try {
             Constructor<?> timing = Class.forName(TIMING).getDeclaredConstructor(long.class, long.class, long.class);

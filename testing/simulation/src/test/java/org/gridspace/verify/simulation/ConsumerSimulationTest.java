@@ -37,7 +37,8 @@ class ConsumerSimulationTest {
 
     @Test
     void seeds_areRight() throws InterruptedException {
-        String[] range = System.getProperty("gridspace.verify.consumer-seeds", "1.." + USUAL_SEEDS).split("\\.\\.", 2);
+        String[] range = System.getProperty("gridspace.verify.consumer-seeds", "1.." + USUAL_SEEDS)
+                .split("\\.\\.", 2);
         requireRight(verifier, Long.parseLong(range[0]), Long.parseLong(range[1]));
     }
 
@@ -65,10 +66,14 @@ class ConsumerSimulationTest {
     void mutant_isFoundWithinTheUsualSeeds(String mutant, TestReporter reporter) {
         long known = ConsumerMutants.ALL.get(mutant).seed();
         assertThat(known).isBetween(1L, (long) USUAL_SEEDS);
-        for (long seed : LongStream.concat(LongStream.of(known), LongStream.rangeClosed(1, USUAL_SEEDS)).distinct().toArray()) {
+        for (long seed : LongStream.concat(LongStream.of(known), LongStream.rangeClosed(1, USUAL_SEEDS))
+                .distinct()
+                .toArray()) {
             List<String> violations = mutated.apply(mutant, seed);
             if (!violations.isEmpty()) {
-                assertThat(mutated.apply("none", seed)).as("seed %d without the mutant", seed).isEmpty();
+                assertThat(mutated.apply("none", seed))
+                        .as("seed %d without the mutant", seed)
+                        .isEmpty();
                 reporter.publishEntry(mutant, "seed " + seed + ": " + violations.get(0));
                 return;
             }

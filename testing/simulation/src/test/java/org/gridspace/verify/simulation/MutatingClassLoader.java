@@ -57,16 +57,20 @@ final class MutatingClassLoader extends ClassLoader {
         var writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         var visitor = new ClassVisitor(Opcodes.ASM9, writer) {
             @Override
-            public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
+            public MethodVisitor visitMethod(
+                    int access, String name, String descriptor, String signature, String[] thrown) {
                 MethodVisitor original = super.visitMethod(access, name, descriptor, signature, thrown);
                 String method = className + "." + name;
-                return !methods.contains(method) ? original : new MethodVisitor(Opcodes.ASM9, original) {
-                    @Override
-                    public void visitCode() {
-                        super.visitCode();
-                        returnIfReplaced(original, method, descriptor, (access & Opcodes.ACC_STATIC) == 0 ? 1 : 0);
-                    }
-                };
+                return !methods.contains(method)
+                        ? original
+                        : new MethodVisitor(Opcodes.ASM9, original) {
+                            @Override
+                            public void visitCode() {
+                                super.visitCode();
+                                returnIfReplaced(
+                                        original, method, descriptor, (access & Opcodes.ACC_STATIC) == 0 ? 1 : 0);
+                            }
+                        };
             }
         };
         new ClassReader(bytes).accept(visitor, 0);
@@ -80,7 +84,12 @@ final class MutatingClassLoader extends ClassLoader {
         code.visitJumpInsn(Opcodes.IFEQ, unchanged);
         code.visitLdcInsn(method);
         loadArguments(code, Type.getArgumentTypes(descriptor), firstSlot);
-        code.visitMethodInsn(Opcodes.INVOKESTATIC, MUTANTS, "result", "(Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/Object;", false);
+        code.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                MUTANTS,
+                "result",
+                "(Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/Object;",
+                false);
         Type result = Type.getReturnType(descriptor);
         if (result.getSort() == Type.OBJECT) {
             code.visitTypeInsn(Opcodes.CHECKCAST, result.getInternalName());

@@ -169,7 +169,8 @@ public final class TypeNode {
 
     /** Returns whether a template of this type can match an entry of the named class or of its subclasses. */
     public boolean overlaps(String className) {
-        return hasWithin(className) || otherVersions.stream().anyMatch(other -> other.type().hasWithin(className));
+        return hasWithin(className)
+                || otherVersions.stream().anyMatch(other -> other.type().hasWithin(className));
     }
 
     private boolean hasWithin(String className) {

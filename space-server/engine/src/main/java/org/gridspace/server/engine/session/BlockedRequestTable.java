@@ -190,7 +190,8 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
         listed += change;
         listedIfExists += wait.parameters().kind().ifExists() ? change : 0;
         if (wait.parameters().claims() != null) {
-            Set<BlockedRequest> claims = listedClaims.computeIfAbsent(wait.pattern(0).type(), type -> new LinkedHashSet<>());
+            Set<BlockedRequest> claims =
+                    listedClaims.computeIfAbsent(wait.pattern(0).type(), type -> new LinkedHashSet<>());
             if (change > 0) {
                 claims.add(wait);
             } else {

@@ -380,7 +380,8 @@ public final class EntryMatcher {
                 .sorted(Comparator.comparingLong(BlockedRequest::order))
                 .toList()
                 .forEach(wait -> {
-                    if (isOpenedBy(opened, wait.pattern(0).type()) || store.groups().hasChanged(wait.pattern(0))) {
+                    if (isOpenedBy(opened, wait.pattern(0).type())
+                            || store.groups().hasChanged(wait.pattern(0))) {
                         retry(wait);
                     }
                 });
