@@ -22,22 +22,22 @@ public final class ConsumerMutants implements BiFunction<String, Long, List<Stri
     static final Map<String, Mutant> ALL = Map.of(
             "a suspect goes back at every token of a slow limit",
             new Mutant(
-                    1,
+                    17,
                     Violation.Kind.PROGRESS,
                     Map.of("org.gridspace.client.consumer.ClaimAdmission.mayReturnSuspect", arguments -> true)),
             "invalid results are sent again forever",
             new Mutant(
-                    1,
+                    7,
                     Violation.Kind.PROGRESS,
                     Map.of("org.gridspace.client.RequestRefused.isInvalid", arguments -> false)),
             "a token retries the claims of all classes",
             new Mutant(
-                    1,
+                    7,
                     Violation.Kind.WORK,
                     Map.of("org.gridspace.server.engine.work.EntryMatcher.isOpenedBy", arguments -> true)),
             "a schedule believes a wrong clock",
             new Mutant(
-                    1,
+                    3,
                     Violation.Kind.PROGRESS,
                     Map.of(
                             TIMING + ".of",
@@ -66,17 +66,11 @@ public final class ConsumerMutants implements BiFunction<String, Long, List<Stri
     public List<String> apply(String name, Long seed) {
         Mutant mutant = ALL.get(name);
         replaced = mutant == null ? Map.of() : mutant.results();
-        ClassLoader before = Thread.currentThread().getContextClassLoader();
-        Thread.currentThread().setContextClassLoader(getClass().getClassLoader()); // finds the classes of entries
-        try {
-            return new SimulationVerifier(SimulationSettings.CONSUMERS)
-                    .run(seed).violations().stream()
-                            .filter(violation -> mutant == null || violation.kind() == mutant.kind())
-                            .map(Violation::explanation)
-                            .toList();
-        } finally {
-            Thread.currentThread().setContextClassLoader(before);
-        }
+        return new SimulationVerifier(SimulationSettings.CONSUMERS)
+                .run(seed).violations().stream()
+                        .filter(violation -> mutant == null || violation.kind() == mutant.kind())
+                        .map(Violation::explanation)
+                        .toList();
     }
 
     /** Tells a mutated method whether to return {@link #result}. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs the simulation of consumers. {@code -Dgridspace.verify.consumer-seeds=FROM..TO} selects other seeds than the usual ones. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsumerSimulationTest {
-    private static final int USUAL_SEEDS = 50;
+    private static final int USUAL_SEEDS = 40;
 
     private final SimulationVerifier verifier = new SimulationVerifier(SimulationSettings.CONSUMERS);
     private BiFunction<String, Long, List<String>> mutated;

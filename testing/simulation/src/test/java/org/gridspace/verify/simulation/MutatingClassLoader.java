@@ -47,7 +47,9 @@ final class MutatingClassLoader extends ClassLoader {
             if (methods.stream().anyMatch(method -> method.startsWith(name + "."))) {
                 bytes = mutated(name, bytes);
             }
-            return defineClass(name, bytes, 0, bytes.length);
+            // The allow list for deserialization needs the source of an entry's class.
+            return defineClass(
+                    name, bytes, 0, bytes.length, getParent().loadClass(name).getProtectionDomain());
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
         }
