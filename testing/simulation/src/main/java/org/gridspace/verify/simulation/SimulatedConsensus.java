@@ -48,6 +48,14 @@ final class SimulatedConsensus {
         return slots.size();
     }
 
+    long millisSinceCommit(int index) {
+        return kernel.nowMillis() - moments.get(index).millis();
+    }
+
+    void allowClockBehind(long millis) {
+        recorder.allowClockBehind(millis);
+    }
+
     SimulatedLogEntry slot(int index) {
         return slots.get(index);
     }

@@ -32,6 +32,10 @@ final class SimulatedLog implements CommandLog {
     private boolean leads;
     private boolean closed;
     private boolean isolated;
+    private boolean hasLed;
+
+    /** The time from the commit of the latest command until this replica has applied it as a follower. */
+    private long lagMillis;
 
     /** A task to run once the given number of commands has been applied. */
     private record PendingConfirmation(int applied, Runnable task) {}
@@ -158,6 +162,7 @@ final class SimulatedLog implements CommandLog {
 
     private void applyNext() {
         int index = applied++;
+        lagMillis = leads ? 0 : consensus.millisSinceCommit(index);
         SimulatedLogEntry slot = consensus.slot(index);
         answer(slot, consensus.requireSameOutcome(index, replica.apply(slot.command(), slot.stampMillis())));
     }
@@ -179,6 +184,10 @@ final class SimulatedLog implements CommandLog {
         while (applied < upTo) {
             applyNext();
         }
+        // A replica that has seen a leader continues from the last command, and cannot know how late that has arrived.
+        consensus.allowClockBehind(hasLed ? lagMillis : 0);
+        lagMillis = 0;
+        hasLed = true;
         leads = true;
         replica.leads();
         if (kernel.below(2)
