@@ -13,6 +13,7 @@ import org.gridspace.client.EntryHandler;
 import org.gridspace.client.Reject;
 import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.Verdict;
+import org.gridspace.common.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,8 +95,7 @@ public record HandlerTask<T>(
         public Collection<?> handle(T entry) throws Exception {
             RunningAttempt attempt = Objects.requireNonNull(RunningAttempt.ofThisThread());
             var run = new FutureTask<Collection<?>>(() -> attempt.call(() -> handler.handle(entry)));
-            var thread = new Thread(run, "gridspace-handler");
-            thread.setDaemon(true);
+            Thread thread = DaemonThreads.create("gridspace-handler", run);
             thread.start();
             try {
                 return run.get(timeoutMillis, TimeUnit.MILLISECONDS);
