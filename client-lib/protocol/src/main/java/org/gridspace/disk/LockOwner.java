@@ -69,6 +69,10 @@ record LockOwner(long pid, String namespace, String token) {
             return State.GONE;
         }
         try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(PROC.resolve(pid + "/fd"))) {
+            if (Files.exists(PROC.resolve("self/task/" + pid))) {
+                return State.GONE; // after a reboot, the ID can be that of a thread here, which has the caller's
+                // descriptors
+            }
             for (Path descriptor : descriptors) {
                 if (Files.exists(descriptor) && Files.isSameFile(descriptor, file)) {
                     return State.PRESENT;

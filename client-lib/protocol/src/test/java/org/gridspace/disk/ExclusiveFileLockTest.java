@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ExclusiveFileLockTest {
@@ -44,6 +46,19 @@ class ExclusiveFileLockTest {
         ExclusiveFileLock.tryAcquire(file).orElseThrow().close();
         assertThat(ExclusiveFileLock.isLocked(file)).isFalse();
         assertThat(claimElsewhere()).isEqualTo("free");
+    }
+
+    /** After a power cut, the kernel gives out the same IDs again, to processes and threads alike. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void tryAcquireRenewed_whenTheLastOwnersIdIsAThreadOfThisProcess_succeeds() throws Exception {
+        String link = Files.readSymbolicLink(Path.of("/proc/thread-self")).toString();
+        long thread = Long.parseLong(link.substring(link.lastIndexOf('/') + 1));
+        Files.writeString(file, new LockOwner(thread, LockOwner.thisProcess().namespace(), "1").text());
+
+        try (ExclusiveFileLock held = ExclusiveFileLock.tryAcquireRenewed(file).orElseThrow()) {
+            assertThat(held.isLost()).isFalse();
+        }
     }
 
     private String claimElsewhere() throws IOException, InterruptedException {
