@@ -20,6 +20,7 @@ public final class ConsumerChecker {
     public static List<Violation> check(ConsumerPlan plan, List<ConsumerEvent.Timed> events) {
         List<Violation> found = new ArrayList<>();
         new HandlerRules(plan, into(found, Violation.Kind.HANDLERS)).check(events);
+        new StepAsideRules(plan, into(found, Violation.Kind.HANDLERS)).check(events);
         new ConsumerQueueRules(plan, into(found, Violation.Kind.QUEUES)).check(events);
         new ConsumerOutcomeRules(plan, into(found, Violation.Kind.CLAIMS), into(found, Violation.Kind.PROGRESS))
                 .check(events);

@@ -61,7 +61,7 @@ public sealed interface ConsumerEvent {
     record Started(int run, Job job, int program) implements ConsumerEvent {}
 
     /** A handler has returned or thrown, which calls for the given end of its claim. */
-    record Finished(int run, Ending ending) implements ConsumerEvent {}
+    record Finished(int run, Ending ending, boolean hasResults) implements ConsumerEvent {}
 
     /** A program's calls of {@code close} have returned. */
     record Stopped(int program) implements ConsumerEvent {}
@@ -73,6 +73,9 @@ public sealed interface ConsumerEvent {
     record Disturbed(int program, long millis) implements ConsumerEvent {}
 
     // The simulation
+
+    /** A fault of any kind begins, and lasts for the given time. */
+    record Fault(long millis) implements ConsumerEvent {}
 
     /** The space has become full, or has room again. */
     record Full(boolean isFull) implements ConsumerEvent {}

@@ -112,7 +112,8 @@ public record ConsumerPlan(List<Queue> queues, List<Job> jobs, long leaseMillis,
         long run = 2 * queue.tokenMillis() + job.workMillis() + ROUND_TRIPS_MILLIS; // running alone takes two claims
         long retry = run + DELAY_MILLIS;
         return switch (job.kind()) {
-            case PLAIN, CONDITIONAL, REJECTING -> run;
+            case PLAIN, CONDITIONAL, REJECTING ->
+                run + (queue.attempts() - 1) * job.workMillis(); // crashes repeat the work
             case FLAKY, POSTPONING -> run + retry;
             case THROWING, INVALID -> queue.attempts() * retry;
             case HANGING, DEAF -> queue.attempts() * (retry + 2 * queue.timeoutMillis());

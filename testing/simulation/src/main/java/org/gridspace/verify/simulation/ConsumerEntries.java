@@ -28,7 +28,13 @@ final class ConsumerEntries {
         }
     }
 
-    record Result(int number) {}
+    /** A result. A long text makes it larger than its entry, so that a full space refuses it. */
+    record Result(int number, String text) {
+        static Result of(Job job) {
+            return new Result(
+                    job.number(), job.number() % 3 == 0 ? "" : "a text that is longer than all the fields of an entry");
+        }
+    }
 
     /** The entry that the schedule writes. */
     record Report(long dueMillis) {}

@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.gridspace.verify.history.ConsumerEvent;
+import org.jspecify.annotations.Nullable;
 
 /** Injects faults into a simulation of consumers. Each seed enables a different subset, and each fault ends by itself. */
 final class ConsumerFaults {
     private static final long HOUR_MILLIS = 60 * 60_000;
-    private static final long LONGEST_FAULT_MILLIS = 80_000;
+    private static final long LONGEST_FAULT_MILLIS = 100_000;
 
     private final ConsumerSimulation simulation;
     private final SimulationKernel kernel;
@@ -18,6 +19,8 @@ final class ConsumerFaults {
     private final List<String> lasting = new ArrayList<>();
     private final long intervalMillis;
     private final long clockErrorMillis;
+    private final int aimedPercent;
+    private @Nullable ConsumerProgram target;
     private boolean isStopped;
 
     ConsumerFaults(ConsumerSimulation simulation) {
@@ -26,6 +29,7 @@ final class ConsumerFaults {
         this.cluster = simulation.cluster();
         this.heap = new SimulatedHeap(kernel);
         this.intervalMillis = kernel.between(500, 10_000);
+        this.aimedPercent = kernel.randomShare(70, 12);
         for (SimulatedHost host : cluster.hosts()) {
             host.useHeap(heap);
             host.setWallAhead(SimulatedMachine.EPOCH_MILLIS);
@@ -42,8 +46,12 @@ final class ConsumerFaults {
         enable(25, () -> onHosts(this::freezeHosts));
         enable(50, () -> onHosts(cluster::saveSnapshot));
         enable(30, () -> onHosts(cluster::installSnapshot));
-        enable(30, this::fillSpace);
-        boolean hasWrongPrograms = enable(35, () -> onProgram(this::misleadProgram));
+        enable(40, this::fillSpace);
+        boolean hasWrongPrograms = enable(
+                50,
+                () -> simulation.runningPrograms().stream()
+                        .filter(program -> kernel.percent(70))
+                        .forEach(this::misleadProgram));
         boolean hasWrongHosts = enable(25, this::misleadHosts);
         // A schedule may repeat a time if both clocks are set back by more than three hours.
         clockErrorMillis = hasWrongPrograms && hasWrongHosts ? HOUR_MILLIS : 48 * HOUR_MILLIS;
@@ -55,11 +63,29 @@ final class ConsumerFaults {
 
     void start() {
         kernel.inMillis(kernel.between(1, 2 * intervalMillis), () -> {
-            if (!isStopped && !enabled.isEmpty()) {
-                enabled.get(kernel.below(enabled.size())).run();
+            if (!isStopped) {
+                inject();
                 start();
             }
         });
+    }
+
+    /** Injects a fault soon in some cases, because random times rarely fall into a quick handler or its commit. */
+    void onHandlerStarted(ConsumerProgram program) {
+        if (kernel.percent(aimedPercent)) {
+            kernel.inMicros(kernel.around(1_000), () -> {
+                target = program;
+                inject();
+                target = null;
+            });
+        }
+    }
+
+    private void inject() {
+        if (!isStopped && !enabled.isEmpty()) {
+            simulation.record(new ConsumerEvent.Fault(0));
+            enabled.get(kernel.below(enabled.size())).run();
+        }
     }
 
     /** Injects no further faults. */
@@ -75,9 +101,10 @@ final class ConsumerFaults {
     /** Starts a fault of random duration, unless one with that name is under way. */
     private void last(String name, Consumer<Long> start, Runnable end) {
         if (!lasting.contains(name)) {
-            long millis = kernel.between(100, kernel.percent(70) ? LONGEST_FAULT_MILLIS / 10 : LONGEST_FAULT_MILLIS);
+            long millis = kernel.between(100, kernel.percent(60) ? LONGEST_FAULT_MILLIS / 10 : LONGEST_FAULT_MILLIS);
             lasting.add(name);
             simulation.note(name + " for " + millis + " ms");
+            simulation.record(new ConsumerEvent.Fault(millis));
             start.accept(millis);
             kernel.inMillis(millis + 1, () -> {
                 lasting.remove(name);
@@ -89,7 +116,8 @@ final class ConsumerFaults {
     private void onProgram(Consumer<ConsumerProgram> fault) {
         List<ConsumerProgram> running = simulation.runningPrograms();
         if (!running.isEmpty()) {
-            fault.accept(running.get(kernel.below(running.size())));
+            fault.accept(
+                    target != null && running.contains(target) ? target : running.get(kernel.below(running.size())));
         }
     }
 
@@ -150,7 +178,7 @@ final class ConsumerFaults {
     }
 
     private void fillSpace() {
-        last("the space is full", millis -> setHeap((int) kernel.between(76, 95)), () -> setHeap(0));
+        last("the space is full", millis -> setHeap((int) kernel.between(80, 95)), () -> setHeap(0));
     }
 
     private void setHeap(int percent) {

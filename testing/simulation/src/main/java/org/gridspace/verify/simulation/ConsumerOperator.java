@@ -61,7 +61,7 @@ final class ConsumerOperator {
             retry(() -> typed.writeAll(next));
             machine.sleep(kernel.between(0, 2_000 * faultMillis * next.size() / writes.size()));
         }
-        simulation.endFaults();
+        simulation.faults().stop();
         while (!simulation.isDone()) {
             machine.sleep(ROUND_MICROS);
         }

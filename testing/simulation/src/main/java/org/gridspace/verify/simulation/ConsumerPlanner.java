@@ -38,6 +38,10 @@ final class ConsumerPlanner {
                 kind = Kind.PLAIN;
             }
             long workMillis = kernel.percent(slowPercent) ? kernel.between(10, 2_000) : kernel.below(2);
+            if (workMillis > 1_900
+                    && queue.timeoutMillis() == 0) { // outlasts a session, and the wait of an entry that runs alone
+                workMillis *= 20;
+            }
             boolean isSlow = queue.claims() > 0 && queue.periodMillis() / queue.claims() > 500;
             if (!isSlow || jobs.stream().filter(job -> job.queue() == index).count() < SLOW_ENTRIES) {
                 jobs.add(new Job(

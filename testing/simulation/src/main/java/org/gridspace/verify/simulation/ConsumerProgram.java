@@ -175,7 +175,9 @@ final class ConsumerProgram {
         Job job = plan.jobs().get(entry.number());
         int run = simulation.nextRun();
         simulation.record(new ConsumerEvent.Started(run, job, number));
+        simulation.faults().onHandlerStarted(this);
         Ending ending = Ending.FAILED;
+        boolean hasResults = false;
         try {
             if (isBroken) {
                 throw new IllegalStateException("this program is broken");
@@ -183,19 +185,20 @@ final class ConsumerProgram {
             sleep(job.workMillis());
             Collection<?> results = resultsOf(job, isInPool);
             ending = job.kind() == ConsumerPlan.Kind.INVALID ? Ending.FAILED : Ending.COMMITTED;
+            hasResults = true;
             return results;
         } catch (Reject | Postpone e) {
             ending = e instanceof Reject ? Ending.REJECTED : Ending.POSTPONED;
             throw e;
         } finally {
             if (!machine.isDead()) {
-                simulation.record(new ConsumerEvent.Finished(run, ending));
+                simulation.record(new ConsumerEvent.Finished(run, ending, hasResults));
             }
         }
     }
 
     private Collection<?> resultsOf(Job job, boolean isInPool) throws InterruptedException {
-        var result = new Result(job.number());
+        var result = Result.of(job);
         Query<Result> results = Query.of(Result.class);
         return switch (job.kind()) {
             case PLAIN, UNREADABLE -> List.of(result);
@@ -239,7 +242,7 @@ final class ConsumerProgram {
         for (int i = 0; i < 8; i++) { // in steps, so that the suspension of the program does not shorten it
             machine.sleep(timeoutMillis * 250);
         }
-        return List.of(new Result(job.number()));
+        return List.of(Result.of(job));
     }
 
     private static void sleep(long millis) throws InterruptedException {

@@ -34,6 +34,7 @@ public final class ConsumerSimulation {
     private final SimulatedCluster cluster;
     private final ConsumerPlan plan;
     private final ConsumerFaults faults;
+    private final int programCount;
     private final int brokenPercent;
     private final List<ConsumerEvent.Timed> events = new ArrayList<>();
     private final List<ConsumerProgram> programs = new ArrayList<>();
@@ -75,8 +76,13 @@ public final class ConsumerSimulation {
         cluster = new SimulatedCluster(kernel, recorder, consensus, EngineLimits.DEFAULT, settings.replicas());
         plan = ConsumerPlanner.draw(kernel, settings.steps());
         unfinished = new ArrayList<>(plan.jobs());
-        brokenPercent = kernel.randomShare(30, 50);
+        boolean isCalm = kernel.percent(20); // the rules for broken consumers apply only between other faults
+        brokenPercent = kernel.randomShare(isCalm ? 100 : 25, 30);
         faults = new ConsumerFaults(this);
+        if (isCalm) {
+            faults.stop();
+        }
+        programCount = 1 + kernel.below(settings.clients());
     }
 
     /** Simulates one seed. If an exception occurs, the outcome contains it together with the events up to that point. */
@@ -115,16 +121,11 @@ public final class ConsumerSimulation {
 
     /** Starts the programs and the faults, and returns for about how long the operator is to write. */
     long startPrograms() {
-        int count = 1 + kernel.below(settings.clients());
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < programCount; i++) {
             startProgram(i == 0);
         }
         faults.start();
         return kernel.between(2_000, 60_000);
-    }
-
-    void endFaults() {
-        faults.stop();
     }
 
     boolean hasFaults() {
@@ -163,8 +164,9 @@ public final class ConsumerSimulation {
 
     private void startProgram(boolean servesAll) {
         if (phase != Phase.READING) {
-            var program = new ConsumerProgram(
-                    this, programs.size() + 1, servesAll, hasFaults() && kernel.percent(brokenPercent));
+            boolean isBroken =
+                    hasFaults() && brokenPercent > 0 && (programs.size() == 1 || kernel.percent(brokenPercent));
+            var program = new ConsumerProgram(this, programs.size() + 1, servesAll, isBroken);
             note("program " + program.number() + " starts" + (program.isBroken() ? ", and is broken" : ""));
             programs.add(program);
             if (servesAll) {
@@ -233,6 +235,10 @@ public final class ConsumerSimulation {
 
     SimulatedCluster cluster() {
         return cluster;
+    }
+
+    ConsumerFaults faults() {
+        return faults;
     }
 
     ConsumerPlan plan() {

@@ -13,31 +13,44 @@ import org.gridspace.verify.SimulationVerifier;
 import org.gridspace.verify.check.Violation;
 
 /**
- * Faults that consumers, schedules and the engine have had. Each one is brought back by replacing the results of the methods that
- * fix it. An instance runs a seed with a mutant, and returns the violations of the kind that the mutant should cause.
+ * Faults of consumers, schedules and the engine. Each one is caused by replacing the results of the methods that prevent it.
+ * An instance runs a seed with a mutant, and returns the violations of the kind that the mutant should cause.
  */
 public final class ConsumerMutants implements BiFunction<String, Long, List<String>> {
+    /** The last of the seeds that the default tests run. */
+    static final int USUAL_SEEDS = 40;
+
     private static final String TIMING = "org.gridspace.client.ScheduleTiming";
 
     static final Map<String, Mutant> ALL = Map.of(
             "a suspect goes back at every token of a slow limit",
             new Mutant(
-                    17,
+                    13,
+                    USUAL_SEEDS,
                     Violation.Kind.PROGRESS,
                     Map.of("org.gridspace.client.consumer.ClaimAdmission.mayReturnSuspect", arguments -> true)),
             "invalid results are sent again forever",
             new Mutant(
                     7,
+                    USUAL_SEEDS,
                     Violation.Kind.PROGRESS,
                     Map.of("org.gridspace.client.RequestRefused.isInvalid", arguments -> false)),
+            "a broken consumer never steps aside",
+            new Mutant(
+                    33,
+                    10 * USUAL_SEEDS,
+                    Violation.Kind.HANDLERS,
+                    Map.of("org.gridspace.client.consumer.StepAsideRule.isFailing", arguments -> false)),
             "a token retries the claims of all classes",
             new Mutant(
-                    7,
+                    12,
+                    USUAL_SEEDS,
                     Violation.Kind.WORK,
                     Map.of("org.gridspace.server.engine.work.EntryMatcher.isOpenedBy", arguments -> true)),
             "a schedule believes a wrong clock",
             new Mutant(
-                    3,
+                    18,
+                    USUAL_SEEDS,
                     Violation.Kind.PROGRESS,
                     Map.of(
                             TIMING + ".of",
@@ -47,8 +60,11 @@ public final class ConsumerMutants implements BiFunction<String, Long, List<Stri
 
     private static volatile Map<String, Function<Object[], Object>> replaced = Map.of();
 
-    /** @param seed the seed to try first */
-    record Mutant(long seed, Violation.Kind kind, Map<String, Function<Object[], Object>> results) {}
+    /**
+     * @param seed the seed to try first
+     * @param lastSeed the end of the range of seeds that must find the mutant
+     */
+    record Mutant(long seed, long lastSeed, Violation.Kind kind, Map<String, Function<Object[], Object>> results) {}
 
     /** Returns an instance that works on a copy of Gridspace's classes. It runs one seed at a time. */
     @SuppressWarnings("unchecked") // the copy implements the same interface

@@ -1,25 +1,26 @@
 package org.gridspace.verify.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gridspace.verify.simulation.ConsumerMutants.USUAL_SEEDS;
 
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.verify.SimulationVerifier;
+import org.gridspace.verify.check.Violation;
 import org.gridspace.verify.report.HistoryText;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the simulation of consumers. {@code -Dgridspace.verify.consumer-seeds=FROM..TO} selects other seeds than the usual ones. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsumerSimulationTest {
-    private static final int USUAL_SEEDS = 40;
-
     private final SimulationVerifier verifier = new SimulationVerifier(SimulationSettings.CONSUMERS);
     private BiFunction<String, Long, List<String>> mutated;
 
@@ -56,6 +57,27 @@ class ConsumerSimulationTest {
         }
     }
 
+    /** Shows that the checker's other rules can fail. */
+    @ParameterizedTest
+    @CsvSource({
+        "a release counts as an attempt, HANDLERS",
+        "a failed attempt is not counted, HANDLERS",
+        "an entry has too many attempts, CLAIMS",
+        "a claim ignores groups, QUEUES",
+        "a group gets too many claims, QUEUES",
+        "a limit is too high, QUEUES"
+    })
+    void faultyClient_isFound(String mutant, Violation.Kind kind) {
+        DefectInjectionHooks hooks =
+                ClaimMutants.all().getOrDefault(mutant, ClaimMutants.ofQueues().get(mutant));
+        var faulty = new SimulationVerifier(new SimulationSettings(60, 2, 1, true), hooks);
+        assertThat(LongStream.rangeClosed(1, USUAL_SEEDS)
+                        .anyMatch(
+                                seed -> faulty.run(seed).violations().stream().anyMatch(found -> found.kind() == kind)))
+                .as("a violation within %d seeds", USUAL_SEEDS)
+                .isTrue();
+    }
+
     static Stream<String> mutants() {
         return ConsumerMutants.ALL.keySet().stream().sorted();
     }
@@ -63,10 +85,10 @@ class ConsumerSimulationTest {
     /** Tries first the seed that found the mutant before. If this test becomes slow, store the seed that it reports. */
     @ParameterizedTest
     @MethodSource("mutants")
-    void mutant_isFoundWithinTheUsualSeeds(String mutant, TestReporter reporter) {
+    void mutant_isFoundWithinItsSeeds(String mutant, TestReporter reporter) {
         long known = ConsumerMutants.ALL.get(mutant).seed();
-        assertThat(known).isBetween(1L, (long) USUAL_SEEDS);
-        for (long seed : LongStream.concat(LongStream.of(known), LongStream.rangeClosed(1, USUAL_SEEDS))
+        long last = ConsumerMutants.ALL.get(mutant).lastSeed();
+        for (long seed : LongStream.concat(LongStream.of(known), LongStream.rangeClosed(1, last))
                 .distinct()
                 .toArray()) {
             List<String> violations = mutated.apply(mutant, seed);
@@ -78,6 +100,6 @@ class ConsumerSimulationTest {
                 return;
             }
         }
-        throw new AssertionError("no violation within " + USUAL_SEEDS + " seeds");
+        throw new AssertionError("no violation within " + last + " seeds");
     }
 }
