@@ -1,0 +1,70 @@
+package org.gridspace.cli.system.guest;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.gridspace.client.Query;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.grid.ConnectOptions;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.LocalOptions;
+
+/**
+ * Writes numbered orders while a consumer replaces each by a receipt. The first argument is the address of a space, or the
+ * folder of a space inside this program. The second one is a round's number, or {@code audit}.
+ *
+ * <p>A round prints {@code ROUND NUMBER} for each confirmed write, until it is killed. The audit lets the consumer finish, and
+ * prints such a line for each receipt.
+ */
+@SuppressWarnings("checkstyle:RegexpSinglelineJava") // reports to the test on standard output
+public final class LedgerProgram {
+    /** Large orders make the log grow quickly, so that snapshots are frequent. */
+    private static final int BALLAST_BYTES = 128 << 10;
+
+    private static final int BACKLOG = 32;
+
+    private LedgerProgram() {}
+
+    /** An entry that waits for the consumer. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Order(int round, int number, byte[] ballast) {}
+
+    /** The result of an order. */
+    public record Receipt(int round, int number) {}
+
+    /** Runs a round or the audit. */
+    public static void main(String[] args) throws Exception {
+        try (Grid grid = args[0].startsWith("jini:")
+                ? Grid.connect(
+                        args[0],
+                        ConnectOptions.builder().timeout(TypedSpace.FOREVER).build())
+                : Grid.local(LocalOptions.builder().data(Path.of(args[0])).build())) {
+            TypedSpace space = grid.typedSpace();
+            var room = new Semaphore(BACKLOG);
+            space.consume(Query.of(Order.class), 2, order -> {
+                room.release();
+                return List.of(new Receipt(order.round(), order.number()));
+            });
+            if (args[1].equals("audit")) {
+                audit(space);
+                return;
+            }
+            int round = Integer.parseInt(args[1]);
+            for (int number = 0; number < Integer.MAX_VALUE; number++) {
+                room.acquire();
+                space.write(new Order(round, number, new byte[BALLAST_BYTES]), TypedSpace.FOREVER);
+                System.out.print(round + " " + number + "\n"); // in one piece, which a power cut cannot shorten
+            }
+        }
+    }
+
+    private static void audit(TypedSpace space) throws InterruptedException {
+        while (space.count(Query.of(Order.class)).total() > 0) {
+            Thread.sleep(500);
+        }
+        try (Stream<Receipt> receipts = space.contents(Query.of(Receipt.class))) {
+            receipts.forEach(receipt -> System.out.println(receipt.round() + " " + receipt.number()));
+        }
+    }
+}
