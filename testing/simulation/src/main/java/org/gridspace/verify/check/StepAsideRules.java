@@ -64,6 +64,8 @@ final class StepAsideRules {
                 Objects.requireNonNull(byRun.get(finished.run())).hasSucceeded = true;
             } else if (each.event() instanceof ConsumerEvent.Fault fault) {
                 calmFromMillis = Math.max(calmFromMillis, each.millis() + fault.millis() + SETTLE_MILLIS);
+            } else if (each.event() instanceof ConsumerEvent.Exited) { // its commits no longer show that it is at work
+                calmFromMillis = Math.max(calmFromMillis, each.millis() + RECENT_MILLIS);
             }
         }
     }
