@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -31,6 +32,7 @@ class ClaimAheadTest extends ConsumerRig {
 
     private final Queue<Integer> handled = new ConcurrentLinkedQueue<>();
     private final CountDownLatch slowHandlerEnds = new CountDownLatch(1);
+    private CuttingProxy link;
 
     record Order(int customer, int number) {}
 
@@ -54,19 +56,31 @@ class ClaimAheadTest extends ConsumerRig {
         return IntStream.range(0, count).boxed().toList();
     }
 
+    /**
+     * Connects a program whose round trips take much longer than a quick handler, so that its window grows. On loopback alone, the
+     * space may answer each commit before the consumer's thread gets the processor back.
+     */
+    private TypedSpace distantProgram() throws IOException {
+        link = newLink(0, 0);
+        link.delayReplies(Duration.ofMillis(20));
+        return connect(link.address());
+    }
+
     /** Starts one thread on a backlog. Returns once its handler has turned slow while many entries are claimed ahead. */
-    private ConsumerCore<?> consumeUntilSlow(TypedSpace program) throws InterruptedException {
+    private ConsumerCore<?> consumeUntilSlow() throws Exception {
+        TypedSpace program = distantProgram();
         write(0, BACKLOG);
         var consumer = new CompletableFuture<ConsumerCore<?>>();
         var isSlow = new CountDownLatch(1);
         consumer.complete((ConsumerCore<?>) program.consume(WORK, threads(1).build(), work -> {
-            if (consumer.get().window.size() >= 16 && space.count(WORK).held() >= 8) {
+            if (consumer.get().window.size() >= 16 && program.count(WORK).held() >= 8) {
                 isSlow.countDown();
                 slowHandlerEnds.await();
             }
             return note(work);
         }));
         assertThat(isSlow.await(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        link.delayReplies(Duration.ZERO);
         return consumer.join();
     }
 
@@ -97,7 +111,7 @@ class ClaimAheadTest extends ConsumerRig {
 
     @Test
     void entriesAhead_ofASlowHandler_goToAnotherConsumerUncounted() throws Exception {
-        consumeUntilSlow(space);
+        consumeUntilSlow();
 
         otherProgram().consume(WORK, threads(1).build(), work -> {
             assertThat(Attempt.current().number()).isEqualTo(1);
@@ -111,7 +125,7 @@ class ClaimAheadTest extends ConsumerRig {
 
     @Test
     void oneThread_afterItsEntriesHaveGoneBack_keepsTheirOrder() throws Exception {
-        consumeUntilSlow(space);
+        consumeUntilSlow();
         await().until(() -> space.count(WORK).held() == 1);
 
         slowHandlerEnds.countDown();
@@ -122,8 +136,9 @@ class ClaimAheadTest extends ConsumerRig {
 
     @Test
     void entriesAhead_whileTheSpaceIsAway_doNotStart() throws Exception {
-        ConsumerCore<?> consumer = consumeUntilSlow(space);
+        ConsumerCore<?> consumer = consumeUntilSlow();
         advance(Duration.ofHours(-1)); // so that they are not overdue
+        link.refuse(true);
         int port = stopSpace();
         await().until(() -> consumer.state() == EntryConsumer.State.WAITING);
         int before = handled.size();
@@ -133,6 +148,7 @@ class ClaimAheadTest extends ConsumerRig {
         await().until(() -> handled.size() > before && consumer.openClaims() <= 1);
         assertThat(handled).hasSize(before + 1);
         startSpace(port);
+        link.refuse(false);
         awaitDone(BACKLOG);
     }
 
@@ -200,11 +216,12 @@ class ClaimAheadTest extends ConsumerRig {
     void oneThread_whoseResultHasANewClass_findsItInTheNextHandler() throws Exception {
         write(0, BACKLOG);
         var consumer = new CompletableFuture<ConsumerCore<?>>();
+        TypedSpace program = distantProgram();
         var seen = new CompletableFuture<Long>();
         var hasReturnedIt = new AtomicBoolean();
-        consumer.complete((ConsumerCore<?>) space.consume(WORK, threads(1).build(), work -> {
+        consumer.complete((ConsumerCore<?>) program.consume(WORK, threads(1).build(), work -> {
             if (hasReturnedIt.get() && !seen.isDone()) {
-                seen.complete(space.count(WORK).total() + work.number());
+                seen.complete(program.count(WORK).total() + work.number());
             } else if (consumer.get().window.size() >= 16 && !hasReturnedIt.getAndSet(true)) {
                 return List.of(new Special(work.number()));
             }

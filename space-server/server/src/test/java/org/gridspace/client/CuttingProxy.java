@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A TCP proxy that cuts each connection after a random number of bytes in either direction, even in the middle of a
@@ -29,6 +31,7 @@ public final class CuttingProxy implements AutoCloseable {
     private volatile long meanBytes;
     private volatile boolean refusing;
     private volatile boolean silent;
+    private volatile long replyDelayNanos;
 
     /** Creates a proxy that cuts connections after {@code meanBytes} bytes on average, or never if it is 0. */
     public CuttingProxy(SpaceAddress target, long seed, long meanBytes) throws IOException {
@@ -71,6 +74,11 @@ public final class CuttingProxy implements AutoCloseable {
     /** Stops forwarding data, but keeps connections open and accepts new ones. */
     public void fallSilent() {
         silent = true;
+    }
+
+    /** Holds each reply of the target back for the given time, and then forwards it with those that have arrived meanwhile. */
+    public void delayReplies(Duration delay) {
+        replyDelayNanos = delay.toNanos();
     }
 
     private void accept() {
@@ -130,6 +138,10 @@ public final class CuttingProxy implements AutoCloseable {
                 for (int length = in.read(bytes); length >= 0; length = in.read(bytes)) {
                     if (silent) {
                         continue;
+                    }
+                    if (from == server && replyDelayNanos > 0) {
+                        LockSupport.parkNanos(replyDelayNanos);
+                        length += in.readNBytes(bytes, length, Math.min(in.available(), bytes.length - length));
                     }
                     long left = budget.addAndGet(-length);
                     out.write(bytes, 0, (int) (left >= 0 ? length : Math.max(0, length + left)));
