@@ -108,14 +108,12 @@ class GroupTurnsTest extends ConsumerRig {
         }
     }
 
-    private void consume(int claims, int slots, boolean inPool) {
+    private EntryConsumer consume(int claims, int slots, boolean inPool) {
         Query<Page> query = PAGES.atATime(claims, "tenant");
         ConsumeOptions options = ConsumeOptions.builder().threads(slots).build();
-        if (inPool) {
-            SpaceClients.consume(space, query, options, new Pool(slots), new CopyOnWriteArrayList<>());
-        } else {
-            space.consume(query, options, this::handle);
-        }
+        return inPool
+                ? SpaceClients.consume(space, query, options, new Pool(slots), new CopyOnWriteArrayList<>())
+                : space.consume(query, options, this::handle);
     }
 
     private void writePages(int tenant, int count) {
@@ -229,6 +227,26 @@ class GroupTurnsTest extends ConsumerRig {
                 .hasMessageContainingAll("atATime", "upgrade all its hosts");
         assertThat(space.claim(PAGES.atATime(1, "tenant"), Retry.DEFAULT, Duration.ZERO))
                 .isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void consumer_withAtATimeBelowLevel8_waitsForTheUpgrade(boolean inPool) throws Exception {
+        level = FeatureLevel.TURNS - 1;
+        replaceSpace();
+        writePages(0, 3);
+
+        EntryConsumer consumer = consume(2, 4, inPool);
+
+        await().until(() -> consumer.state() == EntryConsumer.State.WAITING);
+        assertThat(claimRequests).hasValue(0);
+        level = FeatureLevel.TURNS;
+        startSpace(stopSpace());
+        awaitStarted(2);
+        assertThat(consumer.state()).isEqualTo(EntryConsumer.State.RUNNING);
+        mayFinish.release(PLENTY);
+        awaitDone(3);
+        assertThat(mostRunning).hasValue(2);
     }
 
     @ParameterizedTest
