@@ -209,9 +209,9 @@ final class ConsumerThreads {
                         return;
                     }
                     action = consumer.machine.next(this, nowNanos);
+                    idleNanos = action == null ? consumer.machine.idleNanos(this) : idleNanos;
                 }
                 if (action == null) {
-                    idleNanos = consumer.machine.idleNanos(this);
                     park(idleNanos);
                 }
                 while (action != null) {

@@ -48,7 +48,7 @@ public final class ConsumerMachine {
     private final Lanes lanes;
     private final ClaimTable claims;
     private final TokenBucket yields;
-    private final Queue<OpenClaim> ahead = new LinkedList<>(); // the entries of refills, for any lane
+    private final Queue<OpenClaim> ahead = new LinkedList<>(); // the entries of refills, for any thread
     private State state = State.CLAIMING;
     private @Nullable OpenRequest refill; // claims only ahead, and never waits in the space
     private @Nullable Lane asking;
@@ -113,9 +113,12 @@ public final class ConsumerMachine {
         return action;
     }
 
-    /** Returns the time for which a lane without an action may wait. That is 0 once the lane has ended. */
+    /**
+     * Returns the time for which a lane without an action may wait. That is 0 once the lane has ended. The caller must have held the
+     * monitor since {@link #next}.
+     */
     public synchronized long idleNanos(Lane lane) {
-        if (state == State.ENDED && lanes.due.isEmpty() && lane.due.isEmpty()) {
+        if (state == State.ENDED) {
             return 0;
         }
         return lane == lanes.timer && isTicking ? ConsumerTimes.TICK_NANOS : Long.MAX_VALUE;
@@ -299,7 +302,7 @@ public final class ConsumerMachine {
         }
         OpenClaim next = nextEntry(lane);
         Runnable action = null;
-        if (isStopping || next == null && lane.request != null || !admission.needsReport(next, now)) {
+        if (next == null && (isStopping || lane.request != null) || !admission.needsReport(next, now)) {
             action = request(lane);
             action = action == null && next != null && lane.awaited == null ? start(lane, next) : action;
         } else if (asking == null) {
@@ -430,7 +433,7 @@ public final class ConsumerMachine {
         List<? extends OpenClaim> found = problem == null ? request.claims() : List.of();
         int largestBytes = 0;
         for (; request.collected < found.size(); request.collected++) {
-            add(found.get(request.collected), request, request == refill ? ahead : lane.claimed);
+            add(found.get(request.collected), request, request == refill && isOnThreads ? ahead : lane.claimed);
             largestBytes =
                     Math.max(largestBytes, found.get(request.collected).facts.bytes());
         }

@@ -13,7 +13,7 @@ public abstract class Lane {
     /** The actions that only this lane performs, because they run the program's code. */
     final Queue<Runnable> due = new LinkedList<>();
 
-    /** The entries of the lane's own request that have not started. */
+    /** The entries of the lane's own request that have not started. In a pool, those of refills are here too. */
     final Queue<OpenClaim> claimed = new LinkedList<>();
 
     @Nullable

@@ -1,0 +1,254 @@
+package org.gridspace.client.consumer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.gridspace.failure.GridException;
+import org.gridspace.insight.Answer;
+import org.junit.jupiter.api.Test;
+
+/** Tests orders of events that a real space produces only by chance. The consumer has a pool with two slots, and time stands still. */
+class ConsumerMachineTest {
+    private final Lane lane = new ManualLane();
+    private final Lane timer = new ManualLane();
+    private final List<Request> requests = new ArrayList<>();
+    private final List<Integer> started = new ArrayList<>();
+    private final Map<Integer, Claim> claims = new HashMap<>();
+    private final ConsumerMachine machine = new ConsumerMachine(
+            new ConsumerMachine.Parts(
+                    new Effects(),
+                    new Pool(),
+                    new ClaimWindow(ClaimWindow.Route.WORKERS, true, () -> 0),
+                    new SoloGate(),
+                    false,
+                    0),
+            timer,
+            List.of(lane),
+            0);
+
+    private void runUntilIdle() {
+        for (Runnable action = machine.next(lane, 0); action != null; action = machine.next(lane, 0)) {
+            action.run();
+        }
+    }
+
+    private void answerLatestRequest(int... numbers) {
+        requests.get(requests.size() - 1)
+                .reply
+                .complete(Arrays.stream(numbers)
+                        .mapToObj(number -> claims.computeIfAbsent(number, Claim::new))
+                        .toList());
+    }
+
+    @Test
+    void entryAhead_thatArrivesWhenTheSlotsAreFree_startsWhileTheNextRequestWaits() {
+        runUntilIdle();
+        answerLatestRequest(1, 2);
+        runUntilIdle();
+        assertThat(requests.get(1).count).as("it only claims ahead").isZero();
+        claims.get(1).accept(new Verdict.Handled(List.of()));
+        claims.get(2).accept(new Verdict.Handled(List.of()));
+
+        answerLatestRequest(3);
+        runUntilIdle();
+
+        assertThat(requests).hasSize(3);
+        assertThat(started).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void unusableEntry_foundWhileTheConsumerStops_isLeftToTheOthers() {
+        runUntilIdle();
+        answerLatestRequest(1);
+        runUntilIdle();
+        machine.onStop();
+        runUntilIdle();
+
+        machine.onUnusable(claims.get(1), new Verdict.Failed("its class has changed"));
+        runUntilIdle();
+
+        assertThat(claims.get(1).verdict).isInstanceOf(Verdict.Postponed.class);
+    }
+
+    @Test
+    void lane_thatHasFoundTheEnd_endsDespiteALateAction() {
+        machine.onStop();
+        runUntilIdle();
+
+        machine.onGraceOver();
+
+        assertThat(machine.idleNanos(lane)).isZero();
+    }
+
+    private static final class ManualLane extends Lane {
+        @Override
+        protected void wake() {}
+
+        @Override
+        protected StackTraceElement[] abandonThread() {
+            throw new AssertionError();
+        }
+    }
+
+    private static final class Request extends OpenRequest {
+        final CompletableFuture<List<Claim>> reply = new CompletableFuture<>();
+
+        @Override
+        protected void send(int entries, int ahead, long timeoutMillis, boolean isAwaited) {}
+
+        @Override
+        protected void withdraw() {
+            reply.complete(List.of());
+        }
+
+        @Override
+        protected CompletableFuture<?> reply() {
+            return reply;
+        }
+
+        @Override
+        protected List<Claim> claims() {
+            return reply.join();
+        }
+    }
+
+    private final class Effects implements ConsumerEffects {
+        @Override
+        public OpenRequest newRequest() {
+            var request = new Request();
+            requests.add(request);
+            return request;
+        }
+
+        @Override
+        public void askAboutOthers(int typeId) {
+            machine.onReport(new Answer.Consumption(0, 0, 0, 2, 0, 0), 0);
+        }
+
+        @Override
+        public void await(CompletableFuture<?> reply) {
+            throw new AssertionError("a pool's lane never waits for a reply");
+        }
+
+        @Override
+        public void onClaimFailed(Throwable problem) {}
+
+        @Override
+        public void reportSlots(int typeId) {}
+
+        @Override
+        public void reportAside(boolean isAside) {}
+    }
+
+    private static final class Pool implements HandlerRunner<Object> {
+        @Override
+        public int slots() {
+            return 2;
+        }
+
+        @Override
+        public boolean hasWorker() {
+            return true;
+        }
+
+        @Override
+        public CompletableFuture<Optional<GridException>> closed() {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public void start(Object entry, RunningAttempt attempt, boolean mayBatch, Receiver receiver) {}
+
+        @Override
+        public void outlastOutages() {}
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void tick() {}
+    }
+
+    /** A claim whose end the space confirms at once. */
+    private final class Claim extends OpenClaim {
+        Verdict verdict;
+
+        Claim(int number) {
+            super(new Facts(number, 1, 1, new RunningAttempt(1, false), false));
+        }
+
+        @Override
+        protected void start(boolean mayBatch, boolean isAlone) {
+            started.add((int) facts.entryId());
+        }
+
+        @Override
+        public void accept(Verdict outcome) {
+            machine.onVerdict(this, outcome);
+        }
+
+        @Override
+        protected void settle(Verdict outcome, boolean isAwaited) {
+            verdict = outcome;
+            machine.onSent(this, CompletableFuture.completedFuture(null), 0, true);
+            machine.onReplied(this);
+        }
+
+        @Override
+        protected boolean isSafe() {
+            return true;
+        }
+
+        @Override
+        protected boolean isCommit() {
+            return verdict instanceof Verdict.Handled;
+        }
+
+        @Override
+        protected boolean hasLostSession() {
+            return false;
+        }
+
+        @Override
+        protected Verdict.Failed verdictOnInvalid(Throwable problem) {
+            throw new AssertionError(problem);
+        }
+
+        @Override
+        protected boolean isRefusal(Throwable problem) {
+            return false;
+        }
+
+        @Override
+        protected boolean hasListener() {
+            return false;
+        }
+
+        @Override
+        protected void failForTimeout(StackTraceElement[] stack) {}
+
+        @Override
+        protected void failForExit() {}
+
+        @Override
+        protected void onRefused() {}
+
+        @Override
+        protected void resend() {}
+
+        @Override
+        protected void discardResults() {}
+
+        @Override
+        protected void onProblem(Throwable problem) {}
+
+        @Override
+        protected void callListener() {}
+    }
+}
