@@ -149,12 +149,15 @@ final class ConsumerCore<T> implements EntryConsumer {
 
     /** Makes the consumer end, without waiting. {@code why} is null for an orderly end. */
     void stop(@Nullable GridException why) {
-        if (why != null && !isStopping() && failure.compareAndSet(null, why)) {
-            log.error("stops: " + why.getMessage());
+        try {
+            if (why != null && !isStopping() && failure.compareAndSet(null, why)) {
+                log.error("stops: " + why.getMessage());
+            }
+        } finally {
+            isStopping = true;
+            machine.onStop();
+            threads.onStop();
         }
-        isStopping = true;
-        machine.onStop();
-        threads.onStop();
     }
 
     boolean isStopping() {

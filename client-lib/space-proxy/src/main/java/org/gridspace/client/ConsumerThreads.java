@@ -85,9 +85,13 @@ final class ConsumerThreads {
     }
 
     private void fillVacancies() {
-        while (!vacant.isEmpty() && (abandoned - vacant.size() < MAX_ABANDONED || consumer.isStopping())) {
-            vacant.element().startThread();
-            vacant.remove();
+        try {
+            while (!vacant.isEmpty() && (abandoned - vacant.size() < MAX_ABANDONED || consumer.isStopping())) {
+                vacant.element().startThread();
+                vacant.remove();
+            }
+        } catch (OutOfMemoryError noThread) {
+            // The timer tries again. Its interrupts may end some of the threads that have used up the process's limit.
         }
         areAllVacant = vacant.size() == working.size();
     }
@@ -104,6 +108,10 @@ final class ConsumerThreads {
 
     private void park(long nanos) {
         environment.park(this, nanos);
+        stopIfInterrupted();
+    }
+
+    private void stopIfInterrupted() {
         if (Thread.interrupted()) {
             consumer.stop(new GridUnavailable(
                     consumer + " has ended unexpectedly, because its thread was interrupted", null));
@@ -160,13 +168,28 @@ final class ConsumerThreads {
                 }
                 runDespiteLackOfMemory(false);
             } catch (RuntimeException | Error e) {
-                consumer.stop(new GridUnavailable(consumer + " has ended unexpectedly: " + e, e));
-                runDespiteLackOfMemory(true); // the other threads may need this one to finish
+                finishAfter(e);
             } finally {
                 if (onThreadEnded()) {
                     consumer.end();
                 }
                 all.remove(Thread.currentThread());
+            }
+        }
+
+        /** The other threads may need this one to finish. If it fails again, they may never end, so nobody must wait for them. */
+        @SuppressWarnings("checkstyle:IllegalCatch") // the boundary of a thread
+        private void finishAfter(Throwable failure) {
+            try {
+                consumer.stop(new GridUnavailable(consumer + " has ended unexpectedly: " + failure, failure));
+            } catch (RuntimeException | Error unlogged) {
+                // The consumer stops nevertheless, and await() reports the failure.
+            }
+            try {
+                runDespiteLackOfMemory(true);
+            } catch (RuntimeException | Error again) {
+                consumer.end();
+                consumer.machine.onLaneBroken();
             }
         }
 
@@ -200,8 +223,17 @@ final class ConsumerThreads {
             }
         }
 
+        private long idleNanos() {
+            if (vacant.isEmpty() || this != timer) {
+                return consumer.machine.idleNanos(this);
+            }
+            fillVacancies();
+            return ConsumerTimes.TICK_NANOS;
+        }
+
         private void run() {
             for (long idleNanos = 1; idleNanos > 0; ) {
+                stopIfInterrupted();
                 long nowNanos = consumer.clock.getAsLong();
                 Runnable action;
                 synchronized (consumer.machine) {
@@ -209,7 +241,7 @@ final class ConsumerThreads {
                         return;
                     }
                     action = consumer.machine.next(this, nowNanos);
-                    idleNanos = action == null ? consumer.machine.idleNanos(this) : idleNanos;
+                    idleNanos = action == null ? idleNanos() : idleNanos;
                 }
                 if (action == null) {
                     park(idleNanos);

@@ -247,6 +247,14 @@ public final class ConsumerMachine {
         lanes.wakeAll();
     }
 
+    /** Records that a lane has failed twice, and has ended without its latest action. The consumer is stopping. */
+    public synchronized void onLaneBroken() {
+        gate.leave();
+        gate.endTurn();
+        claims.giveBack(claim -> claim.phase == Phase.SETTLING && claim.reply == null);
+        lanes.wakeAll();
+    }
+
     // The state of the consumer
 
     private void update() {
