@@ -2,9 +2,7 @@ package org.gridspace.client;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
@@ -219,12 +217,6 @@ final class SessionClaim<T> implements Claim<T> {
     /** Returns the entry without counting an attempt. */
     CompletableFuture<Void> abort() {
         return send(sequence -> new Request.Abort(sequence, claimed.transaction()));
-    }
-
-    /** Returns whatever a request claims. Does not wait. */
-    static <T> CompletableFuture<Void> abortAll(CompletableFuture<Optional<List<SessionClaim<T>>>> request) {
-        return request.thenCompose(found -> CompletableFuture.allOf(
-                found.orElse(List.of()).stream().map(SessionClaim::abort).toArray(CompletableFuture<?>[]::new)));
     }
 
     CompletableFuture<Void> send(Release.Kind kind, long delayMillis, String reason) {

@@ -1,6 +1,5 @@
 package org.gridspace.client.consumer;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -8,7 +7,8 @@ import java.util.function.LongSupplier;
 /**
  * Decides how many entries a consumer claims ahead of its handlers, and when those that have not started go back. Entries that wait
  * in a consumer defeat priorities, and are kept from other consumers. So the window holds only as many as the consumer finishes
- * while further ones are on their way, and none if the handlers are slow. Thread-safe.
+ * while further ones are on their way, and none if the handlers are slow.
+ * Guarded by the monitor of the {@link ConsumerMachine}.
  */
 public final class ClaimWindow {
     private static final int MAX_ENTRIES = 2_048;
@@ -37,28 +37,21 @@ public final class ClaimWindow {
     private final Route route;
     private final int limit;
     private final LongSupplier clock;
-    private volatile int size; // written under the monitor
+    private volatile int size;
     private volatile long tripNanos;
     private volatile boolean isTiming;
 
     /** A cycle lasts until as many entries have finished as the consumer holds at a time. */
-    @GuardedBy("this")
     private long cycleStartNanos;
 
-    @GuardedBy("this")
     private int finished;
 
     /** The size of the largest recent entry or result, which halves with each cycle. */
-    @GuardedBy("this")
     private long largestBytes = 1;
 
-    @GuardedBy("this")
     private long pauseNanos; // 0 unless the last request has found nothing
-
-    @GuardedBy("this")
     private long emptyAtNanos;
-
-    private volatile boolean isPaused; // written under the monitor
+    private boolean isPaused;
 
     public ClaimWindow(Route route, boolean isEnabled, LongSupplier clock) {
         this.route = route;
@@ -83,13 +76,13 @@ public final class ClaimWindow {
     }
 
     /** Records that a request has found entries, the largest of which has the given size. */
-    public synchronized void onClaimed(long bytes) {
+    public void onClaimed(long bytes) {
         pauseNanos = 0;
         fit(bytes);
     }
 
     /** Records that a request has found nothing. */
-    public synchronized void onEmpty() {
+    public void onEmpty() {
         pauseNanos = ConsumerTimes.EMPTY_PAUSE_NANOS.after(pauseNanos);
         emptyAtNanos = clock.getAsLong();
         isPaused = true;
@@ -115,7 +108,7 @@ public final class ClaimWindow {
         count(slots, resultBytes, now);
     }
 
-    private synchronized void count(int slots, long resultBytes, long nowNanos) {
+    private void count(int slots, long resultBytes, long nowNanos) {
         long elapsedNanos = Math.max(1, nowNanos - cycleStartNanos);
         if (++finished >= slots + size || elapsedNanos >= patienceNanos()) {
             long wanted = Math.min((long) MAX_GROWTH * finished, finished * horizonNanos() / elapsedNanos);
@@ -128,7 +121,6 @@ public final class ClaimWindow {
         }
     }
 
-    @GuardedBy("this")
     private void fit(long bytes) {
         if (bytes > largestBytes) {
             largestBytes = bytes;
@@ -136,7 +128,6 @@ public final class ClaimWindow {
         }
     }
 
-    @GuardedBy("this")
     private void resize(long entries, long nowNanos) {
         size = (int) Math.min(limit, entries);
         finished = 0;
@@ -154,7 +145,7 @@ public final class ClaimWindow {
     }
 
     /** Records that entries go back unstarted. None is claimed ahead until the handlers are quick again. */
-    public synchronized void onReturned() {
+    public void onReturned() {
         resize(0, clock.getAsLong());
     }
 }

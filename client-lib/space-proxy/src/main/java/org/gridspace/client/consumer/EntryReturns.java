@@ -1,6 +1,5 @@
 package org.gridspace.client.consumer;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -8,17 +7,14 @@ import org.gridspace.common.Backoff;
 
 /**
  * Limits how often a consumer leaves an entry to other consumers, which may not handle it either.
- * Thread-safe.
+ * Guarded by the monitor of the {@link ConsumerMachine}.
  */
 public final class EntryReturns {
     private static final int MAX_ENTRIES = 100_000;
 
     private final int maxReturns;
 
-    @GuardedBy("this")
     private Map<Long, Integer> returns = new HashMap<>();
-
-    @GuardedBy("this")
     private long sinceNanos;
 
     /** @param maxReturns at most 32 */
@@ -27,7 +23,7 @@ public final class EntryReturns {
     }
 
     /** Counts a return of the entry, and returns its delay in milliseconds. The result is empty if the attempt must count. */
-    public synchronized OptionalLong next(long entryId, long nowNanos) {
+    public OptionalLong next(long entryId, long nowNanos) {
         if (returns.isEmpty()
                 || returns.size() >= MAX_ENTRIES && nowNanos - sinceNanos >= ConsumerTimes.RETURNS_KEPT_NANOS) {
             returns = new HashMap<>();

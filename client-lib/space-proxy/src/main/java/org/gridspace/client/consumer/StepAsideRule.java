@@ -1,13 +1,12 @@
 package org.gridspace.client.consumer;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.insight.Answer;
 
 /**
  * Decides whether a consumer that only fails leaves the entries to others. It steps aside after {@value #FAILURES} failures in a
  * row, if another consumer has committed meanwhile and is still at work. The consumer that has committed last therefore never
- * steps aside, and bad entries end dead. Thread-safe.
+ * steps aside, and bad entries end dead. Guarded by the monitor of the {@link ConsumerMachine}, except for {@link #isAside}.
  */
 public final class StepAsideRule {
     /** The number of failures in a row from which a consumer may step aside. */
@@ -18,14 +17,10 @@ public final class StepAsideRule {
 
     private final boolean isSelective;
     private volatile int failures;
-    private volatile long sinceNanos; // no commit of this consumer is later
+    private long sinceNanos; // no commit of this consumer is later
     private volatile boolean isAside;
-    private volatile boolean isUndecided; // others hold entries, and have neither committed nor failed during this row
-
-    @GuardedBy("this")
+    private boolean isUndecided; // others hold entries, and have neither committed nor failed during this row
     private long progressNanos; // when the others were last seen to keep up
-
-    @GuardedBy("this")
     private long probedNanos;
 
     /**
@@ -37,7 +32,7 @@ public final class StepAsideRule {
     }
 
     /** Counts a failure. */
-    public synchronized void onFailure(long nowNanos) {
+    public void onFailure(long nowNanos) {
         if (failures == 0) {
             isAside = false;
             sinceNanos = nowNanos;
@@ -48,9 +43,7 @@ public final class StepAsideRule {
 
     /** Ends the row of failures. Called when a commit is sent, and again when it has been confirmed. */
     public void onCommit() {
-        if (failures > 0) {
-            failures = 0;
-        }
+        failures = 0;
     }
 
     /** Returns whether {@link #update} needs reports from the space. */
@@ -68,7 +61,7 @@ public final class StepAsideRule {
      * @param ownClaims the number of entries that this consumer holds
      * @param askedNanos when the report was requested
      */
-    public synchronized void update(Answer.Consumption report, int ownClaims, long askedNanos) {
+    public void update(Answer.Consumption report, int ownClaims, long askedNanos) {
         long ageMillis = isSelective ? report.retryCommitAgeMillis() : report.commitAgeMillis();
         long rowMillis = TimeUnit.NANOSECONDS.toMillis(askedNanos - sinceNanos) - ROUNDING_MILLIS;
         boolean hasOthers = isFailing() && report.consumers() > 1 && ageMillis < rowMillis;
@@ -99,12 +92,12 @@ public final class StepAsideRule {
         return !isAside() || isProbeDue(nowNanos);
     }
 
-    private synchronized boolean isProbeDue(long nowNanos) {
+    private boolean isProbeDue(long nowNanos) {
         return nowNanos - probedNanos >= ConsumerTimes.PROBE_NANOS;
     }
 
     /** Returns whether the consumer may handle an entry that it has claimed, which may then be its probe. */
-    public synchronized boolean tryHandle(long nowNanos) {
+    public boolean tryHandle(long nowNanos) {
         if (!isAside()) {
             return true;
         } else if (!isProbeDue(nowNanos)) {
