@@ -23,7 +23,9 @@ class ConsumerThreadsTest extends ConsumerRig {
         @Override
         protected String childValue(String parentValue) {
             if (LACKS_THREADS.get()
-                    && StackWalker.getInstance().walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("startThread")))) {
+                    && StackWalker.getInstance()
+                            .walk(frames -> frames.anyMatch(
+                                    frame -> frame.getMethodName().equals("startThread")))) {
                 throw new OutOfMemoryError("unable to create native thread");
             }
             return parentValue;

@@ -24,7 +24,7 @@ final class GroupIndex {
     /** The low bits of a group's number, which tell apart the groups whose hashes are equal in the other bits. */
     private static final long SERIAL_MASK = (1 << 28) - 1;
 
-    /** What a group offers when it offers nothing. No entry has this place. */
+    /** The offer of a group that offers nothing. No entry has this place. */
     private static final long NONE = 0;
 
     private static final long NO_GROUP = -1;
