@@ -69,9 +69,9 @@ record LockOwner(long pid, String namespace, String token) {
             return State.GONE;
         }
         try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(PROC.resolve(pid + "/fd"))) {
+            // After a reboot, the ID can be that of a thread of this process, which has the caller's descriptors.
             if (Files.exists(PROC.resolve("self/task/" + pid))) {
-                return State.GONE; // after a reboot, the ID can be that of a thread here, which has the caller's
-                // descriptors
+                return State.GONE;
             }
             for (Path descriptor : descriptors) {
                 if (Files.exists(descriptor) && Files.isSameFile(descriptor, file)) {
