@@ -102,6 +102,7 @@ public final class StackTraces {
     private static String placeOf(Throwable root, @Nullable Class<?> caller) {
         List<StackTraceElement> frames = Stream.of(root.getStackTrace())
                 .filter(frame -> frame.getFileName() != null
+                        && frame.getLineNumber() != -1 // as in the frame that names a machine
                         && !PLATFORM.matcher(frame.getClassName()).lookingAt())
                 .toList();
         int called = 0;

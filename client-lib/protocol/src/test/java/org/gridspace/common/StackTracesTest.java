@@ -18,6 +18,17 @@ class StackTracesTest {
     }
 
     @Test
+    void summary_frameThatNamesAMachine_isNoPlace() {
+        var thrown = new IllegalStateException("no street");
+        thrown.setStackTrace(new StackTraceElement[] {
+            new StackTraceElement("com.shop.Ship", "run", "Ship.java", 12),
+            new StackTraceElement("com.shop.Task", "run", "on machine attic", -1)
+        });
+
+        assertThat(StackTraces.summary(thrown, StackTracesTest.class)).endsWith("no street, at Ship.java:12");
+    }
+
+    @Test
     void ifUnsafe_endlessCauses_areNotPrinted() {
         var outer = new IllegalStateException("outer");
         outer.addSuppressed(new EndlessException());

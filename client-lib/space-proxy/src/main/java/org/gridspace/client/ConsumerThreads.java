@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gridspace.client.consumer.ConsumerTimes;
 import org.gridspace.client.consumer.Lane;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerThreads {
     /** The number of threads whose handlers may run past their timeout, before their lanes get no new threads. */
     static final int MAX_ABANDONED = 256;
+
+    private static final int MAX_LOGGED_FRAMES = 30;
 
     final Lane timer;
     final List<? extends Lane> working;
@@ -106,15 +109,32 @@ final class ConsumerThreads {
         }
     }
 
+    /** A late interrupt, such as that of a handler's own watchdog, concerns neither the consumer nor the next entry. */
     private void park(long nanos) {
         environment.park(this, nanos);
-        stopIfInterrupted();
+        Thread.interrupted();
     }
 
-    private void stopIfInterrupted() {
-        if (Thread.interrupted()) {
-            consumer.stop(new GridUnavailable(
-                    consumer + " has ended unexpectedly, because its thread was interrupted", null));
+    private void warnSoon(Thread old) {
+        try {
+            if (environment.isReal()) {
+                environment.runLater(() -> warnIfAlive(old), TimeUnit.NANOSECONDS.toMillis(ConsumerTimes.END_NANOS));
+            }
+        } catch (OutOfMemoryError noThread) {
+            // The timeout must take effect without its warning.
+        }
+    }
+
+    /** The stack is part of the text, because many logs hide those of exceptions. */
+    private void warnIfAlive(Thread old) {
+        StringBuilder frames = new StringBuilder();
+        Stream.of(old.getStackTrace())
+                .limit(MAX_LOGGED_FRAMES)
+                .forEach(frame ->
+                        frames.append(System.lineSeparator()).append("\tat ").append(frame));
+        if (!frames.isEmpty() && !ExitDrain.isExiting()) {
+            consumer.log.warn(
+                    "has a handler that ignores its interrupt after a timeout, and keeps its thread:" + frames);
         }
     }
 
@@ -143,6 +163,7 @@ final class ConsumerThreads {
             thread = null;
             abandoned++;
             fillVacancies();
+            warnSoon(old);
             return old.getStackTrace();
         }
 
@@ -233,7 +254,7 @@ final class ConsumerThreads {
 
         private void run() {
             for (long idleNanos = 1; idleNanos > 0; ) {
-                stopIfInterrupted();
+                Thread.interrupted(); // as in park
                 long nowNanos = consumer.clock.getAsLong();
                 Runnable action;
                 synchronized (consumer.machine) {

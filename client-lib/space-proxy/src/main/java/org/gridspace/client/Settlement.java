@@ -144,7 +144,6 @@ final class Settlement<T> extends OpenClaim {
     @Override
     protected void failForTimeout(StackTraceElement[] stack) {
         Throwable timeout = Verdict.timeout(consumer.options.timeoutMillis(), stack);
-        consumer.log.warn("interrupts the handler of " + claim + ", and discards its results", timeout);
         settle(Verdict.ofThrown(timeout, ThreadRunner.class), false);
     }
 

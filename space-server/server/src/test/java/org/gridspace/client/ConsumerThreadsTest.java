@@ -109,8 +109,8 @@ class ConsumerThreadsTest extends ConsumerRig {
     }
 
     @Test
-    void interrupt_ofAThreadThatWaitsForAnEntry_costsThatEntryNoAttempt() throws Exception {
-        var consumer = (ConsumerCore<?>) space.consume(WORK, 1, work -> {
+    void interrupt_ofAThreadThatWaitsForAnEntry_endsNeitherTheConsumerNorThatEntrysAttempt() {
+        var consumer = (ConsumerCore<?>) space.consume(WORK, atOnce(1), 1, work -> {
             permits.acquire(0);
             return solve(work);
         });
@@ -119,8 +119,7 @@ class ConsumerThreadsTest extends ConsumerRig {
         consumer.threads.all.get(0).interrupt();
         write(0, 1);
 
-        await().until(() -> consumer.state() == State.FAILED);
-        awaitClose(consumer);
-        assertThat(nextAttempt()).isEqualTo(1);
+        awaitDone(1);
+        assertThat(consumer.state()).isEqualTo(State.RUNNING);
     }
 }

@@ -10,6 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Filter;
+import java.util.logging.Logger;
 import org.gridspace.client.EntryConsumer.State;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,29 @@ class HandlerTimeoutTest extends ConsumerRig {
         await().until(consumer.threads.all::isEmpty);
         assertThat(space.contents(DONE)).containsExactly(new Done(0), new Done(1));
         assertThat(failures).hasSize(1);
+    }
+
+    @Test
+    void handler_thatIgnoresItsInterrupt_hasItsStackInTheTextOfAWarning() {
+        Logger logger = Logger.getLogger(EntryConsumer.class.getName());
+        Filter before = logger.getFilter();
+        var messages = new CopyOnWriteArrayList<String>();
+        logger.setFilter(logged -> messages.add(logged.getMessage()));
+        try {
+            write(0, 1);
+            space.consume(WORK, options(1, 1), work -> {
+                permits.acquireUninterruptibly();
+                return solve(work);
+            });
+            awaitHanging(1);
+
+            advance(LIMIT);
+
+            await().untilAsserted(() -> assertThat(messages)
+                    .anySatisfy(text -> assertThat(text).contains("ignores its interrupt", "acquireUninterruptibly")));
+        } finally {
+            logger.setFilter(before);
+        }
     }
 
     @Test

@@ -33,6 +33,18 @@ class StuckEntriesTest extends ConsumerRig {
     }
 
     @Test
+    void suspect_inAProgramWithoutOtherClaims_needsOneTokenOnly() throws Exception {
+        write(0, 1);
+        crashWith(WORK, 1, atOnce(2));
+        space.limit(Work.class, 1, Duration.ofDays(1));
+
+        space.consume(WORK, atOnce(2), 4, ConsumerRig::solve);
+
+        awaitDone(1);
+        assertThat(space.count(WORK).total()).isZero();
+    }
+
+    @Test
     void results_thatTheSpaceCanNeverAccept_failTheirAttempts() {
         write(0, 11);
         var reported = new AtomicInteger();

@@ -62,9 +62,13 @@ final class ClaimAdmission {
         }
     }
 
-    /** Returns null if the entry may go to its handler, and otherwise the verdict on it. */
+    /**
+     * Returns null if the entry may go to its handler, and otherwise the verdict on it.
+     *
+     * @param isOnlyClaim whether the consumer has no other claim
+     */
     @Nullable
-    Verdict admit(OpenClaim claim, boolean hasWorker, long nowNanos) {
+    Verdict admit(OpenClaim claim, boolean isOnlyClaim, boolean hasWorker, long nowNanos) {
         if (claim.unusable != null) {
             return verdictOnUnusable(claim, claim.unusable, nowNanos);
         } else if (claim == solo) {
@@ -74,7 +78,7 @@ final class ClaimAdmission {
         if (refusal != null) {
             return refusal;
         } else if (hasWorker && mustRunAlone(claim.facts)) {
-            return admitAlone(claim, nowNanos);
+            return admitAlone(claim, isOnlyClaim, nowNanos);
         } else if (claim.isClaimedAlone) {
             gate.endTurn();
         }
@@ -88,10 +92,10 @@ final class ClaimAdmission {
                         soloAttempts.get(facts.entryId()), facts.attempt().number());
     }
 
-    private @Nullable Verdict admitAlone(OpenClaim claim, long nowNanos) {
+    private @Nullable Verdict admitAlone(OpenClaim claim, boolean isOnlyClaim, long nowNanos) {
         if (!gate.takeTurn(solo != null, nowNanos)) {
             return gate.isBarred(nowNanos) ? RETURNED : new Postponed("another entry is being handled alone");
-        } else if (!claim.isClaimedAlone && mayReturnSuspect(claim.facts)) {
+        } else if (!claim.isClaimedAlone && mayReturnSuspect(claim.facts, isOnlyClaim && gate.isAlone())) {
             return RETURNED;
         }
         solo = claim;
@@ -102,9 +106,9 @@ final class ClaimAdmission {
      * A suspect is safest in the space while the other handlers finish, because a crash of theirs then costs it no attempt. But a rate
      * limit, or the turns of groups, can keep the next claim from getting it. So it goes back only once, and is kept the next time.
      */
-    private boolean mayReturnSuspect(OpenClaim.Facts facts) {
+    private boolean mayReturnSuspect(OpenClaim.Facts facts, boolean isAlone) {
         Integer attempt = facts.attempt().number();
-        return !attempt.equals(returnedSuspects.put(facts.entryId(), attempt));
+        return !isAlone && !attempt.equals(returnedSuspects.put(facts.entryId(), attempt));
     }
 
     /** Records that the handler of {@link #solo} starts, from which the time limits of its turn count. */

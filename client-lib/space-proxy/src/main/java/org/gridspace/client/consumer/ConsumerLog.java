@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.gridspace.common.ExitDrain;
+import org.gridspace.common.Texts;
 import org.gridspace.common.TokenBucket;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +46,6 @@ public final class ConsumerLog {
         warn(warnings, what, null);
     }
 
-    /** Logs a warning with a stack trace, unless there have been many warnings recently. */
-    public void warn(String what, Throwable thrown) {
-        warn(warnings, what, thrown);
-    }
-
     /** Logs a failed attempt. The stack trace is part of the warning only if the entry is dead. */
     public void failed(String what, @Nullable Throwable thrown, boolean isDead) {
         warn(isDead ? deaths : warnings, what, isDead ? thrown : null);
@@ -61,7 +57,13 @@ public final class ConsumerLog {
     private void warn(TokenBucket limit, String what, @Nullable Throwable thrown) {
         if (limit.tryTake(WARNING_COST, clock.getAsLong())) {
             int count = omitted.getAndSet(0);
-            write(Level.WARNING, count == 0 ? what : what + " (" + count + " earlier warnings were omitted)", thrown);
+            write(
+                    Level.WARNING,
+                    count == 0
+                            ? what
+                            : what + " (" + Texts.counted(count, "earlier warning was", "earlier warnings were")
+                                    + " omitted)",
+                    thrown);
         } else if (omitted.incrementAndGet() == 1 && !hasAnnouncedLimit.getAndSet(true)) {
             tell("omits warnings while there are many; `gridspace dead` lists all dead entries");
         }

@@ -401,7 +401,8 @@ public final class ConsumerMachine {
             return null;
         }
         claim.lane = lane;
-        Verdict refusal = admission.admit(claim, !claim.facts.isSuspect() || runner.hasWorker(), now);
+        Verdict refusal =
+                admission.admit(claim, claims.open.size() == 1, !claim.facts.isSuspect() || runner.hasWorker(), now);
         if (refusal != null) {
             if (claim.unusable != null && refusal instanceof Verdict.Postponed) {
                 yieldToOthers().forEach(request -> lanes.post(request::withdraw));

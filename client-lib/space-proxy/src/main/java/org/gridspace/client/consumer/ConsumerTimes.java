@@ -8,7 +8,7 @@ public final class ConsumerTimes {
     /** The interval in which a consumer that has claims looks for changes that do not wake it. */
     public static final long TICK_NANOS = millis(100);
 
-    /** The time for which an exiting JVM waits for threads that have no entry, or that it has interrupted. */
+    /** The time in which a thread should end if it has no entry, or if its handler has been interrupted. */
     public static final long END_NANOS = seconds(1);
 
     /** The pauses between requests for claims that fail. */

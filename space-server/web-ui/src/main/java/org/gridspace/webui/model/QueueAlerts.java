@@ -248,7 +248,8 @@ final class QueueAlerts {
                         Kind.DEAD,
                         "The class " + state.name() + " has " + count(dead, "dead entry.", "dead entries."),
                         reason + ". No program receives a dead entry until you retry it, in the console or with"
-                                + " “gridspace dead " + Texts.shellWord(space) + " --retry”.",
+                                + " “gridspace dead " + Texts.shellWord(space) + " " + Texts.shellWord(state.name())
+                                + " --retry”.",
                         Alert.DEAD_PAGE + state.className());
     }
 

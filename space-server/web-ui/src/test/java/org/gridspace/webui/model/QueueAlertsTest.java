@@ -188,7 +188,7 @@ class QueueAlertsTest {
 
         space.claim(ORDERS, retry, LONG).orElseThrow().reject("no \033[2Jstreet" + "x".repeat(900));
         assertThat(onlyAlert().toString())
-                .contains("Order has 1 dead entry", "street")
+                .contains("Order has 1 dead entry", "street", " Order --retry")
                 .doesNotContain("\033")
                 .hasSizeLessThan(500);
 

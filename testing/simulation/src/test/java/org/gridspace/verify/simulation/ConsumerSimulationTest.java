@@ -100,6 +100,7 @@ class ConsumerSimulationTest {
                 return;
             }
         }
-        throw new AssertionError("no violation within " + last + " seeds");
+        throw new AssertionError("no violation within " + last + " seeds; without the mutant, the first has "
+                + mutated.apply("none", known));
     }
 }

@@ -13,7 +13,7 @@ import org.objectweb.asm.Type;
 
 /**
  * Loads a second copy of Gridspace's classes, in which {@link ConsumerMutants} can replace the results of some methods. Such a method
- * may have objects and {@code long} values as parameters, and may return an object, a {@code long} or a {@code boolean}.
+ * may have objects, {@code long} and {@code boolean} values as its parameters and its result.
  */
 final class MutatingClassLoader extends ClassLoader {
     private static final String MUTANTS = Type.getInternalName(ConsumerMutants.class);
@@ -116,6 +116,9 @@ final class MutatingClassLoader extends ClassLoader {
             code.visitVarInsn(parameters[i].getOpcode(Opcodes.ILOAD), slot);
             if (parameters[i].getSort() == Type.LONG) {
                 code.visitMethodInsn(Opcodes.INVOKESTATIC, "java/lang/Long", "valueOf", "(J)Ljava/lang/Long;", false);
+            } else if (parameters[i].getSort() == Type.BOOLEAN) {
+                code.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, "java/lang/Boolean", "valueOf", "(Z)Ljava/lang/Boolean;", false);
             }
             code.visitInsn(Opcodes.AASTORE);
             slot += parameters[i].getSize();
