@@ -425,7 +425,9 @@ public final class ConsumerMachine {
         claim.startedNanos = now;
         claims.move(claim, Phase.RUNNING);
         nextEntry(lane);
-        update(); // the end of a turn, or a probe, concerns the other lanes
+        if (isAlone || claim.isClaimedAlone || isAside()) {
+            update(); // the end of a turn, or a probe, concerns the other lanes
+        }
         lane.unflushed += mayBatch ? 1 : 0;
         return action;
     }

@@ -74,6 +74,18 @@ public abstract class OpenClaim implements HandlerRunner.Receiver {
         return isRecalled;
     }
 
+    /** An entry can be claimed again while its previous claim is still open. */
+    @Override
+    public final boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
+    /** Is much cheaper than the first identity hash of an object. */
+    @Override
+    public final int hashCode() {
+        return Long.hashCode(facts.entryId());
+    }
+
     /** Returns whether the claim has ended with its session. */
     protected abstract boolean hasLostSession();
 
