@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import java.util.HashSet;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -76,6 +77,7 @@ final class DelegatedCgroup {
      */
     static Optional<DelegatedCgroup> claim(
             Path membership, Path mount, Predicate<String> isUserUnitDelegated, long sharedBytes) {
+        Level onFailure = Level.DEBUG;
         try {
             Optional<Path> own = Files.readAllLines(membership).stream()
                     .filter(line -> line.startsWith("0::/"))
@@ -83,6 +85,7 @@ final class DelegatedCgroup {
                     .map(group -> group.endsWith(WORKER) ? group.getParent() : group)
                     .findFirst();
             if (own.isPresent() && isExclusive(own.get()) && isDelegated(own.get(), isUserUnitDelegated)) {
+                onFailure = Level.WARNING;
                 moveOut(own.get());
                 enableControllers(own.get());
                 Path sandboxes = Files.createDirectories(own.get().resolve(SANDBOXES));
@@ -92,7 +95,7 @@ final class DelegatedCgroup {
                 return Optional.of(new DelegatedCgroup(sandboxes, sharedBytes));
             }
         } catch (IOException | SecurityException e) {
-            LOG.log(Level.DEBUG, "Cannot use a control group; the worker measures the memory of tasks itself", e);
+            LOG.log(onFailure, "Cannot use a control group; the worker measures the memory of tasks itself", e);
         }
         return Optional.empty();
     }
@@ -141,11 +144,15 @@ final class DelegatedCgroup {
                 .toList();
     }
 
-    /** Moves the members of a group into the worker's group. */
+    /** Moves the members of a group into the worker's group. A member can start another before it has been moved. */
     private static void moveOut(Path group) throws IOException {
         Path worker = Files.createDirectories(group.resolve(WORKER));
-        for (long pid : members(group)) {
-            move(pid, worker);
+        Set<Long> moved = new HashSet<>();
+        for (List<Long> left = members(group); !moved.containsAll(left); left = members(group)) {
+            for (long pid : left) {
+                move(pid, worker);
+            }
+            moved.addAll(left);
         }
     }
 
