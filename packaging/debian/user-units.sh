@@ -2,13 +2,16 @@
 # maintainer scripts.
 stopped=/run/gridspace-stopped-users
 
-# Stops the node of each user who runs one, and records the user.
+# Stops the node of each user whose node is running or starting, and records the user.
 stop_user_nodes() {
   for user in $(systemctl --no-legend --plain --state=running list-units 'user@*.service' | sed -n 's/^user@\([0-9]*\)\.service.*/\1/p'); do
-    if systemctl --quiet --user --machine "$user@" is-active gridspace.service 2> /dev/null; then
-      echo "$user" >> "$stopped"
-      systemctl --user --machine "$user@" stop gridspace.service || true
-    fi
+    case "$(systemctl --user --machine "$user@" is-active gridspace.service 2> /dev/null)" in
+      '' | inactive | failed) ;;
+      *)
+        echo "$user" >> "$stopped"
+        systemctl --user --machine "$user@" stop gridspace.service || true
+        ;;
+    esac
   done
 }
 

@@ -4,7 +4,7 @@ set -eu
 
 # setting UNIT NAME: prints the values of a setting.
 setting() {
-  sed -n "s/^$2=//p" "$(ls /etc/systemd/system/"$1".service /usr/lib/systemd/system/"$1".service 2> /dev/null | head -n 1)"
+  sed -n "s/%i/${1#*@}/; s/^$2=//p" "/usr/lib/systemd/system/${1/@*/@}.service"
 }
 
 is_active() { [ -f "/run/units/$1.pid" ] && grep -qs '^State:\s[^Z]' "/proc/$(cat "/run/units/$1.pid")/status"; }
@@ -13,14 +13,17 @@ is_active() { [ -f "/run/units/$1.pid" ] && grep -qs '^State:\s[^Z]' "/proc/$(ca
 as_service() {
   user=$(setting "$1" User)
   directory=$(setting "$1" WorkingDirectory)
-  exec setpriv --reuid "$user" --regid "$user" --init-groups --no-new-privs env -i -C "${directory:-/}" PATH=/usr/bin:/bin \
+  file=$(setting "$1" EnvironmentFile)
+  mapfile -t variables < "${file:-/dev/null}"
+  exec setpriv --reuid "$user" --regid "$(id -g "$user")" --init-groups --no-new-privs env -i -C "${directory:-/}" PATH=/usr/bin:/bin \
     HOME="$(getent passwd "$user" | cut -d : -f 6)" JAVA_HOME="$JAVA_HOME" JDK_JAVA_OPTIONS="$JDK_JAVA_OPTIONS" \
-    $(setting "$1" Environment) sh -c "exec $2"
+    $(setting "$1" Environment) "${variables[@]}" sh -c "exec $2"
 }
 
 start() {
   if ! is_active "$1"; then
     for cache in $(setting "$1" CacheDirectory); do install -d -o "$(setting "$1" User)" "/var/cache/$cache"; done
+    for state in $(setting "$1" StateDirectory); do install -d -o "$(setting "$1" User)" "/var/lib/$state"; done
     (as_service "$1" "$(setting "$1" ExecStartPre)")
     : > "/run/units/$1.log"
     output=/run/units/$1.log

@@ -38,7 +38,7 @@ class ProductionIT {
     private static final List<String> CONSUMERS = List.of("elm", "oak");
     private static final List<String> ROLES = List.of("leads", "follows", "follows");
     private static final String SETTINGS = "/etc/gridspace/node.conf";
-    private static final String UNIT = "/etc/systemd/system/shipping.service";
+    private static final String COMMAND = "/etc/gridspace/consumers/shipping";
     private static final String PROMETHEUS = "/etc/prometheus/prometheus.yml";
     private static final String CURL = "curl -s --noproxy '*' --cacert /etc/prometheus/authority.pem ";
     private static final String CONSOLE = "https://10.0.0.1:8470";
@@ -147,7 +147,7 @@ class ProductionIT {
 
     private void startConsumers() throws Exception {
         for (String node : CONSUMERS) {
-            append(node, UNIT, page.blockAfter(UNIT));
+            append(node, COMMAND, page.blockAfter(COMMAND));
         }
         follow(4);
         assertShipped("attic", "A-5");
@@ -216,11 +216,11 @@ class ProductionIT {
             String before = Files.readString(file(node, "/run/units/gridspace.pid"));
             assertThat(followOn(node, install.get(2))).contains("(2) over (1)");
             assertThat(file(node, "/run/units/gridspace.pid")).content().isNotEqualTo(before);
-            assertThat(file(node, "/run/units/shipping.pid")).doesNotExist();
+            assertThat(Files.exists(file(node, "/run/units/gridspace-consumer@shipping.pid")))
+                    .isEqualTo(CONSUMERS.contains(node));
             assertThreeReplicas();
         }
         order("attic", "A-7");
-        follow(page.step(4).commands().get(0));
         assertShipped("attic", "A-7");
         assertThat(run("attic", "gridspace read shop Shipment --all").lines()).hasSize(3);
         run("attic", "gridspace console --link");

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.gridspace.testkit.SourceCheckout;
 
 /** Reads the files and commands of a page whose numbered steps a reader follows. Immutable. */
-record Walkthrough(String text) {
+public record Walkthrough(String text) {
     private static final Pattern SOURCE = Pattern.compile("```java\n([^`]*?(?:record|class) (\\w+)(?s:.*?))```");
     private static final Pattern POLICY = Pattern.compile("`(\\w+\\.policy)`[^`]*```text\n(grant [^`]*)```");
     private static final Pattern COMMAND = Pattern.compile(
@@ -28,24 +28,24 @@ record Walkthrough(String text) {
      * @param terminal the terminal in which the command keeps running, or 0 if the command exits
      * @param output the lines below the command, in which an ellipsis stands for any text
      */
-    record Command(String prompt, String line, int terminal, String output) {
+    public record Command(String prompt, String line, int terminal, String output) {
         String[] words() {
             return line.split(" ");
         }
 
         /** Returns a regular expression for the output, which ignores the widths of columns. */
-        String outputPattern() {
+        public String outputPattern() {
             return Stream.of(output.strip().split("\\s+"))
                     .map(word -> Pattern.quote(word).replace("…", "\\E(?s:.*)\\Q"))
                     .collect(Collectors.joining("\\s+"));
         }
     }
 
-    static Walkthrough read(String page) throws IOException {
+    public static Walkthrough read(String page) throws IOException {
         return new Walkthrough(Files.readString(SourceCheckout.file(page)));
     }
 
-    void saveFiles(Path folder) throws IOException {
+    public void saveFiles(Path folder) throws IOException {
         for (Matcher source = SOURCE.matcher(text); source.find(); ) {
             Files.writeString(folder.resolve(source.group(2) + ".java"), source.group(1));
         }
@@ -55,20 +55,20 @@ record Walkthrough(String text) {
     }
 
     /** Returns the part of the page below the heading with the given number. */
-    Walkthrough step(int number) {
+    public Walkthrough step(int number) {
         int start = text.indexOf("\n## " + number + ". ");
         return new Walkthrough(text.substring(start, text.indexOf("\n## ", start + 1)));
     }
 
     /** Returns the first code block after the given words. */
-    String blockAfter(String words) {
+    public String blockAfter(String words) {
         Matcher block = Pattern.compile(Pattern.quote(words) + "(?s).*?```\\w+\n(.*?)```")
                 .matcher(text);
         assertThat(block.find()).as("a block after %s", words).isTrue();
         return block.group(1);
     }
 
-    List<Command> commands() {
+    public List<Command> commands() {
         List<Command> commands = new ArrayList<>();
         for (Matcher command = COMMAND.matcher(text); command.find(); ) {
             int terminal = command.group(3) == null ? 0 : Integer.parseInt(command.group(3));

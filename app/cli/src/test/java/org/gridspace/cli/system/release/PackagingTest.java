@@ -80,7 +80,7 @@ class PackagingTest {
 
     @Test
     void consumerUnit_stopsOnlyTheConsumerAndWaitsForLongerThanItsGrace() throws IOException {
-        List<String> lines = read("gridspace-consumer.service").lines().toList();
+        List<String> lines = read("debian/gridspace-consumer@.service").lines().toList();
 
         assertThat(lines).contains("KillMode=mixed");
         assertThat(lines)
@@ -154,16 +154,19 @@ class PackagingTest {
         }
     }
 
-    @Test
-    void upgrade_restartsTheNodesOfUsersWhoRunOne(@TempDir Path folder) throws Exception {
-        Os.setMode(Files.writeString(folder.resolve("systemctl"), """
+    @ParameterizedTest
+    @CsvSource({"active, 0", "activating, 3"})
+    void upgrade_restartsTheNodesOfUsersWhoRunOne(String state, int code, @TempDir Path folder) throws Exception {
+        Os.setMode(
+                Files.writeString(folder.resolve("systemctl"), """
                 #!/bin/sh
                 case "$*" in
                   *list-units*) printf 'user@1000.service loaded active running\\nuser@1001.service loaded active running\\n' ;;
-                  *is-active*) case "$*" in *1000@*) exit 3 ;; esac ;;
+                  *is-active*) case "$*" in *1000@*) echo inactive; exit 3 ;; *) echo STATE ;; esac ;;
                   *) echo "$*" ;;
                 esac
-                """), "rwx------");
+                """.replace("STATE", state + "; exit " + code)),
+                "rwx------");
         String script =
                 read("debian/user-units.sh") + "PATH=$PWD:$PATH stopped=stopped; stop_user_nodes; start_user_nodes";
         Process shell = new ProcessBuilder("sh", "-ec", script)
