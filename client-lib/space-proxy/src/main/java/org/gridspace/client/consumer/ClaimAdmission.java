@@ -104,7 +104,7 @@ final class ClaimAdmission {
 
     /**
      * A suspect is safest in the space while the other handlers finish, because a crash of theirs then costs it no attempt. But a rate
-     * limit, or the turns of groups, can keep the next claim from getting it. So it goes back only once, and is kept the next time.
+     * limit, or an older entry, can keep the next claim from getting it. So it goes back only once, and is kept the next time.
      */
     private boolean mayReturnSuspect(OpenClaim.Facts facts, boolean isAlone) {
         Integer attempt = facts.attempt().number();
