@@ -73,10 +73,13 @@ final class DeadlineTimer {
         return latest;
     }
 
-    /** Sets the timer for the engine's next deadline. A timer that fires too early sets itself again. */
+    /**
+     * Sets the timer for the engine's next deadline. A timer that fires too early sets itself again. While a tick is in flight, the
+     * timer runs only to reveal a pause.
+     */
     void arm() {
-        long next = nextDeadlineMillis.getAsLong();
-        if (next >= alarmAtMillis || isTickInFlight) {
+        long next = isTickInFlight ? Long.MAX_VALUE - 1 : nextDeadlineMillis.getAsLong();
+        if (next >= alarmAtMillis) {
             return;
         }
         disarm();
@@ -101,7 +104,7 @@ final class DeadlineTimer {
         alarmAtMillis = Long.MAX_VALUE;
         pulseAtMillis = Long.MAX_VALUE;
         cancelAlarm = null;
-        if (isDue) {
+        if (isDue && !isTickInFlight) {
             tick();
         } else {
             arm();
@@ -110,6 +113,7 @@ final class DeadlineTimer {
 
     private void tick() {
         isTickInFlight = true;
+        arm();
         long mine = epoch;
         submitTick.accept(() -> {
             if (mine == epoch) {
