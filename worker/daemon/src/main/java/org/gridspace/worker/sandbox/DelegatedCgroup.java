@@ -1,6 +1,5 @@
 package org.gridspace.worker.sandbox;
 
-import java.util.HashSet;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.UserDefinedFileAttributeView;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -101,8 +101,8 @@ final class DelegatedCgroup {
     }
 
     private static void enableControllers(Path group) throws IOException {
-        writeIfSupported(group.resolve("cgroup.subtree_control"), "+pids");
         Files.writeString(group.resolve("cgroup.subtree_control"), "+memory");
+        writeIfSupported(group.resolve("cgroup.subtree_control"), "+memory +pids");
     }
 
     /** Returns the lowest limit on processes and threads that the worker shares with its sandboxes. */

@@ -50,7 +50,7 @@ class DelegatedCgroupIT {
         delegate();
         assertThat(claim("")).isPresent();
         assertThat(service.resolve("gridspace-worker/cgroup.procs")).hasContent(SELF);
-        assertThat(service.resolve("cgroup.subtree_control")).hasContent("+memory");
+        assertThat(service.resolve("cgroup.subtree_control")).hasContent("+memory +pids");
         assertThat(service.resolve("gridspace-sandboxes/memory.max")).hasContent(Long.toString(900L << 20));
 
         Files.writeString(service.resolve("cgroup.procs"), "");
