@@ -82,9 +82,9 @@ final class DeadlineTimer {
         if (next >= alarmAtMillis) {
             return;
         }
+        long now = nowMillis(); // while the previous timer can still reveal a pause
         disarm();
         alarmAtMillis = next;
-        long now = nowMillis();
         long delay = Math.min(MAX_TIMER_INTERVAL_MILLIS, Math.max(0, next - now));
         pulseAtMillis = now + delay;
         cancelAlarm = timer.schedule(delay, this::due);

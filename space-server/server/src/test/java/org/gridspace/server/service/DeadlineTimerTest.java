@@ -14,6 +14,7 @@ class DeadlineTimerTest {
     private final Queue<Runnable> alarms = new ArrayDeque<>();
     private final List<Runnable> ticks = new ArrayList<>();
     private long hostMillis;
+    private long deadlineMillis = 100;
 
     private final DeadlineTimer timer = new DeadlineTimer(
             new SpaceClock(
@@ -22,9 +23,20 @@ class DeadlineTimerTest {
                 alarms.add(task);
                 return () -> alarms.remove(task);
             },
-            () -> 100,
+            () -> deadlineMillis,
             () -> false,
             ticks::add);
+
+    @Test
+    void pause_afterWhichACommandBringsAnEarlierDeadline_isLeftOutOfSpaceTime() {
+        timer.arm();
+        hostMillis += 60_000;
+
+        deadlineMillis = 50;
+        timer.arm();
+
+        assertThat(timer.nowMillis()).isLessThan(2_000);
+    }
 
     @Test
     void pause_whileATickIsInFlight_isLeftOutOfSpaceTime() {
