@@ -8,14 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.UserDefinedFileAttributeView;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -42,6 +43,9 @@ final class DelegatedCgroup {
 
     /** The number of bubblewrap's own processes in a sandbox. */
     private static final int WRAPPERS = 2;
+
+    private static final int MAX_TRIES = 100;
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Path sandboxes;
     private final long sharedBytes;
@@ -86,8 +90,7 @@ final class DelegatedCgroup {
                     .findFirst();
             if (own.isPresent() && isExclusive(own.get()) && isDelegated(own.get(), isUserUnitDelegated)) {
                 onFailure = Level.WARNING;
-                moveOut(own.get());
-                enableControllers(own.get());
+                takeOver(own.get());
                 Path sandboxes = Files.createDirectories(own.get().resolve(SANDBOXES));
                 enableControllers(sandboxes);
                 Files.writeString(sandboxes.resolve("memory.max"), Long.toString(sharedBytes));
@@ -144,15 +147,25 @@ final class DelegatedCgroup {
                 .toList();
     }
 
-    /** Moves the members of a group into the worker's group. A member can start another before it has been moved. */
-    private static void moveOut(Path group) throws IOException {
+    /**
+     * Moves the members of a group into the worker's group, and lets the group limit its subgroups. The kernel refuses that while a
+     * member remains, such as one that has started meanwhile, or one that is exiting and can no longer be moved.
+     */
+    private static void takeOver(Path group) throws IOException {
         Path worker = Files.createDirectories(group.resolve(WORKER));
-        Set<Long> moved = new HashSet<>();
-        for (List<Long> left = members(group); !moved.containsAll(left); left = members(group)) {
-            for (long pid : left) {
+        for (int tries = 1; ; tries++) {
+            for (long pid : members(group)) {
                 move(pid, worker);
             }
-            moved.addAll(left);
+            try {
+                enableControllers(group);
+                return;
+            } catch (IOException busy) {
+                if (tries == MAX_TRIES) {
+                    throw busy;
+                }
+                LockSupport.parkNanos(RETRY_NANOS);
+            }
         }
     }
 
