@@ -169,9 +169,7 @@ public final class RequestCodec {
                         opcode == Opcode.CLAIM
                                 ? ClaimRequest.Claim.NO_GROUPS
                                 : in.number(EntryType.MAX_FIELDS, "field index"),
-                        opcode == Opcode.GROUPED_CLAIM_WITH_LIMIT
-                                ? in.number(ClaimRequest.Claim.MAX_GROUP_LIMIT, "claims per group")
-                                : 1);
+                        opcode == Opcode.GROUPED_CLAIM_WITH_LIMIT ? groupLimit(in) : 1);
             case Opcode.RELEASE ->
                 new ClaimRequest.Release(sequence, in.number(), in.constant(RELEASES), in.number(), readReason(in));
             case Opcode.WRITE_AFTER -> new ClaimRequest.WriteAfter(sequence, readEntry(in), in.number());
@@ -340,5 +338,14 @@ public final class RequestCodec {
 
     private static Request.Commit readCommit(long sequence, WireReader in) throws WireFormatException {
         return new Request.Commit(sequence, in.number(), readEntries(in));
+    }
+
+    /** A limit of one has an opcode of its own. */
+    private static int groupLimit(WireReader in) throws WireFormatException {
+        int limit = in.number(ClaimRequest.Claim.MAX_GROUP_LIMIT, "claims per group");
+        if (limit < 2) {
+            throw new WireFormatException("malformed request: the limit for a group is " + limit);
+        }
+        return limit;
     }
 }
