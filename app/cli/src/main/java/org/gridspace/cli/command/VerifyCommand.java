@@ -212,7 +212,7 @@ public final class VerifyCommand extends BaseCommand implements HelpFooterProvid
     public String[] footer() {
         return new String[] {
             "  gridspace verify --minutes 10",
-            "  gridspace verify --consumers",
+            "  gridspace verify --consumers --minutes 10",
             "  gridspace verify --seed 4711 --html history.html"
         };
     }

@@ -379,8 +379,11 @@ class ServiceTermTest {
         nanos += TimeUnit.MILLISECONDS.toNanos(LEASE);
         alarms.poll().task.run();
         assertThat(log.commands).endsWith(new ServiceCommand.Tick());
-        assertThat(alarms).isEmpty();
+        int submitted = log.commands.size();
+        alarms.poll().task.run(); // this timer only reveals pauses
+        assertThat(log.commands).hasSize(submitted);
         log.commit();
+        alarms.poll().task.run();
         assertThat(alarms).isEmpty();
     }
 
