@@ -29,16 +29,22 @@ public final class Schedule {
 
     /**
      * Returns the times of a cron expression, such as {@code 30 2 * * MON-FRI}. Its five fields are the minute, the hour, the day of
-     * the month, the month and the day of the week. If neither day starts with {@code *}, one of them has to match.
+     * the month, the month and the day of the week. If neither day starts with {@code *}, one of them has to match, and a warning says so once.
      *
      * <p>A time that daylight saving skips is due when the clocks change. A time that it repeats is due only the first time,
      * unless the expression matches every hour.
      *
-     * @throws IllegalArgumentException if the expression is invalid, or matches no date
+     * @throws IllegalArgumentException if the expression is invalid, or matches no date. For the six fields of Spring, the
+     *     message gives the equal expression if there is one
      */
     public static Schedule cron(String expression, ZoneId zone) {
         var cron = new CronExpression(Objects.requireNonNull(expression, "the cron expression must not be null"));
         Objects.requireNonNull(zone, "the time zone must not be null");
+        cron.warnIfAmbiguous();
+        return of(cron, zone);
+    }
+
+    private static Schedule of(CronExpression cron, ZoneId zone) {
         return new Schedule(cron + IN + zone.getId(), after -> cron.next(after, zone));
     }
 
@@ -63,7 +69,7 @@ public final class Schedule {
             return every(Duration.parse(text.substring(EVERY.length())));
         }
         int end = text.lastIndexOf(IN);
-        return cron(text.substring(0, end), ZoneId.of(text.substring(end + IN.length())));
+        return of(new CronExpression(text.substring(0, end)), ZoneId.of(text.substring(end + IN.length())));
     }
 
     /** Returns the first due time after the given time. */

@@ -8,7 +8,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+import org.gridspace.client.consumer.CronExpression;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,7 +61,16 @@ class ScheduleTest {
             0 24 * * *          | hour must be from 0 to 23
             0 0 0 * *           | day of the month must be from 1 to 31
             0 0 * JANUARY *     | one of JAN FEB
-            0 0 * * 1#2         | none of the forms
+            0 0 9 * * ?         | is '0 9 * * *'
+            0 0 9 * * */2       | is '0 9 * * 1/2'
+            0 0 9 1/1 * MON     | is '0 9 * * MON'
+            0 0 0 13 * FRI      | both kinds of day
+            30 0 9 * * *        | only at full minutes
+            0 0 9 ? * 5L        | because the day of the week '5L' is a form of Quartz
+            0 0 9 * * ? 2027    | seconds or years
+            0 0 * * 1#2         | form of Quartz
+            0 0 L-3 * *         | form of Quartz
+            0 0 15W * *         | form of Quartz
             0, * * * *          | none of the forms
             99999999999 * * * * | none of the forms
             0 22-2 * * *        | ends before it starts
@@ -92,5 +106,25 @@ class ScheduleTest {
 
             assertThat(schedule.latestMillis(due, now)).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void cron_restrictsBothKindsOfDay_warnsOnce() {
+        Queue<String> warnings = new ConcurrentLinkedQueue<>();
+        Logger logger = Logger.getLogger(CronExpression.class.getName());
+        logger.setFilter(record -> warnings.add(record.getMessage()));
+        try {
+            Stream.of("7 9 1-7 * MON", "7 9 1-7 * mon", "7 9 1-7 * *", "7 9 ? * MON")
+                    .forEach(expression -> Schedule.cron(expression, UTC));
+            Schedule.parse("7 9 13 * FRI in UTC");
+        } finally {
+            logger.setFilter(null);
+        }
+
+        assertThat(warnings)
+                .filteredOn(warning -> warning.contains("'7 9 "))
+                .singleElement()
+                .asString()
+                .contains("7 9 1-7 * MON", "Spring");
     }
 }

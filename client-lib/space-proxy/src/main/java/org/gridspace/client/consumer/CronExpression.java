@@ -1,16 +1,19 @@
 package org.gridspace.client.consumer;
 
+import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gridspace.common.LruMap;
 import org.gridspace.common.Texts;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,10 @@ public final class CronExpression {
 
     private static final int SUNDAY = 7;
     private static final Pattern ITEM = Pattern.compile("(?:[*?]|(\\w{1,9})(?:-(\\w{1,9}))?)(?:/(\\d{1,9}))?");
+    private static final String QUARTZ_DAY = "L-\\d+|\\w*[LW]|\\w+#\\d+";
+    private static final String BOTH_DAYS =
+            "To require both, restrict only one, and check the other in the schedule's function";
+    private static final Map<String, Boolean> WARNED = Collections.synchronizedMap(new LruMap<>(1_000));
     private static final Map<String, String> MACROS = Map.of(
             "@HOURLY", "0 * * * *",
             "@DAILY", "0 0 * * *",
@@ -60,7 +67,9 @@ public final class CronExpression {
         String plain = expression.strip().replaceAll("\\s+", " ").toUpperCase(Locale.ROOT);
         text = MACROS.getOrDefault(plain, plain);
         String[] fields = text.split(" ", -1);
-        if (fields.length != 5) {
+        if (fields.length == 6) {
+            throw invalid("there is no field for seconds. " + equalToSprings(fields));
+        } else if (fields.length != 5) {
             throw invalid("it needs five fields: minute, hour, day of the month, month and day of the week"
                     + (fields.length > 5 ? ". There is no field for seconds or years; see Schedule.every" : ""));
         }
@@ -76,6 +85,49 @@ public final class CronExpression {
         }
     }
 
+    /** Returns a sentence with the expression that is due at the same times as six fields are in Spring, or why there is none. */
+    private static String equalToSprings(String[] fields) {
+        String none = "No expression here is equal to this one in Spring, because ";
+        if (!fields[0].matches("0+")) {
+            return none + "a cron schedule is due only at full minutes; see Schedule.every";
+        }
+        String time = fields[1] + " " + fields[2] + " ";
+        String month = " " + fields[4] + " ";
+        // Spring's week starts on Monday, and its Sunday is 0 only at the start of a range.
+        String weekday = fields[5]
+                .replace("*/", "1/")
+                .replace("SUN/", "7/")
+                .replace("7-", "SUN-")
+                .replaceAll("(SUN|0)-SUN", "0-7");
+        try {
+            var cron = new CronExpression(time + fields[3] + month + weekday);
+            if (!cron.needsBothDays) {
+                if (cron.weekdays.nextClearBit(1) > SUNDAY) {
+                    cron = new CronExpression(time + fields[3] + month + "*");
+                } else if (cron.days.nextClearBit(1) > DAY.last()) {
+                    cron = new CronExpression(time + "*" + month + weekday);
+                } else {
+                    return none + "Spring requires both kinds of day to match. " + BOTH_DAYS;
+                }
+            }
+            return "The expression that is equal to this one in Spring is '" + cron.text.replace('?', '*') + "'";
+        } catch (IllegalArgumentException e) {
+            return none + String.valueOf(e.getMessage()).replaceFirst(".*?' is invalid: ", "");
+        }
+    }
+
+    /** Warns once for each expression that restricts both kinds of day, which is easily misread. */
+    public void warnIfAmbiguous() {
+        if (!needsBothDays && WARNED.put(text, true) == null) {
+            System.getLogger(CronExpression.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "The cron expression '" + text
+                                    + "' is due on its days of the month and also on its days of the"
+                                    + " week, as in crontab. In Spring, a date must match both. " + BOTH_DAYS);
+        }
+    }
+
     private static boolean isAny(String field) {
         return field.startsWith("*") || field.startsWith("?");
     }
@@ -85,6 +137,9 @@ public final class CronExpression {
         for (String item : list.split(",", -1)) {
             if (field.equals(DAY) && item.equals("L")) {
                 values.set(LAST_DAY);
+            } else if ((field.equals(DAY) || field.equals(WEEKDAY)) && item.matches(QUARTZ_DAY)) {
+                throw invalid("the " + field.title() + " '" + item + "' is a form of Quartz and Spring. Of those, only"
+                        + " L for the last day of the month is supported; check the date in the schedule's function");
             } else {
                 addRange(item, field, values);
             }
