@@ -90,6 +90,7 @@ public final class CommandLineAccess {
                 Stream.concat(options.write().stream(), access.write.stream()).toList(),
                 options.unconfined() || access.isUnconfined,
                 options.programs() || access.hasPrograms,
-                access.data == null ? options.data() : access.data);
+                access.data == null ? options.data() : access.data,
+                options.openTimeout());
     }
 }

@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -112,7 +113,8 @@ public final class EmbeddedGrid extends ForwardingGrid {
             LocalOptions options = diagnostics.prepare(CommandLineAccess.addTo(wanted));
             // The space, the worker process and the master's own code each take a while to load, so they do it in
             // parallel.
-            CompletableFuture<PrivateHost> space = startSpace(identity, UUID.randomUUID(), options.data(), started);
+            CompletableFuture<PrivateHost> space =
+                    startSpace(identity, UUID.randomUUID(), options.data(), options.openTimeout(), started);
             TemporaryJarCopies jars = started.register(new TemporaryJarCopies());
             OwnerSecret secret = OwnerSecret.loadOrGenerate(identity);
             GridWorkers worker = started.register(
@@ -151,7 +153,7 @@ public final class EmbeddedGrid extends ForwardingGrid {
         try (var started = new StartupRollback()) {
             OwnerSecret secret = OwnerSecret.loadOrGenerate(identity);
             UUID id = secret.newLaunchId();
-            CompletableFuture<PrivateHost> space = startSpace(identity, id, null, started);
+            CompletableFuture<PrivateHost> space = startSpace(identity, id, null, Duration.ZERO, started);
             GridWorkers workers = started.register(LaunchedWorkers.start(
                     groups.stream()
                             .map(Workers::settings)
@@ -219,18 +221,24 @@ public final class EmbeddedGrid extends ForwardingGrid {
                 : failure;
     }
 
-    /** @param id the ID of a space in memory; one on disk has its own */
+    /**
+     * Starts the space on another thread, unless it may wait for its folder. The caller's interrupt must end that wait.
+     *
+     * @param id the ID of a space in memory; one on disk has its own
+     */
     private static CompletableFuture<PrivateHost> startSpace(
-            Identity identity, UUID id, @Nullable Path data, StartupRollback started) {
+            Identity identity, UUID id, @Nullable Path data, Duration openTimeout, StartupRollback started) {
         CompletableFuture<PrivateHost> starting = CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return data == null ? PrivateHost.inMemory(identity, id) : PrivateHost.onDisk(identity, data);
+                        return data == null
+                                ? PrivateHost.inMemory(identity, id)
+                                : PrivateHost.onDisk(identity, data, openTimeout);
                     } catch (IOException e) {
                         throw new CompletionException(e);
                     }
                 },
-                task -> DaemonThreads.start("gridspace-local-start", task));
+                openTimeout.isZero() ? task -> DaemonThreads.start("gridspace-local-start", task) : Runnable::run);
         AutoCloseable stop = () -> starting.thenAccept(PrivateHost::close);
         started.register(stop);
         return starting;

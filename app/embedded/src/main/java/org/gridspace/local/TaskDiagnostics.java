@@ -73,7 +73,8 @@ final class TaskDiagnostics implements AutoCloseable {
                 write,
                 options.unconfined(),
                 options.programs(),
-                options.data());
+                options.data(),
+                options.openTimeout());
     }
 
     /** Each further process adds a number, and newer JDKs replace {@code %p} and {@code %t}. */

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param unconfined whether tasks run without a sandbox
  * @param programs whether tasks may start programs inside their sandbox
  * @param data the folder in which the space is stored; null to keep it in memory
+ * @param openTimeout the time to wait for a {@code data} folder that is in use
  */
 @PublicApi
 public record LocalOptions(
@@ -53,7 +54,8 @@ public record LocalOptions(
         List<Path> write,
         boolean unconfined,
         boolean programs,
-        @Nullable Path data) {
+        @Nullable Path data,
+        Duration openTimeout) {
     private static final int MAX_PORT = 65_535;
     private static final long MIN_MEMORY = 16L << 20;
     private static final Duration MIN_TIME = Duration.ofMillis(10);
@@ -78,6 +80,9 @@ public record LocalOptions(
             throw new IllegalArgumentException("the name of the data folder is empty");
         }
         data = data == null ? null : data.toAbsolutePath();
+        if (openTimeout.isNegative()) {
+            throw new IllegalArgumentException("the time to wait for the folder must not be negative: " + openTimeout);
+        }
         if (policy != null && (unconfined || programs || !read.isEmpty() || !write.isEmpty())) {
             throw new IllegalArgumentException(
                     "read, write, programs and unconfined cannot be combined with a policy file; grant the access in the file instead: "
@@ -95,6 +100,37 @@ public record LocalOptions(
         if (time != null && time.compareTo(MIN_TIME) < 0) {
             throw new IllegalArgumentException("the time limit of a task must be 10 ms or more, but was " + time);
         }
+    }
+
+    /** Creates options that do not wait for the folder. */
+    @Internal
+    public LocalOptions(
+            int workers,
+            long memoryBytes,
+            @Nullable Duration time,
+            List<HostPort> network,
+            @Nullable Path policy,
+            List<String> jvmOptions,
+            int consolePort,
+            List<Path> read,
+            List<Path> write,
+            boolean unconfined,
+            boolean programs,
+            @Nullable Path data) {
+        this(
+                workers,
+                memoryBytes,
+                time,
+                network,
+                policy,
+                jvmOptions,
+                consolePort,
+                read,
+                write,
+                unconfined,
+                programs,
+                data,
+                Duration.ZERO);
     }
 
     /** Creates options for a space in memory. */
@@ -203,6 +239,7 @@ public record LocalOptions(
         private @Nullable Duration time;
         private @Nullable Path policy;
         private @Nullable Path data;
+        private Duration openTimeout = Duration.ZERO;
         private int consolePort = ConsoleProvider.NO_PORT;
 
         private Builder() {}
@@ -219,6 +256,18 @@ public record LocalOptions(
          */
         public Builder data(Path folder) {
             data = Objects.requireNonNull(folder, "folder must not be null");
+            return this;
+        }
+
+        /**
+         * Sets how long {@link Grid#local(LocalOptions)} waits for a {@linkplain #data folder} that another process is using, such
+         * as the previous instance of this program. An interrupt ends the wait. By default, it does not wait.
+         *
+         * @param limit the longest wait, or zero not to wait
+         * @return this builder
+         */
+        public Builder openTimeout(Duration limit) {
+            openTimeout = Objects.requireNonNull(limit, "limit must not be null");
             return this;
         }
 
@@ -401,7 +450,8 @@ public record LocalOptions(
                     write,
                     unconfined,
                     programs,
-                    data);
+                    data,
+                    openTimeout);
         }
     }
 }

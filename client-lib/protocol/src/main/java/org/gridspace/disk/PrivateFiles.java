@@ -77,11 +77,14 @@ public final class PrivateFiles {
             }
         }
         if (isOpenToAll(directory.toRealPath())) {
+            String remedy = OwnFolders.isOwn(directory.toRealPath())
+                    ? "run: chmod 700 " + directory
+                    : "keep the data in a subfolder of your own, because only the folder's owner can close it";
             System.getLogger(PrivateFiles.class.getName())
                     .log(
                             Level.WARNING,
-                            "Other users of this machine can read the data in " + directory
-                                    + "; to prevent that, run: chmod 700 " + directory);
+                            "Other users of this machine can read the data in " + directory + "; to prevent that, "
+                                    + remedy);
         }
         return directory;
     }

@@ -1,21 +1,25 @@
 package org.gridspace.server.host;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.common.ExitDrain;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.server.replication.Durability;
+import org.gridspace.server.replication.disk.DirectoryInUseException;
 import org.gridspace.server.replication.disk.StorageDamagedException;
 import org.gridspace.server.service.LeadershipListener;
 import org.gridspace.server.transaction.ParticipantAddressStore;
@@ -31,6 +35,7 @@ public final class PrivateHost implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(PrivateHost.class.getName());
     private static final long REOPEN_MILLIS = 5_000;
+    private static final long LOCK_POLL_MILLIS = 200;
 
     private final Identity identity;
     private final @Nullable Path folder;
@@ -62,6 +67,28 @@ public final class PrivateHost implements AutoCloseable {
         var host = new PrivateHost(identity, folder);
         host.open(folder);
         return host;
+    }
+
+    /** Like {@link #onDisk(Identity, Path)}, but waits for a folder that is in use. An interrupt or the JVM's exit ends the wait. */
+    public static PrivateHost onDisk(Identity identity, Path folder, Duration timeout) throws IOException {
+        long startNanos = System.nanoTime();
+        for (boolean isFirst = true; ; isFirst = false) {
+            try {
+                return onDisk(identity, folder);
+            } catch (DirectoryInUseException e) {
+                if (timeout.minusNanos(System.nanoTime() - startNanos).isNegative() || ExitDrain.isExiting()) {
+                    throw e;
+                } else if (isFirst) {
+                    LOG.log(Level.INFO, "Waiting for " + folder + ", in which another process keeps its space");
+                }
+            }
+            try {
+                TimeUnit.MILLISECONDS.sleep(LOCK_POLL_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while waiting for " + folder);
+            }
+        }
     }
 
     private synchronized void open(Path data) throws IOException {

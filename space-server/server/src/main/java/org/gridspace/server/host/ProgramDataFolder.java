@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.OwnFolders;
+import org.gridspace.server.replication.disk.DirectoryInUseException;
 import org.gridspace.server.replication.disk.HostDirectory;
 
 /** Checks that a program can keep its space in a folder, and closes the folder to other users. Stateless. */
@@ -35,11 +36,12 @@ final class ProgramDataFolder {
         if (Files.isSymbolicLink(lock) || !isOfHost(folder) && hasOtherFiles(folder)) {
             throw refusal(folder, "the folder has other files, and no space; name a new or empty folder");
         } else if (ExclusiveFileLock.isLocked(lock)) {
-            throw refusal(
+            throw new DirectoryInUseException(
                     folder,
                     "another grid" + ExclusiveFileLock.describeOwner(lock)
                             + " keeps its space in this folder. Stop that"
-                            + " grid first. To share the space, serve it with `gridspace space NAME --data`, and connect to it");
+                            + " grid first, or wait for it with openTimeout (in Spring Boot, gridspace.open-timeout)."
+                            + " To share the space, serve it with `gridspace space NAME --data`, and connect to it");
         } else if (isReplicated(folder)) {
             throw refusal(
                     folder,

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
@@ -118,5 +119,51 @@ class ProgramDataTest {
                             folder.toString(), "pid " + ProcessHandle.current().pid());
             assertThat(grid.typedSpace().write(Write.of(new Order(1)))).isTrue();
         }
+    }
+
+    private Grid open(Duration timeout) {
+        return Grid.local(
+                LocalOptions.builder().data(folder).openTimeout(timeout).build());
+    }
+
+    @Test
+    void openTimeout_twoGridsWait_eachGetsTheFolderInTurn() {
+        Grid first = open();
+        List<CompletableFuture<Void>> waiting = Stream.of(1, 2)
+                .map(id -> CompletableFuture.runAsync(
+                        () -> {
+                            try (Grid grid = open(TypedSpace.FOREVER)) {
+                                grid.typedSpace().write(Write.of(new Order(id)));
+                            }
+                        },
+                        task -> new Thread(task).start()))
+                .toList();
+        await().during(Duration.ofMillis(500)).until(() -> waiting.stream().noneMatch(CompletableFuture::isDone));
+
+        first.close();
+        waiting.forEach(CompletableFuture::join);
+
+        try (Grid grid = open()) {
+            assertThat(grid.typedSpace().count(ORDERS).ready()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void openTimeout_folderStaysInUse_endsAtTheTimeoutOrAnInterrupt() {
+        try (Grid grid = open()) {
+            assertThatThrownBy(() -> open(Duration.ofMillis(300))).hasMessageContaining("another grid");
+
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> open(TypedSpace.FOREVER)).isInstanceOf(GridUnavailable.class);
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(grid.typedSpace().write(Write.of(new Order(1)))).isTrue();
+        }
+    }
+
+    @Test
+    void openTimeout_folderWithOtherFiles_isRefusedWithoutWaiting() throws Exception {
+        Files.writeString(folder.resolve("notes"), "mine");
+
+        assertThatThrownBy(() -> open(TypedSpace.FOREVER)).hasMessageContaining("other files");
     }
 }

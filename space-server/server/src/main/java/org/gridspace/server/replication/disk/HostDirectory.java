@@ -131,9 +131,8 @@ public final class HostDirectory implements AutoCloseable {
         Path lock = directory.resolve("lock");
         ExclusiveFileLock claim = ExclusiveFileLock.tryAcquireRenewed(lock).orElse(null);
         if (claim == null) {
-            throw new FileSystemException(
-                    directory.toString(),
-                    null,
+            throw new DirectoryInUseException(
+                    directory,
                     "the directory is used by another process" + ExclusiveFileLock.describeOwner(lock)
                             + "; each host needs its own data directory");
         }
