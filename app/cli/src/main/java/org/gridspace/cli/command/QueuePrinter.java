@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.DeathCertificate;
-import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.model.QueueSummary;
 import org.gridspace.webui.model.SpaceOverview;
 

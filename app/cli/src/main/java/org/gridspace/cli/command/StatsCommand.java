@@ -5,7 +5,7 @@ import java.util.List;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
-import org.gridspace.webui.diagnosis.QuantityFormat;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.webui.model.QueueSummary;
 import org.gridspace.webui.model.SpaceOverview;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
-import org.gridspace.webui.diagnosis.QuantityFormat;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.webui.model.SpaceEditor;
 import org.gridspace.webui.model.SpacePoller;
 import org.gridspace.webui.model.TransactionSummary;

@@ -2,6 +2,7 @@ package org.gridspace.webui.diagnosis;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.gridspace.common.QuantityFormat;
 
 /**
  * One sentence of the explanation of why a request is blocked. It also holds the facts that the sentence states, so

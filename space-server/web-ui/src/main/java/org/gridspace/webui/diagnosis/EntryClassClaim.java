@@ -1,5 +1,7 @@
 package org.gridspace.webui.diagnosis;
 
+import org.gridspace.common.QuantityFormat;
+
 /** A diagnosis sentence about which entries and versions of a class exist in the space. */
 sealed interface EntryClassClaim extends DiagnosisClaim {
     /** States that no class with the requested name has ever been defined in the space. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueDescription;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.insight.Cell;
 import org.jspecify.annotations.Nullable;

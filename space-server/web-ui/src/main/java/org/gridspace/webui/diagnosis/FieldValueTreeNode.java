@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.gridspace.codec.ValueDescription;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EntryType;
 
 /**

@@ -1,5 +1,6 @@
 package org.gridspace.webui.diagnosis;
 
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.insight.Row;
 

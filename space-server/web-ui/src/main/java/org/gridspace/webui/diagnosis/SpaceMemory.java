@@ -1,6 +1,7 @@
 package org.gridspace.webui.diagnosis;
 
 import java.util.Optional;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.insight.Answer;
 
 /** The heap of a space that refuses writes, or soon will. Immutable. */

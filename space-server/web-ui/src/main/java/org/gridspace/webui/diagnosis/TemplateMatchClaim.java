@@ -2,6 +2,7 @@ package org.gridspace.webui.diagnosis;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 

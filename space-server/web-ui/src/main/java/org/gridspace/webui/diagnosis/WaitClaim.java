@@ -1,5 +1,7 @@
 package org.gridspace.webui.diagnosis;
 
+import org.gridspace.common.QuantityFormat;
+
 /** A diagnosis sentence about the blocked request itself. */
 sealed interface WaitClaim extends DiagnosisClaim {
     /**

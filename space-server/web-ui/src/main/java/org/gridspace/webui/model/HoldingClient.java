@@ -1,8 +1,8 @@
 package org.gridspace.webui.model;
 
 import org.gridspace.client.session.ClientName;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.insight.Answer;
-import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.jspecify.annotations.Nullable;
 
 /**

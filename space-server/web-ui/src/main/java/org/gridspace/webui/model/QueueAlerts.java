@@ -1,8 +1,8 @@
 package org.gridspace.webui.model;
 
-import static org.gridspace.webui.diagnosis.QuantityFormat.count;
-import static org.gridspace.webui.diagnosis.QuantityFormat.rate;
-import static org.gridspace.webui.diagnosis.QuantityFormat.time;
+import static org.gridspace.common.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.rate;
+import static org.gridspace.common.QuantityFormat.time;
 import static org.gridspace.webui.diagnosis.WaitDiagnosis.BAD;
 import static org.gridspace.webui.diagnosis.WaitDiagnosis.WARN;
 
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.gridspace.client.account.ClaimLimit;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;

@@ -1,7 +1,7 @@
 package org.gridspace.webui.model;
 
-import static org.gridspace.webui.diagnosis.QuantityFormat.count;
-import static org.gridspace.webui.diagnosis.QuantityFormat.time;
+import static org.gridspace.common.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.time;
 
 import java.util.ArrayList;
 import java.util.Collection;

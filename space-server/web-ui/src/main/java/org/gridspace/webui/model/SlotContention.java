@@ -1,7 +1,7 @@
 package org.gridspace.webui.model;
 
-import static org.gridspace.webui.diagnosis.QuantityFormat.count;
-import static org.gridspace.webui.diagnosis.QuantityFormat.names;
+import static org.gridspace.common.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.names;
 import static org.gridspace.webui.diagnosis.WaitDiagnosis.OK;
 import static org.gridspace.webui.diagnosis.WaitDiagnosis.WARN;
 

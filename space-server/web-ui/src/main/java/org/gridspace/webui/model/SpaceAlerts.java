@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.gridspace.client.session.ClientName;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.server.replication.peers.FollowerStatus;
-import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.diagnosis.SpaceMemory;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 

@@ -21,6 +21,7 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.SpaceLease;
 import org.gridspace.client.TypeCount;
+import org.gridspace.client.account.ClaimLimit;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;

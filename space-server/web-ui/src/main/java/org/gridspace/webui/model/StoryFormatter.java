@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.gridspace.client.session.ClientName;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.insight.Story;
 import org.gridspace.insight.Story.Event;
 import org.gridspace.insight.Story.Kind;
-import org.gridspace.webui.diagnosis.QuantityFormat;
 
 /** Puts the events of one entry into words, for the console and the command line. The words are not sanitized. */
 public final class StoryFormatter {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
@@ -22,7 +23,6 @@ import org.gridspace.job.ThanksEntry;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.webui.diagnosis.FieldValueFormat;
-import org.gridspace.webui.diagnosis.QuantityFormat;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.gridspace.webui.diagnosis.WaitExplainer;
 

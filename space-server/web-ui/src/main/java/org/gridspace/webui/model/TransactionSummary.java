@@ -2,8 +2,8 @@ package org.gridspace.webui.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.insight.Answer;
-import org.gridspace.webui.diagnosis.QuantityFormat;
 
 /**
  * Describes an open transaction and the entries that it holds. Immutable.

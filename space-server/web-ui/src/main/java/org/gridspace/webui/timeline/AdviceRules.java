@@ -1,9 +1,9 @@
 package org.gridspace.webui.timeline;
 
-import static org.gridspace.webui.diagnosis.QuantityFormat.bytes;
-import static org.gridspace.webui.diagnosis.QuantityFormat.count;
-import static org.gridspace.webui.diagnosis.QuantityFormat.names;
-import static org.gridspace.webui.diagnosis.QuantityFormat.preciseTime;
+import static org.gridspace.common.QuantityFormat.bytes;
+import static org.gridspace.common.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.names;
+import static org.gridspace.common.QuantityFormat.preciseTime;
 
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package org.gridspace.webui.timeline;
 
-import static org.gridspace.webui.diagnosis.QuantityFormat.bytes;
-import static org.gridspace.webui.diagnosis.QuantityFormat.count;
-import static org.gridspace.webui.diagnosis.QuantityFormat.preciseTime;
+import static org.gridspace.common.QuantityFormat.bytes;
+import static org.gridspace.common.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.preciseTime;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

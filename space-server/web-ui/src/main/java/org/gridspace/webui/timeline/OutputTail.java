@@ -1,6 +1,6 @@
 package org.gridspace.webui.timeline;
 
-import static org.gridspace.webui.diagnosis.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.count;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

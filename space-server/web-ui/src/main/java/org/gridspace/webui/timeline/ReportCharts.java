@@ -1,7 +1,7 @@
 package org.gridspace.webui.timeline;
 
-import static org.gridspace.webui.diagnosis.QuantityFormat.count;
-import static org.gridspace.webui.diagnosis.QuantityFormat.preciseTime;
+import static org.gridspace.common.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.preciseTime;
 
 import java.util.LinkedHashMap;
 import java.util.List;

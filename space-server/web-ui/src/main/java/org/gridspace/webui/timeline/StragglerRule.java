@@ -1,8 +1,8 @@
 package org.gridspace.webui.timeline;
 
-import static org.gridspace.webui.diagnosis.QuantityFormat.count;
-import static org.gridspace.webui.diagnosis.QuantityFormat.names;
-import static org.gridspace.webui.diagnosis.QuantityFormat.preciseTime;
+import static org.gridspace.common.QuantityFormat.count;
+import static org.gridspace.common.QuantityFormat.names;
+import static org.gridspace.common.QuantityFormat.preciseTime;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package org.gridspace.webui.timeline;
 
-import org.gridspace.webui.diagnosis.QuantityFormat;
+import org.gridspace.common.QuantityFormat;
 
 /**
  * The progress of a job, in the unit in which its program thinks. Immutable.

@@ -19,6 +19,7 @@ import org.gridspace.client.Schedule;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.TypedTransaction;
 import org.gridspace.client.Write;
+import org.gridspace.client.account.ClaimLimit;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Filter;
 import org.gridspace.keys.Member;

@@ -1,4 +1,4 @@
-package org.gridspace.webui.model;
+package org.gridspace.client.account;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,7 +37,8 @@ public record ClaimLimit(int claims, long periodMillis) {
         return new ClaimLimit(claims, periodMillis);
     }
 
-    double perSecond() {
+    /** Returns the claims per second, which are infinite without a limit. */
+    public double perSecond() {
         return claims == 0 ? Double.POSITIVE_INFINITY : claims * 1e3 / periodMillis;
     }
 

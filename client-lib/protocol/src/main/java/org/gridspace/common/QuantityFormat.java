@@ -1,4 +1,4 @@
-package org.gridspace.webui.diagnosis;
+package org.gridspace.common;
 
 import java.math.BigDecimal;
 import java.math.MathContext;

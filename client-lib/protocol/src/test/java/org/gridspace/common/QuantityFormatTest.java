@@ -1,4 +1,4 @@
-package org.gridspace.webui.diagnosis;
+package org.gridspace.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
