@@ -128,6 +128,17 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
+            <id>commit</id>
+            <phase>generate-resources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${maven.multiModuleProjectDirectory}/packaging/record-commit.sh</executable>
+              <arguments>
+                <argument>${project.build.outputDirectory}/META-INF/gridspace/commit.txt</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>no-old-libraries</id>
             <phase>prepare-package</phase>
             <goals><goal>exec</goal></goals>

@@ -81,7 +81,7 @@ spec:
               if [ "$POD" = host-0 ]; then set -- jobs --replicas 3; else set -- "$POD"; fi
               exec /entrypoint space "$@" --host "$POD.gridspace" --data /var/lib/gridspace/space
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-          # A host is ready when its replicas have caught up, or after a minute. A rolling update waits for that before it continues.
+          # A host is ready when its replicas have caught up. A rolling update waits for that before it continues.
           readinessProbe: {exec: {command: [test, -e, /tmp/ready]}, periodSeconds: 2}
           # Without a request for CPU, busy workers on the same node would starve a host.
           resources: {requests: {cpu: 250m, memory: 1Gi}}

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.gridspace.common.SourceCommit;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.junit.jupiter.api.Test;
@@ -104,7 +105,10 @@ class GridspaceTest {
     @Test
     void version_featureLevel_followsTheLinesThatScriptsRead() {
         assertThat(Ran.gridspace("--version").out().lines().skip(1))
-                .containsExactly("Java " + Runtime.version(), "Feature level " + FeatureLevel.NEWEST);
+                .containsExactly(
+                        "Java " + Runtime.version(),
+                        "Feature level " + FeatureLevel.NEWEST,
+                        "Commit " + SourceCommit.describe());
     }
 
     static Stream<Arguments> misuses() {

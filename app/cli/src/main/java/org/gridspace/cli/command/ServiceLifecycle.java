@@ -4,14 +4,30 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.logging.log4j.LogManager;
 import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.process.FatalErrorHandler;
 
 /**
- * Announces that a service is ready, and then blocks until the service stops. If a signal ends the process first,
+ * Announces that a service starts and that it is ready, and then blocks until the service stops. If a signal ends the process first,
  * {@link CloseOnShutdown} closes the service.
  */
 final class ServiceLifecycle {
+    private static final String READY_FILE = "GRIDSPACE_READY_FILE";
+
     private ServiceLifecycle() {}
+
+    /** Logs the version as the first line of a service, and makes a fatal error end its process. */
+    static void begin(String service) {
+        LogManager.getLogger(ServiceLifecycle.class)
+                .info("Starting {}: {}", service, String.join(", ", new VersionProvider().getVersion()));
+        FatalErrorHandler.install(service);
+    }
+
+    /** Returns whether a readiness probe watches the service. Unlike systemd, a probe does not end a slow start. */
+    static boolean isProbed() {
+        return System.getenv(READY_FILE) != null;
+    }
 
     /**
      * Blocks until a service has stopped by itself.
@@ -38,9 +54,8 @@ final class ServiceLifecycle {
             throws IOException, InterruptedException, E {
         out.println("READY " + ready);
         out.flush();
-        String probed = System.getenv("GRIDSPACE_READY_FILE");
-        if (probed != null) {
-            Files.writeString(Path.of(probed), ready + "\n");
+        if (isProbed()) {
+            Files.writeString(Path.of(System.getenv(READY_FILE)), ready + "\n");
         }
         end.await();
         return ExitCode.DONE.number();

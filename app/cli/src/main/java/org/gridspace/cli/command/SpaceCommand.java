@@ -7,7 +7,6 @@ import java.util.List;
 import org.gridspace.cli.node.MetricsSettings;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.cli.process.FatalErrorHandler;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.keys.MemberCredentials;
@@ -104,7 +103,7 @@ public final class SpaceCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        FatalErrorHandler.install("space " + name);
+        ServiceLifecycle.begin("space " + name);
         StorageConfig keeping = storage.storage();
         MetricsSettings scraping = metrics.settings();
         HostPort via = relay == null
@@ -142,11 +141,7 @@ public final class SpaceCommand extends BaseCommand {
         }
         ConsoleServer pages = console == null ? null : startConsole(host, grid, console);
         MetricsServer scraped = scraping == null ? null : startMetrics(served, grid, scraping);
-        ServiceStartupChecks.awaitLeader(name, host::awaitLeader, host::otherReplicaHosts);
-        if (!host.isStopping()) {
-            ServiceStartupChecks.await(grid, host::awaitRegistered);
-            host.awaitReplicas();
-        }
+        awaitReady(host, grid);
         if (host.isStopping()) {
             host.awaitClosed();
             return ExitCode.DONE.number();
@@ -161,6 +156,18 @@ public final class SpaceCommand extends BaseCommand {
             MetricsOptions.print(out(), scraped);
             served.awaitClosed();
         });
+    }
+
+    /** Returns early if the host stops. */
+    private void awaitReady(SpaceHost host, GridNetwork grid) throws Exception {
+        ServiceStartupChecks.awaitLeader(name, host::awaitLeader, host::otherReplicaHosts);
+        if (!host.isStopping()) {
+            ServiceStartupChecks.await(grid, host::awaitRegistered);
+            host.awaitReplicas();
+        }
+        if (ServiceLifecycle.isProbed()) {
+            host.awaitCaughtUp(); // a rolling update stops the next host as soon as this one is ready
+        }
     }
 
     private static MetricsServer startMetrics(ServedSpace host, GridNetwork grid, MetricsSettings settings)

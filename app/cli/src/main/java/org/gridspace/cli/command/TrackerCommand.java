@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.cli.process.FatalErrorHandler;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.CertificateService;
@@ -74,7 +73,7 @@ public final class TrackerCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        FatalErrorHandler.install("tracker");
+        ServiceLifecycle.begin("tracker");
         PrintWriter out = out();
         TrackerConfig config = UsageErrors.validate(() -> new TrackerConfig(
                 network.host(),

@@ -1,9 +1,10 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.common.SourceCommit;
 import org.gridspace.server.engine.command.FeatureLevel;
 import picocli.CommandLine.IVersionProvider;
 
-/** Supplies the output of {@code gridspace --version}: the release, the Java version and the newest feature level. */
+/** Supplies the output of {@code gridspace --version}: the release, the Java version, the newest feature level and the commit. */
 public final class VersionProvider implements IVersionProvider {
     @Override
     public String[] getVersion() {
@@ -12,6 +13,7 @@ public final class VersionProvider implements IVersionProvider {
             "gridspace " + (version == null ? "(not packaged)" : version),
             "Java " + Runtime.version(),
             "Feature level " + FeatureLevel.NEWEST,
+            "Commit " + SourceCommit.describe(),
         };
     }
 }

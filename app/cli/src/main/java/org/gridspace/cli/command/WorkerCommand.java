@@ -6,7 +6,6 @@ import org.gridspace.cli.node.MetricsSettings;
 import org.gridspace.cli.node.WorkerMetrics;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.cli.process.FatalErrorHandler;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.policy.PolicyLocator;
 import org.gridspace.webui.http.MetricsServer;
@@ -39,7 +38,7 @@ public final class WorkerCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         ChildProcesses.useVfork();
-        FatalErrorHandler.install("worker");
+        ServiceLifecycle.begin("worker");
         GridNetwork grid = network.network();
         WorkerConfig config = options.config().apply(grid);
         if (!Files.isRegularFile(config.policy())) {

@@ -447,6 +447,13 @@ public final class SpaceHost implements AutoCloseable {
         }
     }
 
+    /** Waits without a time limit until the stored replicas have caught up, which can take long with a large backlog. */
+    public void awaitCaughtUp() throws InterruptedException {
+        if (replicas != null) {
+            ReplicaCatchUp.await(replicas.raft(), Duration.ofNanos(Long.MAX_VALUE));
+        }
+    }
+
     /** Returns the addresses of the space's other replica hosts, or an empty list if this is the only one. */
     public List<String> otherReplicaHosts() {
         try {

@@ -41,7 +41,8 @@ public final class ReplicaCatchUp {
         await(host, TIMEOUT);
     }
 
-    static void await(RaftHost host, Duration timeout) throws InterruptedException {
+    /** Waits like {@link #await(RaftHost)}, but for at most the given time. */
+    public static void await(RaftHost host, Duration timeout) throws InterruptedException {
         List<ReplicaCatchUp> pending = new ArrayList<>();
         host.allGroups().stream()
                 .filter(HostedRaftGroup::rejoins)
