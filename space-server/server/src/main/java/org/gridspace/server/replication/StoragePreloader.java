@@ -1,12 +1,14 @@
 package org.gridspace.server.replication;
 
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import org.apache.ratis.server.RaftServer;
 import org.gridspace.server.replication.disk.HostDirectory;
 import org.gridspace.server.replication.disk.SnapshotEngineLoader;
 import org.gridspace.server.replication.disk.StorageCheck;
@@ -27,10 +29,20 @@ final class StoragePreloader {
         this.directory = directory;
         if (reader != SnapshotEngineLoader.NONE) {
             for (UUID space : directory.spaces()) {
+                initializeLogging();
                 var check = new FutureTask<>(() -> StorageCheck.of(directory.group(space), reader));
                 pending.put(space, check);
                 threads.newThread(check).start();
             }
+        }
+    }
+
+    /** Lets Ratis create its first logger, because SLF4J prints warnings if two threads initialize it at once. */
+    private static void initializeLogging() {
+        try {
+            MethodHandles.lookup().ensureInitialized(RaftServer.class);
+        } catch (IllegalAccessException e) {
+            throw new AssertionError("the interface is public", e);
         }
     }
 
