@@ -77,6 +77,10 @@ export interface GridSpace {
   doubts: Alert[];
   queues: Queue[];
   schedules: Schedule[];
+  /** The time of the figures, or 0 if there are none. */
+  answeredMillis: number;
+  /** Whether the space is down and no longer registered. */
+  missing: boolean;
 }
 
 export interface Grid {

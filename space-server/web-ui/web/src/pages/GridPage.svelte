@@ -1,7 +1,9 @@
 <script lang="ts">
+  import { of } from '../lib/api';
   import { type Grid, type GridSpace, type Statement, presentWorkers, slotsInUse, total } from '../lib/grid';
   import { address, addressOfAlert } from '../lib/place.svelte';
-  import { count, counted, time } from '../lib/words';
+  import { count, counted, moment, time } from '../lib/words';
+  import Action from '../parts/Action.svelte';
   import Alert from '../parts/Alert.svelte';
   import Headline from '../parts/Headline.svelte';
   import JobTable from '../parts/JobTable.svelte';
@@ -69,8 +71,9 @@
       {#each doubts.slice(0, MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
     {/if}
   </Headline>
-  {#each queued as { name, queues, schedules } (name)}
-    <Queues space={name} title="Queues of {name}" {queues} {schedules} {unlocked} />
+  {#each queued as { name, queues, schedules, awayMillis, answeredMillis } (name)}
+    {@const age = awayMillis > 0 ? `, as of ${moment(answeredMillis)}` : ''}
+    <Queues space={name} title="Queues of {name}{age}" {queues} {schedules} {unlocked} />
   {/each}
   {#if computes}<section class="card">
       <header>
@@ -127,10 +130,18 @@
                   {#if space.loading}Loading …
                   {:else if space.awayMillis > 0}
                     <span class="tag bad">no response for {time(space.awayMillis)}</span>
+                    {#if space.missing && unlocked}<Action
+                        label="Dismiss"
+                        question="Dismiss the space {space.name}?"
+                        path={of(space.name, '/dismiss')}
+                        danger
+                      >
+                        The console forgets the space, and its alerts end for everybody. No data is deleted.
+                      </Action>{/if}
                   {:else if space.openJobs > 0}{counted(space.openJobs, 'job')}{/if}
                 </td>
                 <td class="right num dim">
-                  {#if space.entries >= 0 && !space.loading}{count(space.entries)}
+                  {#if space.answeredMillis > 0}{count(space.entries)}
                     {space.entries === 1 ? 'entry' : 'entries'}{/if}
                 </td>
               </tr>

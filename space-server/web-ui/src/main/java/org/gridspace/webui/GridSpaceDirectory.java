@@ -74,6 +74,11 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     }
 
     @Override
+    public List<Registration> registrations() {
+        return SpaceSelection.registrations(listed.members());
+    }
+
+    @Override
     public Set<String> unwatched() {
         return SpaceSelection.unwatched(listed.members());
     }

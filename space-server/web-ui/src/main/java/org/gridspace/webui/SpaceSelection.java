@@ -7,6 +7,8 @@ import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.SpaceDemand;
+import org.gridspace.server.host.KnownHosts;
+import org.gridspace.webui.model.SpaceDirectory.Registration;
 
 /** Limits the number of idle spaces to which the console connects, because every node has a space. Stateless. */
 final class SpaceSelection {
@@ -15,9 +17,11 @@ final class SpaceSelection {
 
     private SpaceSelection() {}
 
-    /** Returns the names of the spaces of nodes that say they hold no jobs, except for the first few. */
+    /** Returns the names of the spaces of nodes that say they hold no jobs, except for replicated ones and the first few others. */
     static Set<String> unwatched(List<FoundMember> members) {
-        return Set.copyOf(idle(members).stream().sorted().skip(MAX_IDLE_NODES).toList());
+        Set<String> idle = idle(members);
+        registrations(members).stream().filter(Registration::isDeliberate).forEach(space -> idle.remove(space.name()));
+        return Set.copyOf(idle.stream().sorted().skip(MAX_IDLE_NODES).toList());
     }
 
     /** Returns the names of the spaces of nodes that say they hold no jobs. */
@@ -29,6 +33,17 @@ final class SpaceSelection {
         }
         idle.removeAll(watched);
         return idle;
+    }
+
+    /** Describes the spaces among the members. */
+    static List<Registration> registrations(List<FoundMember> members) {
+        return MemberQuery.SPACES.select(members).stream()
+                .map(member -> new Registration(
+                        member.info().name(),
+                        member.info().id(),
+                        !KnownHosts.isInMemory(List.of(member), member.info().id()),
+                        MemberQuery.STANDALONE_SPACES.matches(member.info()) || KnownHosts.replicas(member.info()) > 1))
+                .toList();
     }
 
     private static boolean isIdleNode(MemberInfo space) {

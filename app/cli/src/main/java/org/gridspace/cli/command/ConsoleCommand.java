@@ -2,17 +2,21 @@ package org.gridspace.cli.command;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.gridspace.cli.node.HostNameCertifier;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.common.Sha256;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
+import org.gridspace.disk.UserFolder;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
@@ -23,6 +27,7 @@ import org.gridspace.webui.GridSpaceDirectory;
 import org.gridspace.webui.http.ConsoleLoginLink;
 import org.gridspace.webui.http.ConsoleServer;
 import org.gridspace.webui.http.MetricsToken;
+import org.gridspace.webui.model.KnownSpaces;
 import org.gridspace.webui.model.SpaceDirectory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -89,14 +94,28 @@ public final class ConsoleCommand extends BaseCommand {
             });
         }
         GridNetwork grid = network.network();
-        ConsoleServer console =
-                ConsoleServer.start(grid.host(), port, new GridSpaceDirectory(grid), grid.identity(), token);
-        CloseOnShutdown.of(console);
         MemberCredentials keys = grid.identity().credentials();
+        ConsoleServer console = ConsoleServer.start(
+                grid.host(),
+                port,
+                new GridSpaceDirectory(grid),
+                grid.identity(),
+                token,
+                KnownSpaces.in(spacesFile(grid, keys)),
+                scrape -> CertificateMetrics.report(scrape, keys));
+        CloseOnShutdown.of(console);
         if (keys != null && "https".equals(console.uri().getScheme())) {
             HostNameCertifier.certify(keys, grid.advertisedHost()).ifPresent(this::warnUncertified);
         }
         return serve(console, "URL that also allows changes: ", new CountDownLatch(1)::await);
+    }
+
+    /** Returns a file for each grid. A secured grid is known by its authority, because its trackers can move. */
+    private static Path spacesFile(GridNetwork grid, @Nullable MemberCredentials keys) {
+        byte[] identity = keys == null
+                ? (grid.trackers() + " " + grid.groups()).getBytes(StandardCharsets.UTF_8)
+                : keys.authority().getPublicKey().getEncoded();
+        return UserFolder.gridspaceDirectory().resolve("consoles").resolve(Sha256.hexOf(identity));
     }
 
     private int serve(ConsoleServer console, String linkLabel, ServiceLifecycle.Termination<RuntimeException> end)

@@ -10,6 +10,9 @@ final class InspectionTimeBudget {
     private static final int SHARE_DIVISOR = 33;
     private static final long MAX_BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
 
+    /** The largest debt. A pause of the process during a query is charged too, and must not silence the space for long. */
+    private static final long MAX_DEBT_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
+
     private long leftNanos = MAX_BURST_NANOS;
     private long atNanos;
 
@@ -19,7 +22,7 @@ final class InspectionTimeBudget {
 
     /** Deducts the given time from the budget. */
     void use(long nanos) {
-        leftNanos -= nanos;
+        leftNanos = Math.max(-MAX_DEBT_NANOS, leftNanos - nanos);
     }
 
     /** Returns how long to wait until the budget is positive again, or 0 if it already is. */

@@ -26,6 +26,14 @@ class InspectionTimeBudgetTest {
     }
 
     @Test
+    void pause_afterTheProcessHasStoodStillInAQuery_isUnderASecond() {
+        var budget = new InspectionTimeBudget(0);
+        budget.use(TimeUnit.SECONDS.toNanos(5));
+
+        assertThat(budget.pauseNanos(0)).isPositive().isLessThan(TimeUnit.SECONDS.toNanos(1));
+    }
+
+    @Test
     void whoeverLooksNowAndThen_waitsForNothing() {
         var budget = new InspectionTimeBudget(0);
         for (int second = 1; second < 10; second++) {

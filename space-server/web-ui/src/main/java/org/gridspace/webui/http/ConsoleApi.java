@@ -68,6 +68,8 @@ final class ConsoleApi {
         add(GET, "spaces", NONE, r -> spaces.list());
         add(GET, "spaces/{space}", READ, r -> spaces.poller(r).seen());
         add(GET, "spaces/{space}/history", READ, spaces::history);
+        add(GET, "spaces/{space}/rights", READ, spaces::rights);
+        add(POST, "spaces/{space}/dismiss", ADMINISTER, spaces::dismiss);
         add(GET, "spaces/{space}/clients", READ, spaces::clients);
         add(GET, "spaces/{space}/locks", READ, spaces::locks);
         add(GET, "spaces/{space}/transactions", READ, spaces::transactions);

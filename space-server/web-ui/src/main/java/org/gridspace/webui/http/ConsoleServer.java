@@ -9,12 +9,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.Consumer;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.webui.metrics.GridMetrics;
+import org.gridspace.webui.metrics.Scrape;
 import org.gridspace.webui.model.GridMonitor;
+import org.gridspace.webui.model.KnownSpaces;
 import org.gridspace.webui.model.SpaceDirectory;
 import org.gridspace.webui.model.TimelineAdvisor;
 import org.gridspace.webui.timeline.JobTimelines;
@@ -46,6 +49,17 @@ public final class ConsoleServer implements AutoCloseable {
         return start(host, port, spaceDirectory, identity, null);
     }
 
+    /** Starts a server that remembers nothing across a restart, and has only the usual metrics. */
+    public static ConsoleServer start(
+            String host,
+            int port,
+            SpaceDirectory spaceDirectory,
+            Identity identity,
+            @Nullable MetricsToken metricsToken)
+            throws IOException {
+        return start(host, port, spaceDirectory, identity, metricsToken, KnownSpaces.inMemory(), scrape -> {});
+    }
+
     /**
      * Starts the server.
      *
@@ -55,6 +69,8 @@ public final class ConsoleServer implements AutoCloseable {
      * @param spaceDirectory the spaces to show; closed together with this server
      * @param identity the identity with which the console authenticates itself and linked browsers
      * @param metricsToken the token with which a scraper may read {@code /metrics}, or null for none
+     * @param known the spaces that are reported as down unless they answer
+     * @param moreMetrics adds metrics that every scraper may see
      * @throws BindException if the port is in use; the message names it
      */
     public static ConsoleServer start(
@@ -62,7 +78,9 @@ public final class ConsoleServer implements AutoCloseable {
             int port,
             SpaceDirectory spaceDirectory,
             Identity identity,
-            @Nullable MetricsToken metricsToken)
+            @Nullable MetricsToken metricsToken,
+            KnownSpaces known,
+            Consumer<Scrape> moreMetrics)
             throws IOException {
         MemberCredentials keys = identity.credentials();
         var listener = new HttpListener("gridspace-console", host, port, identity);
@@ -71,15 +89,16 @@ public final class ConsoleServer implements AutoCloseable {
         workers.setRemoveOnCancelPolicy(true);
         var timelines = new JobTimelines();
         var publisher = new LiveViewPublisher(
-                spaceDirectory, new GridMonitor(spaceDirectory, new TimelineAdvisor(timelines)), workers);
+                spaceDirectory, new GridMonitor(spaceDirectory, new TimelineAdvisor(timelines), known), workers);
         var api = new ConsoleApi(publisher, timelines);
         var resources = new StaticResources();
         var authenticator = new ConsoleAuthenticator(
                 uri, names(GridNetwork.advertised(host), uri.getPort()), keys, identity.isPrivate(), Clock.systemUTC());
         var metrics = new MetricsRoute(
-                new ScrapeAuthenticator(keys, metricsToken, host, listener.requiresTls()),
-                (scrape, who) ->
-                        GridMetrics.report(scrape, publisher.grid(), api.grid().visibleTo(who)));
+                new ScrapeAuthenticator(keys, metricsToken, host, listener.requiresTls()), (scrape, who) -> {
+                    GridMetrics.report(scrape, publisher.grid(), api.grid().visibleTo(who));
+                    moreMetrics.accept(scrape);
+                });
         listener.accept(
                 authenticator::login,
                 () -> new ConsoleHandler(authenticator, api, resources, publisher, metrics, workers));

@@ -200,8 +200,7 @@ final class GridApi {
                         .filter(each -> readable.contains(each.name()) || loading.contains(each.name()))
                         .map(each -> readable.contains(each.name())
                                 ? each
-                                : new GridOverview.Space(
-                                        each.name(), each.awayMillis(), 0, 0, true, List.of(), List.of(), List.of()))
+                                : GridOverview.Space.withoutFigures(each.name(), each.awayMillis(), 0, true))
                         .toList(),
                 view.jobs().stream()
                         .filter(each -> readable.contains(each.space()))

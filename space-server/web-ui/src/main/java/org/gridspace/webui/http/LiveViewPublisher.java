@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.server.access.Right;
 import org.gridspace.webui.model.GridMonitor;
@@ -110,8 +111,7 @@ final class LiveViewPublisher implements AutoCloseable {
         this.spaceDirectory = spaceDirectory;
         this.grid = grid;
         this.timer = timer;
-        timer.scheduleWithFixedDelay(
-                grid::rememberWorkers, TICK_MILLIS, IDLE_TICKS * TICK_MILLIS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(grid::watch, TICK_MILLIS, IDLE_TICKS * TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Returns the view of the whole grid, which shares its pollers with this object. */
@@ -119,8 +119,16 @@ final class LiveViewPublisher implements AutoCloseable {
         return grid;
     }
 
+    /** Returns the names of the registered spaces, and of those that are down. */
     List<String> names() {
-        return spaceDirectory.names();
+        return Stream.concat(spaceDirectory.names().stream(), grid.knownNames().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    boolean isRegistered(String name) {
+        return spaceDirectory.names().contains(name);
     }
 
     List<GridWorker> workers() {
@@ -147,7 +155,7 @@ final class LiveViewPublisher implements AutoCloseable {
         if (known != null) {
             return known;
         }
-        if (!spaceDirectory.names().contains(name)) {
+        if (!names().contains(name)) {
             throw new HttpStatusException(
                     HttpResponseStatus.NOT_FOUND, "There is no space with that name. The first page lists the spaces.");
         }

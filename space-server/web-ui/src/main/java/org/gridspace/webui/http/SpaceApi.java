@@ -1,9 +1,11 @@
 package org.gridspace.webui.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,7 @@ import org.gridspace.webui.model.FullFieldValue;
 import org.gridspace.webui.model.SpaceEditor;
 import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.webui.model.SpacePoller;
+import org.gridspace.webui.model.SpaceRightsLookup;
 import org.gridspace.webui.model.StoryFormatter;
 import org.gridspace.wire.ClaimRequest.Throttle;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +59,31 @@ final class SpaceApi {
 
     Object history(ApiRequest request) {
         return Map.of("points", poller(request).history());
+    }
+
+    /** Tells a page which changes to offer. Each change checks its rights again. */
+    Object rights(ApiRequest request) throws IOException {
+        SpacePoller poller = poller(request);
+        BrowserLogin who = request.who();
+        List<Right> rights = who == null ? List.of() : who.in(poller.rights()).granted();
+        int version = poller.seen().awayMillis() > 0 ? 0 : poller.space().version();
+        return Map.of("rights", rights.stream().map(Right::toString).toList(), "version", version);
+    }
+
+    Object dismiss(ApiRequest request) throws IOException {
+        String name = request.segment("space");
+        SpaceRightsLookup rights = publisher.rights(name);
+        boolean isRegistered = publisher.isRegistered(name);
+        ConsolePermissions permissions = request.login().in(isRegistered ? rights : rights.lastKnown());
+        permissions.require(Right.READ);
+        permissions.require(Right.ADMINISTER);
+        if (isRegistered) {
+            throw new HttpStatusException(
+                    HttpResponseStatus.CONFLICT,
+                    "The space is still registered. It can be dismissed half a minute after its last host has stopped.");
+        }
+        publisher.grid().forget(name);
+        return Map.of("done", true);
     }
 
     Object waits(ApiRequest request) {

@@ -60,7 +60,8 @@ public enum Metric {
     WORKER_DOWNLOADED_BYTES_TOTAL("Class paths, inputs and large values that the worker has downloaded.", "source"),
     WORKER_UPLOADED_BYTES_TOTAL("Class paths, inputs and large values that the worker has sent to other workers."),
     NODE_FAILED_SERVICES("Services that the node should run but cannot."),
-    CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS("Unix time at which the member certificate of this process expires.");
+    CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS("Unix time at which the member certificate of this process expires."),
+    FIRST_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS("Unix time at which the first certificate of a host or worker expires.");
 
     private final String help;
 

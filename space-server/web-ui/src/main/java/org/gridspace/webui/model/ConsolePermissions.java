@@ -1,6 +1,8 @@
 package org.gridspace.webui.model;
 
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.Member;
@@ -16,6 +18,13 @@ import org.jspecify.annotations.Nullable;
 public record ConsolePermissions(@Nullable Member member, Set<Right> rights, String space) {
     /** Performs no checks in the console and leaves them to the space. */
     public static final ConsolePermissions AS_THIS_PROCESS = new ConsolePermissions(null, Set.of(), "");
+
+    /** Returns the rights for which {@link #require} succeeds. */
+    public List<Right> granted() {
+        return Stream.of(Right.values())
+                .filter(right -> member == null || rights.contains(right))
+                .toList();
+    }
 
     /**
      * Checks that the user has a right.

@@ -1,5 +1,6 @@
 package org.gridspace.webui.model;
 
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,15 +20,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.webui.model.MonitoredSpace.State;
+import org.gridspace.webui.model.SpaceDirectory.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Provides one view of a whole grid to all who look at it. The view is refreshed on demand, at most once a second. The
  * tracker and each space are queried on threads of their own, and whatever does not answer in time is shown as a
- * problem. Thread-safe.
+ * problem. A space that has disappeared stays in the view until it returns or is {@linkplain #forget forgotten}.
+ * Thread-safe.
  */
 public final class GridMonitor implements AutoCloseable {
     /** The time for which a worker stays in the view after it has gone. */
@@ -52,13 +57,16 @@ public final class GridMonitor implements AutoCloseable {
     private static final long EVICTION_MILLIS = 3_600_000;
     private static final long UNWATCHED_EVICTION_MILLIS = 60_000;
 
-    /** The time for which an unlisted space with open jobs stays in the view. By default, masters wait that long for it. */
-    private static final long MISSED_MILLIS = 900_000;
+    /** The ages at which known and other spaces are polled while nobody looks. They allow for an inexact timer. */
+    private static final long KNOWN_POLL_MILLIS = 5_000;
+
+    private static final long OTHER_POLL_MILLIS = 55_000;
 
     private static final Comparator<JobSummary> JOB_ORDER = Comparator.comparing((JobSummary job) -> !job.isOpen())
             .thenComparingLong(job -> job.isOpen() ? -job.ageMillis() : job.endedMillis());
 
     private final SpaceDirectory directory;
+    private final KnownSpaces known;
     private final JobAdvisor advisor;
     private final Duration patience;
     private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("gridspace-monitor"));
@@ -71,15 +79,30 @@ public final class GridMonitor implements AutoCloseable {
     private long refreshedNanos;
 
     /** The latest listing from the trackers. */
-    private record Listing(List<String> spaces, Set<String> unwatched, List<GridWorker> workers, boolean isCurrent) {}
+    private record Listing(
+            Set<String> spaces,
+            Map<String, Registration> registrations,
+            Set<String> unwatched,
+            List<GridWorker> workers,
+            boolean isCurrent) {}
 
     /** Creates a monitor that waits two seconds for the answers that make up a view, or six for first answers. */
     public GridMonitor(SpaceDirectory directory, JobAdvisor advisor) {
         this(directory, advisor, PATIENCE);
     }
 
+    /** Creates a monitor with the usual patience that also reports the spaces which an earlier monitor has known. */
+    public GridMonitor(SpaceDirectory directory, JobAdvisor advisor, KnownSpaces known) {
+        this(directory, advisor, PATIENCE, known);
+    }
+
     /** Creates a monitor that waits for the given time for answers, and three times as long for first answers. */
     public GridMonitor(SpaceDirectory directory, JobAdvisor advisor, Duration patience) {
+        this(directory, advisor, patience, KnownSpaces.inMemory());
+    }
+
+    private GridMonitor(SpaceDirectory directory, JobAdvisor advisor, Duration patience, KnownSpaces known) {
+        this.known = known;
         this.directory = directory;
         this.advisor = advisor;
         this.patience = patience;
@@ -118,10 +141,11 @@ public final class GridMonitor implements AutoCloseable {
     }
 
     private MonitoredSpace monitored(String space) {
-        return spaces.computeIfAbsent(
-                space,
-                name -> new MonitoredSpace(
-                        new SpacePoller(name, directory), advisor, threads, LATE_FACTOR * patience.toMillis()));
+        return spaces.computeIfAbsent(space, name -> {
+            var poller = new SpacePoller(name, directory);
+            known.named(name).ifPresent(before -> poller.rights().assume(before.rules()));
+            return new MonitoredSpace(poller, advisor, threads, LATE_FACTOR * patience.toMillis());
+        });
     }
 
     private GridOverview refresh() {
@@ -138,8 +162,9 @@ public final class GridMonitor implements AutoCloseable {
                     System.currentTimeMillis(), List.of(GridProblems.NO_TRACKER), List.of(), List.of(), List.of());
         }
         List<MonitoredSpace> shown = shown(grid);
-        List<CompletableFuture<?>> polls =
-                shown.stream().<CompletableFuture<?>>map(MonitoredSpace::poll).toList();
+        List<CompletableFuture<?>> polls = shown.stream()
+                .<CompletableFuture<?>>map(space -> poll(space, grid))
+                .toList();
         await(polls.stream(), deadline);
         if (shown.stream().anyMatch(space -> space.state().isLoading())) {
             deadline += LOADING_FACTOR * patience.toNanos();
@@ -151,22 +176,56 @@ public final class GridMonitor implements AutoCloseable {
     }
 
     private void list() {
-        listed = new Listing(directory.names(), directory.unwatched(), directory.workers(), directory.isCurrent());
+        listed = new Listing(
+                Set.copyOf(directory.names()),
+                directory.registrations().stream()
+                        .collect(Collectors.toMap(Registration::name, space -> space, (first, rival) -> first)),
+                directory.unwatched(),
+                directory.workers(),
+                directory.isCurrent());
     }
 
-    /** Returns the listed spaces that are watched, and those that have disappeared while they had open jobs. */
+    /** Returns the listed spaces that are watched, and the known ones. */
     private List<MonitoredSpace> shown(Listing grid) {
         var names = new TreeSet<>(grid.spaces);
         names.removeAll(grid.unwatched);
-        spaces.forEach((name, space) -> {
-            SpaceJobs jobs = space.poller().jobs();
-            SpaceOverview last = space.poller().overview();
-            boolean isMissed = jobs != null && jobs.hasOpenJobs() && !SpaceDirectory.isTemporary(name);
-            if (isMissed && last != null && last.awayMillis() < MISSED_MILLIS) {
-                names.add(name);
-            }
-        });
+        names.addAll(known.names());
         return names.stream().map(this::monitored).toList();
+    }
+
+    private CompletableFuture<?> poll(MonitoredSpace space, Listing grid) {
+        return space.poll(poller -> remember(poller, grid.registrations.get(poller.name())));
+    }
+
+    /** Remembers a space that has answered. The space that each node has is worth it only if it is in use. */
+    private void remember(SpacePoller poller, @Nullable Registration space) {
+        SpaceOverview last = poller.overview();
+        SpaceJobs jobs = poller.jobs();
+        if (space == null || last == null || last.awayMillis() > 0 || SpaceDirectory.isTemporary(space.name())) {
+            return;
+        } else if (!space.isDeliberate()
+                && last.queues().isEmpty()
+                && (jobs == null || !jobs.hasOpenJobs())
+                && !(space.isDurable() && known.named(space.name()).isPresent())) {
+            known.remove(space.name());
+            return;
+        }
+        try {
+            known.add(new KnownSpaces.Space(
+                    space.name(), space.id(), space.isDurable(), poller.rights().recentText()));
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Cannot remember the space " + space.name() + "; trying again at the next poll", e);
+        }
+    }
+
+    /** Returns the names of the spaces that stay in the view even if no tracker lists them. */
+    public List<String> knownNames() {
+        return known.names();
+    }
+
+    /** Stops reporting a space that is no longer registered, until it returns. */
+    public void forget(String name) {
+        known.remove(name);
     }
 
     private GridOverview compose(Listing grid, List<State> states, boolean hasTracker, long deadline) {
@@ -197,15 +256,17 @@ public final class GridMonitor implements AutoCloseable {
                             : state.space().advised(job))
                     .toList();
             places.add(state.summary(
-                    (int) spaceJobs.stream().filter(JobSummary::isOpen).count()));
+                    (int) spaceJobs.stream().filter(JobSummary::isOpen).count(),
+                    grid.spaces.contains(state.space().poller().name())));
             problems.addAll(MonitoredSpace.problems(state, spaceJobs));
             jobs.addAll(spaceJobs);
         });
         var unpolled = new TreeSet<>(grid.unwatched);
         places.forEach(space -> unpolled.remove(space.name()));
-        unpolled.forEach(name -> places.add(new GridOverview.Space(
-                name, 0, GridOverview.Space.NOT_POLLED, 0, false, List.of(), List.of(), List.of())));
-        List<WorkerSummary> workers = roster.summaries(current, current.size() == states.size(), now);
+        unpolled.forEach(
+                name -> places.add(GridOverview.Space.withoutFigures(name, 0, GridOverview.Space.NOT_POLLED, false)));
+        long missing = places.stream().filter(GridOverview.Space::missing).count();
+        List<WorkerSummary> workers = roster.summaries(current, current.size() + missing == states.size(), now);
         problems.addAll(0, GridProblems.ofWorkers(workers, jobs.stream().anyMatch(JobSummary::isOpen)));
         if (!hasTracker) {
             problems.add(GridProblems.NO_TRACKER);
@@ -228,11 +289,10 @@ public final class GridMonitor implements AutoCloseable {
     }
 
     /**
-     * Notes which workers have gone while nobody is looking, and disconnects from the spaces that nobody has looked at
-     * for an hour, or for a minute if they are not watched. Call it every ten seconds. It costs one request to the trackers and one to each connected space, and
-     * does not block.
+     * Polls the spaces and notes which workers have gone while nobody is looking, so that outages and charts have no
+     * gaps. Disconnects from spaces that have left the view. Call it every ten seconds. Does not block.
      */
-    public void rememberWorkers() {
+    public void watch() {
         remembering.start(() -> {
             Set<String> unwatched = directory.unwatched();
             spaces.values()
@@ -244,11 +304,20 @@ public final class GridMonitor implements AutoCloseable {
             if (isLookedAt()) {
                 return;
             }
-            List<GridWorker> registered = directory.workers();
+            listing.start(this::list).join();
+            Listing grid = Objects.requireNonNull(listed);
+            Set<String> expected = Set.copyOf(known.names());
+            for (MonitoredSpace space : shown(grid)) {
+                SpacePoller poller = space.poller();
+                long dueMillis = expected.contains(poller.name()) ? KNOWN_POLL_MILLIS : OTHER_POLL_MILLIS;
+                if (poller.overview() == null || poller.ageMillis() >= dueMillis) {
+                    var unused = poll(space, grid);
+                }
+            }
             List<SpaceSessions> sessions = spaces.values().stream()
                     .flatMap(space -> Stream.ofNullable(space.poller().sessions()))
                     .toList();
-            roster.update(registered, sessions, System.currentTimeMillis());
+            roster.update(grid.workers, sessions, System.currentTimeMillis());
         });
     }
 

@@ -46,8 +46,10 @@ public record GridOverview(
      * @param openJobs the number of its open jobs
      * @param loading whether its answer is pending and not late yet, although {@code awayMillis} is above 0
      * @param doubts as in {@link SpaceOverview#doubts}
-     * @param queues up to {@value #MAX_QUEUES} of {@link SpaceOverview#queues}; empty unless the space responds
+     * @param queues up to {@value #MAX_QUEUES} of {@link SpaceOverview#queues}, as of {@code answeredMillis}
      * @param schedules as in {@link SpaceOverview#schedules}
+     * @param answeredMillis the time of day of its last complete answer, or 0 if there has been none
+     * @param missing whether it neither responds nor is registered, so that it can be dismissed
      */
     public record Space(
             String name,
@@ -57,10 +59,17 @@ public record GridOverview(
             boolean loading,
             List<SpaceOverview.Doubt> doubts,
             List<QueueSummary> queues,
-            List<ScheduleSummary> schedules) {
+            List<ScheduleSummary> schedules,
+            long answeredMillis,
+            boolean missing) {
         static final int MAX_QUEUES = 100;
 
         /** The number of entries of a space about which only its registration is known. */
         public static final long NOT_POLLED = -1;
+
+        /** Describes a space without telling anything about its contents. */
+        public static Space withoutFigures(String name, long awayMillis, long entries, boolean loading) {
+            return new Space(name, awayMillis, entries, 0, loading, List.of(), List.of(), List.of(), 0, false);
+        }
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,7 @@ final class MonitoredSpace {
      * @param jobs the last known jobs, or null if there are none or they may not be read
      * @param awayMillis how long the space has not been responding; 0 if it responds
      * @param alerts the problems, except those of jobs
-     * @param last the last poll, or null if it no longer describes the space
+     * @param last the last poll, or null if there has been none
      * @param isLoading whether an answer is pending and not late yet, in which case {@code awayMillis} is above 0
      */
     record State(
@@ -74,23 +75,24 @@ final class MonitoredSpace {
             @Nullable SpaceOverview last,
             boolean isLoading) {
         /** Describes the space for the grid's view. */
-        GridOverview.Space summary(int openJobs) {
-            SpaceOverview current = awayMillis == 0 ? last : null;
+        GridOverview.Space summary(int openJobs, boolean isListed) {
             return new GridOverview.Space(
                     space.poller.name(),
                     awayMillis,
                     last == null ? 0 : last.figures().entries(),
                     openJobs,
                     isLoading,
-                    current == null ? List.of() : current.doubts(),
-                    current == null
+                    last == null || awayMillis > 0 ? List.of() : last.doubts(),
+                    last == null
                             ? List.of()
-                            : current.queues().stream()
+                            : last.queues().stream()
                                     .sorted(Comparator.comparing(
                                             queue -> queue.finding().isEmpty()))
                                     .limit(GridOverview.Space.MAX_QUEUES)
                                     .toList(),
-                    current == null ? List.of() : current.schedules());
+                    last == null ? List.of() : last.schedules(),
+                    space.poller.answeredMillis(),
+                    !isListed && awayMillis > 0 && !isLoading);
         }
     }
 
@@ -98,12 +100,19 @@ final class MonitoredSpace {
         return poller;
     }
 
-    /** Starts a poll. The result is already complete if the space has failed before, so that nobody waits for it. */
-    CompletableFuture<?> poll() {
+    /**
+     * Starts a poll. The result is already complete if the space has failed before, so that nobody waits for it.
+     *
+     * @param then is called after the poll, and may block
+     */
+    CompletableFuture<?> poll(Consumer<SpacePoller> then) {
         SpaceOverview last = poller.overview();
         boolean isSlow = polling.runningMillis() > STALE_MILLIS
                 || last != null && last.awayMillis() > 0 && poller.ageMillis() < STALE_MILLIS;
-        CompletableFuture<?> poll = polling.start(poller::refreshIfDue);
+        CompletableFuture<?> poll = polling.start(() -> {
+            poller.refreshIfDue();
+            then.accept(poller);
+        });
         return isSlow ? CompletableFuture.completedFuture(null) : poll;
     }
 
@@ -112,11 +121,11 @@ final class MonitoredSpace {
         boolean isStale = last != null && last.awayMillis() == 0 && poller.ageMillis() > STALE_MILLIS;
         long waited = Math.max(1, polling.runningMillis());
         if (waited < lateMillis && (last == null || isStale || last.loading())) {
-            return new State(this, poller.jobs(), waited, List.of(), null, true);
-        } else if (last == null || isStale) {
+            return new State(this, poller.jobs(), waited, List.of(), last, true);
+        } else if (last == null || isStale && !poller.isAnswering()) {
             var late = new SpaceOverview.Alert(
                     WaitDiagnosis.WARN, "The space " + poller.name() + " has not answered yet.", "", "");
-            return new State(this, poller.jobs(), waited, List.of(late), null, false);
+            return new State(this, poller.jobs(), waited, List.of(late), last, false);
         }
         return new State(this, poller.jobs(), last.awayMillis(), poller.otherAlerts(), last, false);
     }

@@ -27,12 +27,22 @@ final class SpaceAlerts {
 
     private SpaceAlerts() {}
 
-    static SpaceOverview.Alert unreachable(String space, long millis) {
+    /** @param hasAnswered whether this process has seen the space answer, and so knows when it stopped */
+    static SpaceOverview.Alert unreachable(String space, long millis, boolean hasAnswered) {
+        String length = (hasAnswered ? "" : "at least ") + QuantityFormat.time(millis);
         return new SpaceOverview.Alert(
                 WaitDiagnosis.BAD,
-                "The space " + space + " is not responding"
-                        + (millis < 1000 ? "." : " (for " + QuantityFormat.time(millis) + ")."),
-                "The data shown is out of date. Waiting clients will continue when the space is back.",
+                "The space " + space + " is not responding" + (millis < 1000 ? "." : " (for " + length + ")."),
+                "Start its host, or a majority of its replicas. Waiting clients will continue when the space is back.",
+                "");
+    }
+
+    static SpaceOverview.Alert slow(String space, long ageMillis) {
+        return new SpaceOverview.Alert(
+                WaitDiagnosis.WARN,
+                "The space " + space + " answers the console slowly, so its figures are "
+                        + QuantityFormat.time(ageMillis) + " old.",
+                "A busy space serves its programs first.",
                 "");
     }
 

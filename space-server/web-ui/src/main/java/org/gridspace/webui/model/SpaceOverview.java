@@ -54,6 +54,47 @@ public record SpaceOverview(
         hosts = List.copyOf(hosts);
     }
 
+    /** Returns the overview of a space about which nothing is known. */
+    static SpaceOverview empty(String space, List<Alert> alerts, List<Host> hosts, long awayMillis, boolean loading) {
+        var figures = new Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        return new SpaceOverview(
+                space,
+                System.currentTimeMillis(),
+                0,
+                0,
+                alerts,
+                List.of(),
+                figures,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                hosts,
+                List.of(),
+                awayMillis,
+                loading);
+    }
+
+    /** Returns the same figures with the findings of a later poll that has failed. */
+    SpaceOverview outdated(List<Alert> newAlerts, List<Doubt> newDoubts, long newAwayMillis) {
+        return new SpaceOverview(
+                space,
+                now,
+                lagMillis,
+                last,
+                newAlerts,
+                newDoubts,
+                figures,
+                classes,
+                queues,
+                schedules,
+                shared,
+                hosts,
+                transactions,
+                newAwayMillis,
+                false);
+    }
+
     /** An alert or a doubt. {@link Alert} describes the components. */
     public sealed interface Notice {
         String says();

@@ -6,14 +6,17 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.SpaceReachability;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
@@ -39,7 +42,11 @@ public final class SpacePoller implements AutoCloseable {
     /** The time after which the first answer of a space is late. A host that has just started needs a few seconds. */
     private static final long FIRST_ANSWER_MILLIS = 10_000;
 
+    /** The age of the figures from which a slow space is a problem. */
+    private static final long SLOW_MILLIS = 60_000;
+
     private final String name;
+    private final SpaceSilence silence = new SpaceSilence();
     private final SpaceDirectory spaceDirectory;
     private final ClientNameCache names = new ClientNameCache();
     private final RateHistory history = new RateHistory();
@@ -67,9 +74,12 @@ public final class SpacePoller implements AutoCloseable {
     private volatile @Nullable SpaceClient client;
     private volatile OperationCounter.@Nullable Reading reading;
     private volatile @Nullable SpaceOverview overview;
+    private volatile @Nullable CompletePoll complete;
     private volatile @Nullable SpaceJobs jobs;
     private volatile List<SpaceOverview.Alert> otherAlerts = List.of();
     private volatile long polledNanos = System.nanoTime();
+
+    private record CompletePoll(SpaceOverview overview, List<SpaceOverview.Alert> otherAlerts, long atMillis) {}
 
     /** Creates a view that has not polled the space yet. */
     public SpacePoller(String name, SpaceDirectory spaceDirectory) {
@@ -179,7 +189,9 @@ public final class SpacePoller implements AutoCloseable {
      */
     public List<BlockedRequestSummary> allWaits() {
         for (int round = 0; round < MAX_ROUNDS && !waits.isComplete(); round++) {
-            if (refresh().awayMillis() > 0) {
+            CompletePoll before = complete;
+            refresh();
+            if (Objects.equals(complete, before)) {
                 break;
             }
         }
@@ -217,6 +229,7 @@ public final class SpacePoller implements AutoCloseable {
             try {
                 lookUpAgainIfDue();
                 seen = poll();
+                complete = new CompletePoll(seen, otherAlerts, System.currentTimeMillis());
                 unreachableSince = 0;
                 failure = null;
             } catch (Exception e) {
@@ -224,7 +237,8 @@ public final class SpacePoller implements AutoCloseable {
                 if (e instanceof InterruptedException) {
                     Thread.currentThread().interrupt();
                 }
-                seen = unreachable();
+                CompletePoll last = complete;
+                seen = last != null && e instanceof TimeoutException && isAnswering() ? slow(last) : unreachable();
             }
             polledNanos = System.nanoTime();
             overview = seen;
@@ -265,71 +279,59 @@ public final class SpacePoller implements AutoCloseable {
         }
     }
 
+    /** Returns whether the space is connected, and answers at least late. */
+    boolean isAnswering() {
+        SpaceClient open = client;
+        return open != null && SpaceReachability.isConnected(open) && !silence.isSilent();
+    }
+
+    /** Returns the time of day at which the last poll has succeeded, or 0 if none has. */
+    long answeredMillis() {
+        CompletePoll last = complete;
+        return last == null ? 0 : last.atMillis;
+    }
+
+    /** Keeps the figures and findings of the last complete poll, and says how old they are. */
+    private SpaceOverview slow(CompletePoll last) {
+        unreachableSince = 0;
+        long ageMillis = System.currentTimeMillis() - last.atMillis;
+        SpaceOverview.Alert slow = SpaceAlerts.slow(name, ageMillis);
+        List<SpaceOverview.Alert> added = ageMillis < SLOW_MILLIS ? List.of() : List.of(slow);
+        otherAlerts = Stream.concat(last.otherAlerts.stream(), added.stream()).toList();
+        return last.overview.outdated(
+                Stream.concat(last.overview.alerts().stream(), added.stream()).toList(),
+                added.isEmpty() ? List.of(new SpaceOverview.Doubt(slow.says(), slow.more(), "")) : List.of(),
+                0);
+    }
+
     private SpaceOverview unreachable() {
         long now = System.currentTimeMillis();
         unreachableSince = unreachableSince == 0 ? now : unreachableSince;
-        SpaceOverview last = overview;
+        CompletePoll last = complete;
         long awayMillis = Math.max(1, now - unreachableSince);
         PolicyDenied denial = denial();
         List<SpaceOverview.Alert> alerts = List.of(
                 denial == null
-                        ? SpaceAlerts.unreachable(name, now - unreachableSince)
+                        ? SpaceAlerts.unreachable(name, now - unreachableSince, last != null)
                         : SpaceAlerts.denied(name, denial));
         otherAlerts = alerts;
         jobs = denial == null ? jobs : null;
-        return last == null || last.loading()
-                ? nothing(alerts, replicas.hosts(), awayMillis, denial == null && awayMillis < FIRST_ANSWER_MILLIS)
-                : new SpaceOverview(
-                        name,
-                        last.now(),
-                        last.lagMillis(),
-                        last.last(),
-                        alerts,
-                        List.of(),
-                        last.figures(),
-                        last.classes(),
-                        last.queues(),
-                        last.schedules(),
-                        last.shared(),
-                        last.hosts(),
-                        last.transactions(),
-                        awayMillis,
-                        false);
+        boolean isLoading = denial == null && awayMillis < FIRST_ANSWER_MILLIS;
+        return last == null
+                ? SpaceOverview.empty(name, alerts, replicas.hosts(), awayMillis, isLoading)
+                : last.overview.outdated(alerts, List.of(), awayMillis);
     }
 
     /** Returns the empty overview that is shown to a user who may not read the space. */
     public SpaceOverview deniedBy(PolicyDenied denial) {
-        return nothing(List.of(SpaceAlerts.denied(name, denial)), List.of(), 1, false);
-    }
-
-    private SpaceOverview nothing(
-            List<SpaceOverview.Alert> alerts,
-            List<SpaceOverview.Host> replicaHosts,
-            long awayMillis,
-            boolean isLoading) {
-        var figures = new SpaceOverview.Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
-        return new SpaceOverview(
-                name,
-                System.currentTimeMillis(),
-                0,
-                0,
-                alerts,
-                List.of(),
-                figures,
-                List.of(),
-                List.of(),
-                List.of(),
-                List.of(),
-                replicaHosts,
-                List.of(),
-                awayMillis,
-                isLoading);
+        return SpaceOverview.empty(name, List.of(SpaceAlerts.denied(name, denial)), List.of(), 1, false);
     }
 
     private SpaceOverview poll() throws Exception {
         SpaceClient space = space();
         String place = space.onlooker().place();
-        Answer.Figures figures = get(space.onlooker().look(new Question.Figures(), Answer.Figures.class));
+        Answer.Figures figures =
+                get(silence.watch(space.onlooker().look(new Question.Figures(), Answer.Figures.class)));
         long nanos = System.nanoTime();
         reading = counter.update(figures, place);
         Answer.Heaps heaps = get(space.onlooker().look(new Question.Heaps(), Answer.Heaps.class));

@@ -2,6 +2,7 @@ package org.gridspace.webui.model;
 
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gridspace.keys.Member;
 import org.gridspace.server.access.AccessRules;
@@ -11,9 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Looks up a member's rights in a space, fetching the current access rules for each call. Thread-safe; methods block.
  */
 public final class SpaceRightsLookup {
+    private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final SpacePoller poller;
     private final boolean fetches;
     private volatile @Nullable AccessRules known;
+    private volatile long fetchedNanos = System.nanoTime() - REFRESH_NANOS;
 
     /** Creates a lookup for the given space. */
     public SpaceRightsLookup(SpacePoller poller) {
@@ -32,6 +36,17 @@ public final class SpaceRightsLookup {
         return copy;
     }
 
+    /** Uses the rules of an earlier console until the space answers. */
+    void assume(String text) {
+        known = AccessRules.parse(text);
+    }
+
+    /** Returns the text of rules that are at most a minute old. Call it while the space answers, to have them when it does not. */
+    String recentText() throws IOException {
+        AccessRules rules = known;
+        return (rules == null || System.nanoTime() - fetchedNanos >= REFRESH_NANOS ? fetchRules(rules) : rules).text();
+    }
+
     /**
      * Returns a member's permissions. While the space is unreachable, the last known rules apply, as the data shown is
      * also from that time.
@@ -47,7 +62,6 @@ public final class SpaceRightsLookup {
             throw new IOException("the access rules of the space are not known");
         } else if (rules == null || fetches && (last == null || last.awayMillis() == 0)) {
             rules = fetchRules(rules);
-            known = rules;
         }
         return isOwn && rules.equals(AccessRules.DEFAULT)
                 ? ConsolePermissions.AS_THIS_PROCESS
@@ -57,7 +71,10 @@ public final class SpaceRightsLookup {
     private AccessRules fetchRules(@Nullable AccessRules before) throws IOException {
         try {
             String text = SpacePoller.get(poller.space().onlooker().access(""));
-            return before != null && before.text().equals(text) ? before : AccessRules.parse(text);
+            AccessRules rules = before != null && before.text().equals(text) ? before : AccessRules.parse(text);
+            known = rules;
+            fetchedNanos = System.nanoTime();
+            return rules;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while reading the access rules of the space", e);

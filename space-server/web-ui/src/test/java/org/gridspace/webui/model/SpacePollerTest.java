@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.EntryConsumer;
@@ -16,12 +21,15 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.common.DaemonThreads;
 import org.gridspace.insight.Answer;
 import org.gridspace.job.ControlEntry;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.webui.ServedSpace;
+import org.gridspace.webui.SingleSpaceDirectory;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +94,51 @@ class SpacePollerTest {
 
             assertThat(late.refresh().loading()).isTrue();
             assertThat(early.refresh().loading()).isFalse();
+        }
+    }
+
+    /** Copies what one socket receives to another, but only while it gets a permit. */
+    private static void forward(Socket from, Socket to, Semaphore open) {
+        DaemonThreads.start("forwarder", () -> {
+            try (from;
+                    to) {
+                var buffer = new byte[8_192];
+                for (int count; (count = from.getInputStream().read(buffer)) > 0; open.release()) {
+                    open.acquireUninterruptibly();
+                    to.getOutputStream().write(buffer, 0, count);
+                }
+            } catch (IOException e) {
+                return; // the test has ended
+            }
+        });
+    }
+
+    @Test
+    void space_thatAnswersLate_keepsItsFiguresAndIsNotDown() throws Exception {
+        var answers = new Semaphore(1);
+        try (SpaceServer server = shop();
+                var relay = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            SpaceAddress real = server.address();
+            new RemoteSpace(real).typed().write(new Order(1), TypedSpace.FOREVER);
+            var slow = new SpaceAddress(real.host(), relay.getLocalPort(), real.spaceId(), real.name());
+            try (var sight = new SpacePoller("shop", new SingleSpaceDirectory(slow, Identity.ANONYMOUS, List::of))) {
+                var first = CompletableFuture.supplyAsync(sight::refresh, poll -> DaemonThreads.start("poll", poll));
+                Socket console = relay.accept();
+                var space = new Socket(real.host(), real.port());
+                forward(console, space, new Semaphore(1));
+                forward(space, console, answers);
+                assertThat(first.get().doubts()).isEmpty();
+
+                answers.acquire();
+                SpaceOverview late = sight.refresh();
+                answers.release();
+
+                assertThat(late.awayMillis()).isZero();
+                assertThat(late.alerts()).isEmpty();
+                assertThat(late.queues()).hasSize(1);
+                assertThat(late.doubts()).singleElement().asString().contains("slowly");
+                assertThat(sight.refresh().doubts()).isEmpty();
+            }
         }
     }
 

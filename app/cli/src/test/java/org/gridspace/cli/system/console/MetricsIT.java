@@ -37,6 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the metrics of a real node and console, the dashboard and the manual's examples with {@code promtool}. */
 @ExtendWith(SmallClassPath.class)
@@ -196,13 +198,14 @@ class MetricsIT {
         assertAccepted("rules", examples.get(1));
     }
 
-    /** In the test's series, one class has each trouble, and the others are healthy or only data. */
-    @Test
-    void manual_rulesForQueues_fireForTheirClassAlone() throws Exception {
+    /** In the tests' series, one class or space has each trouble, and the others are healthy or only data. */
+    @ParameterizedTest
+    @ValueSource(strings = {"queue-rules-test.yml", "outage-rules-test.yml"})
+    void manual_rules_fireForTheirCauseAlone(String series) throws Exception {
         Files.writeString(
                 folder.resolve("rules.yml"),
                 found("(?s)```yaml\n(.*?)```", 1, MANUAL).get(1));
-        try (InputStream test = MetricsIT.class.getResourceAsStream("queue-rules-test.yml")) {
+        try (InputStream test = MetricsIT.class.getResourceAsStream(series)) {
             assertAccepted("test rules", new String(test.readAllBytes(), UTF_8));
         }
     }

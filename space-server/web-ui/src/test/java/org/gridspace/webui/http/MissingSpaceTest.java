@@ -1,0 +1,211 @@
+package org.gridspace.webui.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.failure.PolicyDenied;
+import org.gridspace.keys.Identity;
+import org.gridspace.keys.Member;
+import org.gridspace.keys.Role;
+import org.gridspace.server.net.ConnectionLimits;
+import org.gridspace.server.net.SpaceServer;
+import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.webui.metrics.GridMetrics;
+import org.gridspace.webui.metrics.Scrape;
+import org.gridspace.webui.model.GridMonitor;
+import org.gridspace.webui.model.GridOverview;
+import org.gridspace.webui.model.GridWorker;
+import org.gridspace.webui.model.JobAdvisor;
+import org.gridspace.webui.model.KnownSpaces;
+import org.gridspace.webui.model.QueueSummary;
+import org.gridspace.webui.model.SpaceDirectory;
+import org.gridspace.webui.timeline.JobTimelines;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what a console reports about a space whose host has died, and that no tracker lists any more. */
+class MissingSpaceTest {
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final String DOWN = "gridspace_space_up{space=\"shop\"} 0.0";
+
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final List<LiveViewPublisher> consoles = new ArrayList<>();
+    private volatile List<SpaceDirectory.Registration> registered = List.of();
+    private SpaceServer server;
+    private Path file;
+
+    record Order(int id) {}
+
+    private final class Directory implements SpaceDirectory {
+        @Override
+        public List<String> names() {
+            return registered.stream().map(Registration::name).toList();
+        }
+
+        @Override
+        public List<Registration> registrations() {
+            return registered;
+        }
+
+        @Override
+        public SpaceClient connect(String name) throws IOException {
+            if (!names().contains(name)) {
+                throw new IOException("not registered");
+            }
+            return SpaceClient.connect(server.address());
+        }
+
+        @Override
+        public List<GridWorker> workers() {
+            return List.of();
+        }
+    }
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        file = folder.resolve("consoles").resolve("grid");
+        server = SpaceServer.start(
+                new SpaceServerConfig("shop", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard()));
+    }
+
+    @AfterEach
+    void end() {
+        timer.shutdownNow();
+        consoles.forEach(LiveViewPublisher::close);
+        server.close();
+    }
+
+    private void register(String name, boolean isDurable, boolean isDeliberate) {
+        registered =
+                List.of(new SpaceDirectory.Registration(name, server.address().spaceId(), isDurable, isDeliberate));
+    }
+
+    private LiveViewPublisher console() {
+        var directory = new Directory();
+        var console = new LiveViewPublisher(
+                directory, new GridMonitor(directory, JobAdvisor.NONE, KnownSpaces.in(file)), timer);
+        consoles.add(console);
+        return console;
+    }
+
+    /** Starts a console at which nobody looks, and ends the space as soon as that console knows it. */
+    private LiveViewPublisher consoleThatLosesTheSpace() {
+        LiveViewPublisher console = console();
+        await().atMost(PATIENCE).until(() -> console.grid().knownNames().contains("shop"));
+        server.close();
+        registered = List.of();
+        return console;
+    }
+
+    private static String metrics(LiveViewPublisher console, Role role) throws IOException {
+        var scrape = new Scrape();
+        GridOverview view = new ConsoleApi(console, new JobTimelines()).grid().visibleTo(guest(role));
+        GridMetrics.report(scrape, console.grid(), view);
+        return new String(scrape.text(), StandardCharsets.UTF_8);
+    }
+
+    private static BrowserLogin guest(Role role) {
+        return new BrowserLogin(new Member("lab", "ken", Set.of(role), "ken"), true, () -> false);
+    }
+
+    private static void dismiss(LiveViewPublisher console, Role role) throws IOException {
+        new SpaceApi(console)
+                .dismiss(new ApiRequest(Map.of("space", "shop"), Map.of(), MissingNode.getInstance(), guest(role)));
+    }
+
+    @Test
+    void spaceOfANode_withAQueue_staysWithItsLastFiguresUntilAnAdministratorDismissesIt() throws Exception {
+        var remote = new RemoteSpace(server.address(), null, Identity.ANONYMOUS);
+        remote.typed().write(new Order(1), TypedSpace.FOREVER);
+        remote.client().close();
+        register("shop", false, false);
+        LiveViewPublisher console = consoleThatLosesTheSpace();
+
+        await().atMost(PATIENCE).until(() -> metrics(console, Role.USER).contains(DOWN));
+        GridOverview view = console.grid().view();
+        assertThat(view.problems()).singleElement().asString().contains("shop is not responding");
+        assertThat(view.spaces()).singleElement().satisfies(space -> {
+            assertThat(space.missing()).isTrue();
+            assertThat(space.answeredMillis()).isPositive();
+            assertThat(space.queues()).extracting(QueueSummary::ready).containsExactly(1L);
+        });
+        assertThat(file).doesNotExist();
+
+        assertThatThrownBy(() -> dismiss(console, Role.USER)).isInstanceOf(PolicyDenied.class);
+        dismiss(console, Role.ADMIN);
+        await().atMost(PATIENCE).until(() -> console.grid().view().spaces().isEmpty());
+        assertThat(metrics(console, Role.USER)).doesNotContain("shop");
+    }
+
+    @Test
+    void durableSpace_afterARestartOfTheConsole_isDownForThoseWhoMayReadIt() throws Exception {
+        register("shop", true, true);
+        consoleThatLosesTheSpace().close();
+
+        LiveViewPublisher restarted = console();
+        await().atMost(PATIENCE).until(() -> metrics(restarted, Role.USER).contains(DOWN));
+        assertThat(metrics(restarted, Role.LENDER)).doesNotContain("shop");
+
+        dismiss(restarted, Role.ADMIN);
+        assertThat(console().grid().knownNames()).isEmpty();
+    }
+
+    @Test
+    void dismiss_ofARegisteredSpace_isRefused() {
+        register("shop", true, true);
+
+        assertThatThrownBy(() -> dismiss(console(), Role.ADMIN)).hasMessageContaining("still registered");
+    }
+
+    @Test
+    void spaceOfANode_thatNobodyUses_isNotMissed() {
+        register("shop", true, false);
+        GridMonitor monitor = console().grid();
+        await().atMost(PATIENCE).until(() -> monitor.view().spaces().get(0).answeredMillis() > 0);
+        registered = List.of();
+
+        await().atMost(PATIENCE).until(() -> monitor.view().spaces().isEmpty());
+    }
+
+    @Test
+    void space_thatIsRenamed_isNotMissedUnderItsOldName() {
+        register("shop", true, true);
+        GridMonitor monitor = console().grid();
+        await().atMost(PATIENCE).until(() -> monitor.knownNames().contains("shop"));
+        register("store", true, true);
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(monitor.view().spaces())
+                        .extracting(GridOverview.Space::name)
+                        .containsExactly("store"));
+    }
+
+    @Test
+    void file_thatIsDamaged_doesNotStopTheConsole() throws Exception {
+        Files.createDirectories(file.getParent());
+        for (String damaged : List.of("", "null", "[null]", "[{\"name\": \"shop\"}]", "[{")) {
+            Files.writeString(file, damaged);
+
+            assertThat(console().grid().knownNames()).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,34 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { post } from '../lib/api';
+  import Ask from './Ask.svelte';
+
+  /** A button that sends one change after confirmation. The children describe its effect. */
+  interface Props {
+    label: string;
+    question: string;
+    path: string;
+    body?: object;
+    danger?: boolean;
+    done?: () => void;
+    children: Snippet;
+  }
+  let { label, question, path, body = {}, danger = false, done, children }: Props = $props();
+
+  /** The change as it was when the dialog opened, because the page around it keeps changing. */
+  let asked: { question: string; path: string; body: object } | null = $state.raw(null);
+
+  async function act(): Promise<void> {
+    if (asked) {
+      await post(asked.path, asked.body);
+      done?.();
+    }
+  }
+</script>
+
+<button class="btn" class:danger onclick={() => (asked = { question, path, body })}>{label}…</button>
+{#if asked}
+  <Ask title={asked.question} action={label} {danger} {act} close={() => (asked = null)}>
+    <p class="dim">{@render children()}</p>
+  </Ask>
+{/if}
