@@ -16,14 +16,15 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Defines the beans of the starter. An application that has a {@link Grid} bean of its own uses that grid. */
 @AutoConfiguration
@@ -31,12 +32,19 @@ import org.springframework.context.annotation.DependsOn;
 public class GridspaceAutoConfiguration {
     private static final System.Logger LOG = System.getLogger(GridspaceAutoConfiguration.class.getName());
     private static final String EXIT_ORDER = "gridspaceExitOrder";
-    private static final String HEALTH = "management.health.gridspace.enabled";
     private static final String RATIS_LOGGER = "org.apache.ratis";
 
     @Bean(EXIT_ORDER)
     ExitOrder gridspaceExitOrder() {
         return new ExitOrder();
+    }
+
+    @Bean
+    IgnoredProperties gridspaceIgnoredProperties(
+            ConfigurableEnvironment environment,
+            GridspaceProperties properties,
+            ObjectProvider<ConfiguredGrid> configured) {
+        return new IgnoredProperties(environment, properties, configured.getIfAvailable() == null);
     }
 
     @Bean
@@ -57,9 +65,8 @@ public class GridspaceAutoConfiguration {
     }
 
     @Bean
-    Listeners gridspaceListeners(
-            ConfigurableListableBeanFactory beans, Declarations declarations, GridspaceProperties properties) {
-        return new Listeners(beans, declarations, properties);
+    static Listeners gridspaceListeners(ConfigurableListableBeanFactory beans) {
+        return new Listeners(beans);
     }
 
     @Bean
@@ -99,7 +106,10 @@ public class GridspaceAutoConfiguration {
             LOG.log(Level.INFO, "Opening the space in " + folder);
             return GridConnection.to(
                     "in " + folder,
-                    Grid.local(LocalOptions.builder().data(folder).build()),
+                    Grid.local(LocalOptions.builder()
+                            .data(folder)
+                            .openTimeout(properties.openTimeout())
+                            .build()),
                     true);
         }
 
@@ -148,7 +158,7 @@ public class GridspaceAutoConfiguration {
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
-    @ConditionalOnProperty(name = HEALTH, matchIfMissing = true)
+    @Conditional(SpaceHealth.Enabled.class)
     static class HealthOfBoot3 {
         @Bean
         @ConditionalOnMissingBean(name = "gridspaceHealthIndicator")
@@ -165,7 +175,7 @@ public class GridspaceAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(org.springframework.boot.health.contributor.HealthIndicator.class)
     @ConditionalOnMissingClass("org.springframework.boot.actuate.health.HealthIndicator")
-    @ConditionalOnProperty(name = HEALTH, matchIfMissing = true)
+    @Conditional(SpaceHealth.Enabled.class)
     static class HealthOfBoot4 {
         @Bean
         @ConditionalOnMissingBean(name = "gridspaceHealthIndicator")

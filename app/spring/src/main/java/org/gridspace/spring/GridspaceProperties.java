@@ -14,12 +14,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("gridspace")
 record GridspaceProperties(
         @DefaultValue("") String data,
+        @DefaultValue("0s") Duration openTimeout,
         @DefaultValue("") String uri,
         @DefaultValue("") String credentials,
         boolean insecureNetwork,
         @DefaultValue("5s") Duration writeTimeout,
         @Nullable Duration grace,
-        @DefaultValue("true") boolean listenersEnabled) {
+        @DefaultValue("true") boolean listenersEnabled,
+        @DefaultValue("true") boolean privateTestFolder) {
     GridspaceProperties {
         data = data.strip();
         uri = uri.strip();

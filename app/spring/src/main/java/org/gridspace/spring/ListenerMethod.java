@@ -14,20 +14,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import net.jini.core.entry.Entry;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.Query;
 import org.gridspace.client.Retry;
-import org.gridspace.client.Write;
 import org.gridspace.client.consumer.Verdict;
 import org.gridspace.codec.ConditionText;
 import org.gridspace.common.DurationParser;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.scheduling.annotation.Async;
+import org.springframework.core.BridgeMethodResolver;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -35,7 +31,8 @@ import org.springframework.util.ReflectionUtils;
  *
  * @param name names the method in messages, health and metrics
  */
-record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions options) {
+record ListenerMethod(
+        String name, Method method, Query<?> query, Set<ConditionText> conditions, ConsumeOptions options) {
     private static final Duration DEFAULT_RETRY = Duration.ofDays(1);
 
     /**
@@ -46,14 +43,13 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
      */
     static ListenerMethod of(
             String bean,
-            Class<?> type,
+            ListenerSignature signature,
             Method method,
             SpaceListener listener,
             UnaryOperator<String> placeholders,
             @Nullable Duration grace) {
         try {
-            requireSignature(type, method);
-            Class<?> entry = ResolvableType.forMethodParameter(method, 0, type).toClass();
+            Class<?> entry = signature.entryClass(method);
             Query<?> query = Query.of(entry);
             List<ConditionText> conditions = Stream.of(listener.where())
                     .map(placeholders)
@@ -62,45 +58,49 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
             for (ConditionText condition : conditions) {
                 query = ListenerQuery.where(query, condition);
             }
-            String group = placeholders.apply(listener.oneAtATime());
+            query = grouped(
+                    query,
+                    placeholders.apply(listener.oneAtATime()),
+                    listener.atATime(),
+                    placeholders.apply(listener.per()));
             var options = ConsumeOptions.builder()
                     .threads(listener.threads())
                     .retry(retry(listener.attempts(), placeholders.apply(listener.retryFor())));
             if (!listener.claimAhead()) { // otherwise the system property decides
                 options.claimAhead(false);
             }
+            String timeout = placeholders.apply(listener.timeout());
+            if (!timeout.isEmpty()) {
+                options.timeout(DurationParser.parse(timeout));
+            }
             return new ListenerMethod(
                     bean + "." + method.getName() + "(" + entry.getSimpleName() + ")",
                     method,
-                    group.isEmpty() ? query : query.oneAtATime(group),
+                    query,
+                    Set.copyOf(conditions),
                     (grace == null ? options : options.grace(grace)).build());
         } catch (IllegalArgumentException e) {
-            throw new StartRefused(
-                    "invalid @SpaceListener on " + type.getName() + "." + method.getName() + ": " + e.getMessage(), e);
+            throw invalid(signature.type().getName() + "." + method.getName(), e.getMessage(), e);
         }
     }
 
-    /** The entry is gone when the method returns, so the method must have finished its work by then. */
-    private static void requireSignature(Class<?> type, Method method) {
-        Class<?> result = method.getReturnType();
-        if (method.getParameterCount() != 1) {
-            throw new IllegalArgumentException("the method must have one parameter, the entry");
-        } else if (AnnotatedElementUtils.hasAnnotation(method, Async.class)
-                || AnnotatedElementUtils.hasAnnotation(type, Async.class)) {
-            throw new IllegalArgumentException("with @Async, a failure would lose the entry; set threads instead");
-        } else if (!mayBeResult(result)) {
-            throw new IllegalArgumentException("the method returns " + result.getName()
-                    + ", but must return nothing, an entry, a Write, or a collection or Optional of these");
+    private static Query<?> grouped(Query<?> query, String oneAtATime, int atATime, String per) {
+        if (atATime == 0 && per.isEmpty()) {
+            return oneAtATime.isEmpty() ? query : query.oneAtATime(oneAtATime);
+        } else if (atATime == 0 || per.isEmpty() || !oneAtATime.isEmpty()) {
+            throw new IllegalArgumentException("set either oneAtATime, or both atATime and per");
         }
+        return query.atATime(atATime, per);
     }
 
-    private static boolean mayBeResult(Class<?> type) {
-        return type.isRecord()
-                || type.isSealed() && type.isInterface()
-                || Entry.class.isAssignableFrom(type)
-                || Collection.class.isAssignableFrom(type)
-                || List.of(void.class, Void.class, Object.class, Record.class, Write.class, Optional.class)
-                        .contains(type);
+    /** Returns whether another listener selects the same entries. */
+    boolean competesWith(ListenerMethod other) {
+        return query.type() == other.query.type() && conditions.equals(other.conditions);
+    }
+
+    /** Returns the exception that stops the start because of a listener. */
+    static StartRefused invalid(String listener, @Nullable String reason, @Nullable Throwable cause) {
+        return new StartRefused("invalid @SpaceListener on " + listener + ": " + reason, cause);
     }
 
     private static Retry retry(int attempts, String period) {
@@ -114,11 +114,7 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
 
     /** Returns a handler that calls the method through the bean's proxy, so that {@code @Transactional} applies. */
     EntryHandler<Object> handler(Object bean, ObservationRegistry observations) {
-        if (AopUtils.isCglibProxy(bean) && Modifier.isFinal(method.getModifiers())) { // it would see no fields
-            throw new StartRefused(
-                    "invalid @SpaceListener on " + name + ": the method of a proxied bean must not be final", null);
-        }
-        Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
+        Method invocable = invocableOn(bean);
         ReflectionUtils.makeAccessible(invocable);
         Set<Class<?>> traced = ConcurrentHashMap.newKeySet();
         return entry -> {
@@ -132,6 +128,26 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
                 throw e;
             }
         };
+    }
+
+    private Method invocableOn(Object bean) {
+        if (AopUtils.isCglibProxy(bean) && Modifier.isFinal(method.getModifiers())) { // it would see no fields
+            throw invalid(name, "the method of a proxied bean must not be final", null);
+        }
+        try {
+            return AopUtils.selectInvocableMethod(method, bean.getClass());
+        } catch (IllegalStateException e) {
+            return Stream.of(bean.getClass().getMethods()) // the method of a generic interface has another parameter
+                    .filter(each -> implementation(each).equals(method))
+                    .findFirst()
+                    .orElseThrow(() -> invalid(name, e.getMessage(), e));
+        }
+    }
+
+    private Method implementation(Method ofProxy) {
+        Method found =
+                ReflectionUtils.findMethod(method.getDeclaringClass(), ofProxy.getName(), ofProxy.getParameterTypes());
+        return found == null ? ofProxy : BridgeMethodResolver.findBridgedMethod(found);
     }
 
     /** The consumer logs a stack trace only for an entry's last attempt, which may be a day away. */
@@ -157,7 +173,9 @@ record ListenerMethod(String name, Method method, Query<?> query, ConsumeOptions
     private static Collection<?> results(@Nullable Object result) {
         if (result instanceof Optional<?> optional) {
             return results(optional.orElse(null));
+        } else if (result == null || result.getClass().getName().equals(ListenerSignature.KOTLIN_UNIT)) {
+            return List.of();
         }
-        return result == null ? List.of() : result instanceof Collection<?> several ? several : List.of(result);
+        return result instanceof Collection<?> several ? several : List.of(result);
     }
 }

@@ -3,6 +3,10 @@ package org.gridspace.spring;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.gridspace.client.EntryConsumer;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * The health of the application's space and consumers, independent of the version of Spring Boot. Immutable.
@@ -10,6 +14,16 @@ import org.gridspace.client.EntryConsumer;
  * @param status {@code DOWN} if the space is unreachable or a consumer has failed for good, and otherwise {@code UP}
  */
 record SpaceHealth(String status, Map<String, Object> details) {
+    /** Applies Spring Boot's rule for enabling an indicator, whose own annotation has moved in version 4. */
+    static final class Enabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Environment properties = context.getEnvironment();
+            boolean byDefault = properties.getProperty("management.health.defaults.enabled", Boolean.class, true);
+            return properties.getProperty("management.health.gridspace.enabled", Boolean.class, byDefault);
+        }
+    }
+
     /** Does not block. */
     static SpaceHealth of(GridConnection connection, Declarations declarations) {
         Map<String, EntryConsumer.State> states = new LinkedHashMap<>();

@@ -37,6 +37,21 @@ public @interface SpaceListener {
     /** Returns a field whose entries with equal values are handled one at a time, oldest first, or an empty string for none. */
     String oneAtATime() default "";
 
+    /**
+     * Returns the number of entries that all instances together handle at a time for each value of the field {@link #per}, or 0 for
+     * no limit. The values take turns; see {@link org.gridspace.client.Query#atATime}.
+     */
+    int atATime() default 0;
+
+    /** Returns the field to whose values {@link #atATime} applies. Set both or neither, and not together with {@link #oneAtATime}. */
+    String per() default "";
+
+    /**
+     * Returns the time after which a call is interrupted and its attempt fails, such as {@code 5m}, or an empty string for no limit;
+     * see {@link org.gridspace.client.ConsumeOptions.Builder#timeout}.
+     */
+    String timeout() default "";
+
     /** Returns the number of attempts after which an entry is dead, or 0 to use {@link #retryFor}. */
     int attempts() default 0;
 

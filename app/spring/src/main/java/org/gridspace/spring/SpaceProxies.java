@@ -33,6 +33,10 @@ final class SpaceProxies implements AutoCloseable {
     private static final Set<String> CONSUMERS = Set.of("consume", "schedule");
     private static final Set<String> SETTINGS = Set.of("unschedule", "limit", "unlimit", "pause", "resume");
 
+    /** Calls that change the space and wait for nothing else, apart from those whose names start with {@code write}. */
+    static final Set<String> CHANGES =
+            Set.of("remove", "revive", "removeDead", "limit", "unlimit", "pause", "resume", "unschedule");
+
     /** Calls without an effect, which can be abandoned. A take could still remove an entry afterwards. */
     static final Set<String> READS = Set.of("read", "readIfExists", "count");
 
@@ -76,7 +80,7 @@ final class SpaceProxies implements AutoCloseable {
     }
 
     private @Nullable Object callSpace(Method method, Object[] arguments) throws Throwable {
-        boolean isWrite = method.getName().startsWith("write");
+        boolean isWrite = method.getName().startsWith("write") || CHANGES.contains(method.getName());
         if (declarations.areOpen() && CONSUMERS.contains(method.getName())) {
             return declarations.addConsumer(describe(method, arguments), target ->
                     (EntryConsumer) ReflectionUtils.invokeMethod(method, target, arguments));
@@ -155,7 +159,7 @@ final class SpaceProxies implements AutoCloseable {
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         failure instanceof TimeoutException
                                 ? new SessionLost("the space " + connection.name()
-                                        + " has not confirmed a write within " + timeout.toMillis()
+                                        + " has not confirmed a change within " + timeout.toMillis()
                                         + " ms (gridspace.write-timeout); it may still take effect")
                                 : failure));
     }

@@ -16,7 +16,11 @@ final class StartRefused extends IllegalStateException {
     static final class Analyzer extends AbstractFailureAnalyzer<StartRefused> {
         @Override
         protected FailureAnalysis analyze(Throwable failure, StartRefused cause) {
-            return new FailureAnalysis("Gridspace: " + cause.getMessage(), null, cause);
+            return new FailureAnalysis(
+                    "Gridspace: " + cause.getMessage(),
+                    "Correct the cause, and start the application again. Gridspace's manual describes the properties and"
+                            + " listeners in docs/guides/spring-boot.md.",
+                    cause);
         }
     }
 }

@@ -126,7 +126,7 @@ class GridTestSupportTest {
         }
     }
 
-    private static TestExecutionSummary run(Class<?> tests) {
+    static TestExecutionSummary run(Class<?> tests) {
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create(LauncherConfig.builder()
                         .enableTestExecutionListenerAutoRegistration(false)

@@ -8,16 +8,14 @@ import static org.gridspace.client.TypedSpace.FOREVER;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.Date;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.logging.Handler;
-import java.util.logging.Level;
 import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.gridspace.client.Counts;
@@ -181,8 +179,28 @@ class SpaceListenerTest {
         void ship(Order order) {}
     }
 
+    static class NoField {
+        @SpaceListener(atATime = 2)
+        void ship(Order order) {}
+    }
+
+    static class TwoGroups {
+        @SpaceListener(oneAtATime = "id", atATime = 2, per = "customer")
+        void ship(Order order) {}
+    }
+
+    static class NoEntries {
+        @SpaceListener
+        List<Date> ship(Order order) {
+            return List.of();
+        }
+    }
+
     static Stream<Arguments> invalidListeners() {
         return Stream.of(
+                Arguments.of(NoField.class, "both atATime and per"),
+                Arguments.of(TwoGroups.class, "either oneAtATime"),
+                Arguments.of(NoEntries.class, "List<java.util.Date>"),
                 Arguments.of(TwoParameters.class, "one parameter"),
                 Arguments.of(NoEntry.class, "java.lang.String"),
                 Arguments.of(Unfinished.class, "CompletableFuture"),
@@ -211,7 +229,12 @@ class SpaceListenerTest {
     private static ListenerMethod option(String name) throws NoSuchMethodException {
         var method = Options.class.getDeclaredMethod(name, Order.class);
         return ListenerMethod.of(
-                "options", Options.class, method, method.getAnnotation(SpaceListener.class), text -> text, null);
+                "options",
+                new ListenerSignature(Options.class, Options.class),
+                method,
+                method.getAnnotation(SpaceListener.class),
+                text -> text,
+                null);
     }
 
     @Test
@@ -222,6 +245,41 @@ class SpaceListenerTest {
         assertThat(option("counted").options().threads()).isEqualTo(8);
         assertThat(option("counted").options().claimsAhead()).isFalse();
         assertThat(option("standard").options().claimsAhead()).isTrue();
+    }
+
+    static class Hanging {
+        final Queue<Integer> started = new ConcurrentLinkedQueue<>();
+
+        @SpaceListener(threads = 4, atATime = 2, per = "customer", timeout = "${limit}", attempts = 1)
+        void ship(Order order) throws InterruptedException {
+            started.add(order.id());
+            new CountDownLatch(1).await();
+        }
+    }
+
+    @Test
+    void atATime_limitsEachValueOfTheField() {
+        try (var context = Applications.inMemory(Hanging.class, "limit=1h", "gridspace.grace=0s")) {
+            Queue<Integer> started = context.getBean(Hanging.class).started;
+            context.getBean(TypedSpace.class)
+                    .writeAll(
+                            List.of(new Order(1), new Order(2), new Order(3), new Order(4, "Bob", State.OPEN, DAY)),
+                            FOREVER);
+
+            await().atMost(LONG)
+                    .during(Duration.ofMillis(200))
+                    .untilAsserted(() -> assertThat(started).containsExactlyInAnyOrder(1, 2, 4));
+        }
+    }
+
+    @Test
+    void timeout_listenerHangs_failsTheAttempt() {
+        try (var context = Applications.inMemory(Hanging.class, "limit=50ms")) {
+            TypedSpace space = context.getBean(TypedSpace.class);
+            space.write(new Order(1), FOREVER);
+
+            await().atMost(LONG).until(() -> space.count(ORDERS).dead() == 1);
+        }
     }
 
     static class Slow implements DisposableBean {
@@ -400,41 +458,6 @@ class SpaceListenerTest {
         assertThatThrownBy(() -> Applications.inMemory(WrongLimit.class))
                 .rootCause()
                 .hasMessageContaining("a limit must allow");
-    }
-
-    /** Collects the listeners' warnings. It is a bean, because Spring Boot resets the loggers when it starts. */
-    static class Warnings extends Handler implements AutoCloseable {
-        final Queue<LogRecord> records = new ConcurrentLinkedQueue<>();
-        final Queue<String> notes = new ConcurrentLinkedQueue<>();
-        private final Logger logger;
-
-        Warnings() {
-            this(SpaceListener.class);
-        }
-
-        Warnings(Class<?> source) {
-            logger = Logger.getLogger(source.getName());
-            logger.setLevel(Level.INFO);
-            logger.addHandler(this);
-        }
-
-        @Override
-        public void publish(LogRecord record) {
-            if (record.getLevel().intValue() >= Level.WARNING.intValue()) {
-                records.add(record);
-            } else {
-                notes.add(record.getMessage());
-            }
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {
-            logger.removeHandler(this);
-            logger.setLevel(null);
-        }
     }
 
     static class FailingInTurn extends Warnings {

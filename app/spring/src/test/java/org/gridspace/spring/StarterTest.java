@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.gridspace.client.Query;
@@ -37,10 +38,13 @@ import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /** Tests how the properties select a space, and what the beans, the health and the metrics say about it. */
@@ -105,6 +109,57 @@ class StarterTest {
             assertThat(context.getBean(TypedSpace.class).take(SHIPMENTS, LONG)).contains(new Shipment(1));
             assertThat(health(context).getStatus()).isEqualTo(Status.UP);
             assertThat(health(context).getDetails().toString()).contains("my queue", "ship(Order)=RUNNING");
+        }
+    }
+
+    @Test
+    void openTimeout_oldInstanceStopsLater_newOneStarts() {
+        String data = "gridspace.data=" + folder;
+        CompletableFuture<ConfigurableApplicationContext> next;
+        try (var old = Applications.of().properties(data).run()) {
+            old.getBean(TypedSpace.class).write(new Shipment(1), FOREVER);
+            next = CompletableFuture.supplyAsync(() -> Applications.of()
+                    .properties(data, "gridspace.open-timeout=1m")
+                    .run());
+            await().during(Duration.ofSeconds(1)).until(() -> !next.isDone());
+        }
+        try (var context = next.join()) {
+            assertThat(context.getBean(TypedSpace.class).contents(SHIPMENTS)).containsExactly(new Shipment(1));
+        }
+    }
+
+    static class PropertyWarnings extends Warnings {
+        PropertyWarnings() {
+            super(IgnoredProperties.class);
+        }
+    }
+
+    @Test
+    void properties_withoutAnEffect_areEachReported() {
+        try (var context = Applications.of(PropertyWarnings.class)
+                .properties("gridspace.data=" + folder, "gridspace.writeTimeout=9s", "gridspace.credentials=keys")
+                .properties("gridspace.home=x", "gridspace.timeout.session-lease=9s")
+                .run("--gridspace.grase=1s")) {
+            assertThat(context.getBean(Warnings.class).records)
+                    .extracting(each -> each.getMessage().replaceAll(".* property gridspace\\.(\\S+),.*", "$1"))
+                    .containsExactlyInAnyOrder("credentials", "home", "timeout.session-lease", "grase");
+        }
+    }
+
+    @Test
+    void data_withAnOwnGridBean_isReported() {
+        try (var context = Applications.inMemory(PropertyWarnings.class, "gridspace.data=" + folder)) {
+            assertThat(context.getBean(Warnings.class).records)
+                    .singleElement()
+                    .satisfies(each -> assertThat(each.getMessage()).contains("gridspace.data", "Grid bean"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other=1, false", "management.health.gridspace.enabled=true, true"})
+    void health_disabledByDefault_existsOnlyIfEnabledByName(String property, boolean exists) {
+        try (var context = Applications.inMemory(Shop.class, "management.health.defaults.enabled=false", property)) {
+            assertThat(context.containsBean("gridspaceHealthIndicator")).isEqualTo(exists);
         }
     }
 

@@ -21,27 +21,23 @@ class ReferenceTest {
     private static final String SOURCES = Repository.productSources();
 
     /** Strings in the source that look like Gridspace system properties but are not. */
-    private static final Set<String> NOT_PROPERTIES = Set.of(
-            "gridspace.invalid",
-            "gridspace.member",
-            "gridspace.proofs",
-            "gridspace.scratch",
-            "gridspace.connected",
-            "gridspace.entries",
-            "gridspace.listener",
-            Timeout.PREFIX);
+    private static final Set<String> NOT_PROPERTIES =
+            Set.of("gridspace.invalid", "gridspace.member", "gridspace.proofs", "gridspace.scratch", Timeout.PREFIX);
 
     @Test
     void systemProperties_inTheSourceAndOnThePage_areTheSame() {
         Set<String> used = found("\"(gridspace\\.[a-z][a-z.-]*)\"", SOURCES);
         used.removeAll(NOT_PROPERTIES);
+        Set<String> ofTheStarter = found(
+                "(?m)^\\| `(gridspace\\.[a-z.-]+)`",
+                Repository.page("guides/spring-boot.md") + Repository.page("reference/spring-boot-rules.md"));
         Stream.of(Timeout.values()).map(Timeout::property).forEach(used::add);
 
         Set<String> documented = found(
                 "(?m)^\\| `(gridspace\\.[a-z.-]+)`",
                 Repository.page("reference/system-properties.md") + Repository.page("internals/properties.md"));
 
-        assertThat(documented).containsAll(used);
+        assertThat(used).allMatch(name -> documented.contains(name) || ofTheStarter.contains(name), "is documented");
         documented.removeAll(used);
         assertThat(documented).allMatch(SOURCES::contains, "occurs in the source");
     }
