@@ -48,7 +48,7 @@ public sealed interface ClaimRequest extends Operation {
             int ahead,
             int groupField,
             int groupLimit)
-            implements ClaimRequest, Searching, Waiting, Acquiring {
+            implements ClaimRequest, Operation.Searching, Operation.Waiting, Operation.Acquiring {
         /** The group field of a claim that may get any match. */
         public static final int NO_GROUPS = -1;
 
@@ -88,7 +88,7 @@ public sealed interface ClaimRequest extends Operation {
      * @param reason 1 to {@link RequestLimits#REASON_CHARS} characters
      */
     record Release(long sequence, long transaction, Kind kind, long delayMillis, String reason)
-            implements ClaimRequest, Deduplicated {
+            implements ClaimRequest, Operation.Deduplicated {
         /** The effect on the entry. The ordinal is sent and stored, so only append constants. */
         public enum Kind {
             /** The attempt counts, and the claim's policy determines the delay. */
@@ -109,7 +109,7 @@ public sealed interface ClaimRequest extends Operation {
 
     /** Writes an entry that is absent until a delay has passed. Its lease starts then. Reply: {@link Reply.Written}. */
     record WriteAfter(long sequence, NewEntry entry, long delayMillis)
-            implements ClaimRequest, Deduplicated, Guardable {
+            implements ClaimRequest, Operation.Deduplicated, Operation.Guardable {
         @Override
         public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
             return handlers.claims().writeAfter(this, context);
@@ -123,7 +123,7 @@ public sealed interface ClaimRequest extends Operation {
      * @param claim the transaction of a claim that is committed first, or 0
      */
     record WriteIf(long sequence, long claim, List<ConditionalEntry> entries)
-            implements ClaimRequest, Deduplicated, Guardable {
+            implements ClaimRequest, Operation.Deduplicated, Operation.Guardable {
         /** Copies the list. */
         public WriteIf {
             entries = List.copyOf(entries);
@@ -152,7 +152,7 @@ public sealed interface ClaimRequest extends Operation {
      * @param afterEntryId the last entry that the previous request has removed; 0 for none
      */
     record Remove(long sequence, Template template, long afterEntryId)
-            implements ClaimRequest, Deduplicated, Guardable {
+            implements ClaimRequest, Operation.Deduplicated, Operation.Guardable {
         @Override
         public int since() {
             return CONDITIONS_SINCE;
@@ -171,7 +171,7 @@ public sealed interface ClaimRequest extends Operation {
      * @param periodMillis 1 to {@link #MAX_PERIOD_MILLIS}, if there are claims
      */
     record Throttle(long sequence, String className, Kind kind, int claims, long periodMillis)
-            implements ClaimRequest, Deduplicated, Guardable {
+            implements ClaimRequest, Operation.Deduplicated, Operation.Guardable {
         public static final int MAX_CLAIMS = 10_000_000;
         public static final long MAX_PERIOD_MILLIS = 366L * 24 * 60 * 60 * 1_000;
 
@@ -202,7 +202,7 @@ public sealed interface ClaimRequest extends Operation {
     }
 
     /** Counts the matching entries in each state. Reply: {@link Reply.Counted}. */
-    record Count(long sequence, Template template) implements ClaimRequest, Rerunnable {
+    record Count(long sequence, Template template) implements ClaimRequest, Operation.Rerunnable {
         @Override
         public int since() {
             return CONDITIONS_SINCE;
@@ -220,7 +220,7 @@ public sealed interface ClaimRequest extends Operation {
      *
      * @param afterEntryId the last entry of the previous page; 0 for none
      */
-    record ListDead(long sequence, Template template, long afterEntryId) implements ClaimRequest, Rerunnable {
+    record ListDead(long sequence, Template template, long afterEntryId) implements ClaimRequest, Operation.Rerunnable {
         @Override
         public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
             return handlers.claims().listDead(this, context);
@@ -235,10 +235,43 @@ public sealed interface ClaimRequest extends Operation {
      * @param lastEntryId the end of the range, inclusive
      */
     record Revive(long sequence, Template template, long afterEntryId, long lastEntryId, boolean removes)
-            implements ClaimRequest, Deduplicated, Guardable {
+            implements ClaimRequest, Operation.Deduplicated, Operation.Guardable {
         @Override
         public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
             return handlers.claims().revive(this, context);
+        }
+    }
+
+    /**
+     * Ends the delays of the oldest {@link RequestLimits#CLAIMED_ENTRIES} matching entries within a range of IDs. They keep
+     * their attempts and reasons. Reply: {@link Reply.Committed} with their IDs in ascending order.
+     *
+     * @param afterEntryId the start of the range, exclusive
+     * @param lastEntryId the end of the range, inclusive
+     */
+    record EndDelay(long sequence, Template template, long afterEntryId, long lastEntryId, Kind kind)
+            implements ClaimRequest, Operation.Deduplicated {
+        /** The first protocol version and feature level with this request. */
+        public static final int SINCE = 8;
+
+        /** The affected entries, and their new state. The ordinal is sent and stored, so only append constants. */
+        public enum Kind {
+            /** Makes the entries due that wait for a retry. */
+            RETRY,
+            /** Makes all delayed entries due, including those that are postponed or were written with a delay. */
+            ADVANCE,
+            /** Makes the entries dead that wait for a retry or are postponed, except those of bookkeeping classes. */
+            GIVE_UP
+        }
+
+        @Override
+        public int since() {
+            return SINCE;
+        }
+
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().endDelay(this, context);
         }
     }
 
@@ -249,7 +282,7 @@ public sealed interface ClaimRequest extends Operation {
      *
      * @param fields the packed fields of the replacement
      */
-    record Replace(long sequence, long entryId, byte[] fields) implements ClaimRequest, Deduplicated {
+    record Replace(long sequence, long entryId, byte[] fields) implements ClaimRequest, Operation.Deduplicated {
         @Override
         public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
             return handlers.claims().replace(this, context);

@@ -69,6 +69,7 @@ public sealed interface Operation extends Request
                     ClaimRequest.Remove,
                     ClaimRequest.Throttle,
                     ClaimRequest.Revive,
+                    ClaimRequest.EndDelay,
                     ClaimRequest.Replace {
         @Override
         default boolean isDeduplicated() {

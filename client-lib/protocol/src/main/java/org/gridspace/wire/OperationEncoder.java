@@ -147,6 +147,15 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
     }
 
     @Override
+    public WireWriter endDelay(ClaimRequest.EndDelay request, WireWriter out) {
+        template(request.template(), out.begin(Opcode.END_DELAY, request.sequence()));
+        out.number(request.afterEntryId());
+        out.number(request.lastEntryId());
+        out.u8(request.kind().ordinal());
+        return out;
+    }
+
+    @Override
     public WireWriter replace(ClaimRequest.Replace request, WireWriter out) {
         out.begin(Opcode.REPLACE, request.sequence()).number(request.entryId());
         out.bytes(request.fields());

@@ -74,6 +74,8 @@ public record OperationHandlers<C, R>(
 
         R revive(ClaimRequest.Revive request, C context);
 
+        R endDelay(ClaimRequest.EndDelay request, C context);
+
         R replace(ClaimRequest.Replace request, C context);
     }
 

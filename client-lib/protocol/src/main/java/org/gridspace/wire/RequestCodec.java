@@ -176,6 +176,13 @@ public final class RequestCodec {
             case Opcode.LIST_DEAD -> new ClaimRequest.ListDead(sequence, readTemplate(in), in.number());
             case Opcode.REVIVE ->
                 new ClaimRequest.Revive(sequence, readTemplate(in), in.number(), in.number(), in.flag());
+            case Opcode.END_DELAY ->
+                new ClaimRequest.EndDelay(
+                        sequence,
+                        readTemplate(in),
+                        in.number(),
+                        in.number(),
+                        in.constant(ClaimRequest.EndDelay.Kind.values()));
             case Opcode.REPLACE -> new ClaimRequest.Replace(sequence, in.number(), readFields(in));
             case Opcode.WRITE_IF, Opcode.WRITE_AT ->
                 new ClaimRequest.WriteIf(sequence, in.number(), readConditionalEntries(in, opcode == Opcode.WRITE_AT));

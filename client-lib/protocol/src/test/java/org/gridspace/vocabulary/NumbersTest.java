@@ -39,6 +39,15 @@ class NumbersTest {
     }
 
     @Test
+    void kindsOfEndDelay_always_keepTheirNumbers() {
+        assertThat(ClaimRequest.EndDelay.Kind.values())
+                .startsWith(
+                        ClaimRequest.EndDelay.Kind.RETRY,
+                        ClaimRequest.EndDelay.Kind.ADVANCE,
+                        ClaimRequest.EndDelay.Kind.GIVE_UP);
+    }
+
+    @Test
     void comparisons_always_keepTheirNumbers() {
         assertThat(Comparison.values())
                 .startsWith(

@@ -197,6 +197,7 @@ final class Samples {
         add(all, new ClaimRequest.WriteIf(59, 5, entries));
         add(all, new Request.Ask(60, new Question.TimeOfDay()));
         add(all, new ClaimRequest.Claim(61, TEMPLATES.get(0), 0, new RetryPolicy(3, 1, 2), 1, 0, 4, 8));
+        add(all, new ClaimRequest.EndDelay(62, TEMPLATES.get(0), 77, 78, ClaimRequest.EndDelay.Kind.GIVE_UP));
         return all;
     }
 

@@ -35,7 +35,8 @@ class WireFormatTest {
                                 Samples.requestsSince4(),
                                 Samples.requestsSince5(),
                                 Samples.requestsSince6(),
-                                Samples.requestsSince7())
+                                Samples.requestsSince7(),
+                                Samples.requestsSince8())
                         .flatMap(samples -> samples.values().stream())
                         .map(Object::getClass)
                         .distinct())

@@ -3,10 +3,15 @@ package org.gridspace.client;
 import java.rmi.RemoteException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
@@ -16,13 +21,16 @@ import org.gridspace.client.consumer.Verdict;
 import org.gridspace.client.session.ClientEnvironment;
 import org.gridspace.client.session.Session;
 import org.gridspace.client.session.SpaceRoutes;
+import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.ClaimRequest.EndDelay;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
@@ -244,6 +252,56 @@ final class ClaimOperations {
                 this::session,
                 (sequence, template, after) ->
                         new ClaimRequest.Revive(sequence, template, after, Long.MAX_VALUE, removes));
+    }
+
+    /** Returns the client's session, provided that the space can end the delays of selected entries. */
+    static Session sessionWithEndDelay(SpaceClient client) {
+        Session session = open(client);
+        if (session.version() < EndDelay.SINCE) {
+            throw new RequestDenied(
+                    "a host of the space runs a release that cannot retry selected entries, give up on them or run a"
+                            + " schedule early; upgrade all its hosts first",
+                    null);
+        }
+        return session;
+    }
+
+    /** Ends the delays of the matching entries, and returns their number. An entry that fails again meanwhile counts once. */
+    long endDelays(Query<?> query, EndDelay.Kind kind) {
+        return endDelays(query, kind, UnaryOperator.identity());
+    }
+
+    private long endDelays(Query<?> query, EndDelay.Kind kind, UnaryOperator<Template> narrowing) {
+        return inSteps(
+                query,
+                () -> sessionWithEndDelay(client()),
+                (sequence, template, after) ->
+                        new EndDelay(sequence, narrowing.apply(template), after, Long.MAX_VALUE, kind));
+    }
+
+    /** Asks for each version of the class separately, because a template reaches only a limited number of versions. */
+    OptionalLong retry(String className) {
+        if (sessionWithConditions().version() < EndDelay.SINCE) {
+            throttle(className, ClaimRequest.Throttle.Kind.RETRY, 0, 0);
+            return OptionalLong.empty();
+        }
+        Set<EntryType> versions = new LinkedHashSet<>();
+        for (TypeCount each : RemoteTypedSpace.await(client().census())) {
+            List<EntryType.Level> levels = each.type().levels();
+            IntStream.range(0, levels.size())
+                    .filter(depth -> levels.get(depth).className().equals(className))
+                    .findFirst()
+                    .ifPresent(depth -> versions.add(new EntryType(levels.subList(0, depth + 1))));
+        }
+        long count = 0;
+        for (EntryType version : versions) {
+            var all = new PackedTemplate(new PackedEntry(version, PackedFields.pack(new byte[version.fieldCount()][])));
+            count += endDelays(
+                    new Query<>(all, PackedEntry.class, entry -> entry),
+                    EndDelay.Kind.RETRY,
+                    template -> new Template(template.typeIdWithoutFlags(), template.fields()));
+        }
+        return OptionalLong.of(count);
     }
 
     /** Creates a request that changes the next matches after an entry. */

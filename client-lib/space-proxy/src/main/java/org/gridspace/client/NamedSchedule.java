@@ -11,12 +11,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import net.jini.core.entry.UnusableEntryException;
 import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.session.ClientEnvironment;
 import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.common.StackTraces;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Cell;
+import org.gridspace.insight.Filter;
+import org.gridspace.insight.Question;
+import org.gridspace.insight.Row;
+import org.gridspace.wire.ClaimRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +103,61 @@ final class NamedSchedule {
             }
         }
         return false;
+    }
+
+    /**
+     * Changes the stored time to the present, and then ends the entry's delay. Whoever runs the schedule computes the next time
+     * from the stored one, and so arrives at the time that was replaced. The first step alone changes no time of the schedule.
+     */
+    boolean runNow() {
+        var operations = new ClaimOperations(space);
+        ClaimOperations.sessionWithEndDelay(operations.client());
+        Onlooker onlooker = operations.client().onlooker();
+        Row row = find(onlooker);
+        if (row == null || row.hold().keeping() != Row.Keeping.DELAYED) {
+            return row != null || exists(entry);
+        }
+        ScheduledTime stored = unpack(row);
+        long due = Objects.requireNonNull(stored.dueMillis);
+        if (row.hold().reason().isEmpty()) { // otherwise its time has come, and the function has failed
+            Schedule schedule = Schedule.parse(Objects.requireNonNull(stored.schedule));
+            // This is the present, unless the clock has been set back behind a time that has already come.
+            due = Math.min(due, schedule.latestMillis(spaceMillis(), due - 1) + 1);
+            stored.dueMillis = due;
+            RemoteTypedSpace.await(
+                    onlooker.replace(row.entry(), RemoteTypedSpace.pack(stored).fields()));
+        }
+        operations.endDelays(entry.where("dueMillis").is(due), ClaimRequest.EndDelay.Kind.ADVANCE);
+        return true;
+    }
+
+    /** Returns the schedule's entry with its complete values, or null if there is none or it has just been replaced. */
+    private @Nullable Row find(Onlooker onlooker) {
+        var named = new Filter.Test(
+                "name", Filter.Comparison.IS, SpaceClients.codec().encode(name));
+        var filter = new Filter(ScheduledTime.class.getName(), List.of(named));
+        Answer.Page page = look(onlooker, new Question.Browse(filter, 0, false, 1));
+        while (page.rows().isEmpty() && !page.end()) {
+            page = look(onlooker, new Question.Browse(filter, page.reached(), false, 1));
+        }
+        return page.rows().stream()
+                .flatMap(row -> look(onlooker, new Question.Inspect(row.entry())).rows().stream())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Answer.Page look(Onlooker onlooker, Question question) {
+        return RemoteTypedSpace.await(onlooker.look(question, Answer.Page.class));
+    }
+
+    private static ScheduledTime unpack(Row row) {
+        byte[] fields = PackedFields.pack(row.cells().stream().map(Cell::shown).toArray(byte[][]::new));
+        try {
+            return (ScheduledTime) SpaceClients.codec()
+                    .unpack(new PackedEntry(SpaceClients.codec().typeOf(ScheduledTime.class), fields));
+        } catch (UnusableEntryException e) {
+            throw TypedExceptionTranslator.translate(e);
+        }
     }
 
     private boolean exists(Query<ScheduledTime> query) {

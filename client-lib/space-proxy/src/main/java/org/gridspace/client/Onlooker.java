@@ -135,6 +135,16 @@ public final class Onlooker {
                         sequence -> new ClaimRequest.Revive(sequence, any, entry - 1, entry, removes));
     }
 
+    /** Makes one delayed entry due or dead. The result is false if the entry is not in a state that the change applies to. */
+    public CompletableFuture<Boolean> endDelay(long entry, ClaimRequest.EndDelay.Kind kind) {
+        var any = new Template(0, PackedEntry.ANY.fields());
+        return new SimpleCall<>(Reply.Committed.class, (Reply.Committed done, long sent) -> done.entryIds().length > 0)
+                .send(
+                        ClaimOperations.sessionWithEndDelay(client),
+                        0,
+                        sequence -> new ClaimRequest.EndDelay(sequence, any, entry - 1, entry, kind));
+    }
+
     /**
      * Replaces an entry atomically, as {@link ClaimRequest.Replace} describes. The result is the ID of the replacement, or 0
      * if the entry is held or does not exist.

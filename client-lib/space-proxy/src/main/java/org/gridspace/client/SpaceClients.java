@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -110,6 +111,25 @@ public final class SpaceClients {
     public static void throttle(
             SpaceClient client, String className, ClaimRequest.Throttle.Kind kind, int claims, long periodMillis) {
         new ClaimOperations(typed(client)).throttle(className, kind, claims, periodMillis);
+    }
+
+    /**
+     * Makes the entries of a class name and its subclasses due that wait for a retry.
+     *
+     * @return their number, or empty if a host of the space is too old to count them
+     */
+    public static OptionalLong retry(TypedSpace space, String className) {
+        return new ClaimOperations(space).retry(className);
+    }
+
+    /** Makes the matching delayed entries due or dead, and returns their number. See {@link ClaimRequest.EndDelay}. */
+    public static long endDelays(TypedSpace space, Query<?> query, ClaimRequest.EndDelay.Kind kind) {
+        return new ClaimOperations(space).endDelays(query, kind);
+    }
+
+    /** Makes a schedule due once now, unless it already is. Its later times stay. Returns false if there is no such schedule. */
+    public static boolean runSchedule(TypedSpace space, String name) {
+        return new NamedSchedule(space, name).runNow();
     }
 
     /** Returns the shared client that has the default credentials of the process. */

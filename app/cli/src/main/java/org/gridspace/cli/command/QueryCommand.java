@@ -10,13 +10,13 @@ import org.gridspace.client.TypedSpace;
 import org.gridspace.entry.PackedEntry;
 import picocli.CommandLine.Parameters;
 
-/** Base class of {@code count} and {@code remove}, which apply one query to the entries in all states. */
+/** Base class of the commands, such as {@code count} and {@code remove}, that apply one query to the entries in all states. */
 abstract class QueryCommand extends EntriesCommand {
     @Parameters(
             index = "1",
             paramLabel = "CLASS",
             description = "Entry class or one of its superclasses; java.lang.Object matches every entry.")
-    private String className;
+    String className;
 
     /** Applies the query and prints the result. */
     abstract void apply(TypedSpace typed, Query<?> query);

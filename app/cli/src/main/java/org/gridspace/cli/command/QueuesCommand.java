@@ -14,12 +14,13 @@ import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.wire.ClaimRequest.Throttle;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code gridspace queues}, which lists queues, and whose subcommands change how their entries are claimed. */
 @Command(
         name = "queues",
-        header = "List, pause, resume, limit or retry the queues of a space.",
+        header = "List, pause, limit or mend the queues of a space.",
         description = {
             "Sample SPACE, or all registered spaces, for one second. Print any problems, each class as a queue, and the"
                     + " schedules. A pause or a limit binds all consumers of the class and its subclasses, and stays in the space."
@@ -28,7 +29,9 @@ import picocli.CommandLine.Parameters;
             QueuesCommand.Pause.class,
             QueuesCommand.Resume.class,
             QueuesCommand.Limit.class,
-            QueuesCommand.Retry.class
+            QueuesRetryCommand.class,
+            QueuesGiveUpCommand.class,
+            QueuesRunCommand.class
         })
 public final class QueuesCommand extends LookupCommand {
     @Parameters(
@@ -51,17 +54,21 @@ public final class QueuesCommand extends LookupCommand {
         return ExitCode.DONE.number();
     }
 
-    /** Base class of the subcommands. */
+    /** Refuses arguments before a subcommand's name. They would be ignored, and the change might reach another grid. */
+    static void refuseArgumentsBefore(CommandSpec subcommand) {
+        if (!subcommand.commandLine().getParent().getParseResult().matchedArgs().isEmpty()) {
+            throw UsageErrors.of("put the space and all options after " + subcommand.name());
+        }
+    }
+
+    /** Base class of the subcommands that pause or limit a class. */
     abstract static class Change extends OneSpaceCommand {
         @Parameters(index = "1", paramLabel = "CLASS", description = "Entry class or one of its superclasses.")
         private String className;
 
         /** @param state the words that describe the class afterwards */
         final int apply(Throttle.Kind kind, int claims, long periodMillis, String state) throws Exception {
-            var parent = spec().commandLine().getParent().getParseResult();
-            if (!parent.matchedArgs().isEmpty()) { // they would be ignored, and the change might reach another grid
-                throw UsageErrors.of("put the space and all options after " + spec().name());
-            }
+            refuseArgumentsBefore(spec());
             try (GridLookup grid = network.lookup(space, this);
                     SpaceClient client = grid.connect(space)) {
                 KnownEntryTypes types = KnownEntryTypes.awaitNamed(client, className, 0);
@@ -125,18 +132,6 @@ public final class QueuesCommand extends LookupCommand {
             String state =
                     limit.claims() == 0 ? "not limited" : "limited to " + limit.claims() + " per " + limit.period();
             return apply(Throttle.Kind.LIMIT, limit.claims(), limit.periodMillis(), state);
-        }
-    }
-
-    /** Implements {@code gridspace queues retry}. */
-    @Command(
-            name = "retry",
-            header = "Retry failed entries at once.",
-            description = "Only entries that wait for their next attempt are affected, not postponed or dead ones.")
-    public static final class Retry extends Change {
-        @Override
-        public Integer call() throws Exception {
-            return apply(Throttle.Kind.RETRY, 0, 0, "retried now");
         }
     }
 }

@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import org.gridspace.client.RequestRefused;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.failure.TaskFailed;
@@ -39,6 +40,12 @@ class FailureReportTest {
                 .isEqualTo(new FailureReport(
                         ExitCode.DENIED,
                         "permission denied: /etc/shadow; change its permissions, or use another path"));
+    }
+
+    @Test
+    void of_refusalOfASpaceThatHasAnswered_isNotUnreachable() {
+        assertThat(FailureReport.of(new ExecutionException(new RequestRefused("the space is full"))))
+                .isEqualTo(new FailureReport(ExitCode.FAILED, "the space is full"));
     }
 
     @Test

@@ -16,12 +16,15 @@ import org.gridspace.bookkeeping.ScheduledTime;
 import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
 import org.gridspace.client.Reject;
+import org.gridspace.client.Retry;
 import org.gridspace.client.Schedule;
+import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.TypedTransaction;
 import org.gridspace.client.Write;
 import org.gridspace.junit.GridClock;
 import org.gridspace.junit.GridTest;
+import org.gridspace.wire.ClaimRequest.EndDelay;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Tests schedules as a program uses them. */
@@ -180,5 +183,51 @@ class ScheduledEntriesTest {
             assertThatIllegalStateException()
                     .isThrownBy(() -> transaction.space().schedule("daily", DAILY, Report::new));
         }
+    }
+
+    @GridTest
+    void runSchedule_betweenTwoTimes_writesOneEntryForThePresentAndKeepsTheLaterTimes() throws Exception {
+        space.schedule("daily", DAILY, Report::new);
+        space.schedule("weekly", WEEKLY, Report::new);
+
+        assertThat(SpaceClients.runSchedule(space, "daily")).isTrue();
+
+        clock.awaitIdle();
+        assertThat(space.take(REPORTS, Duration.ZERO).orElseThrow().due())
+                .isBetween(start.plusSeconds(3_600), start.plusSeconds(7_200));
+        assertThat(space.unschedule("weekly")).isTrue();
+        assertNoReport();
+        for (int day = 1; day <= 2; day++) {
+            clock.advance(DAY);
+            assertOnlyReport(day);
+        }
+        assertThat(SpaceClients.runSchedule(space, "weekly")).isFalse();
+    }
+
+    @GridTest
+    void runSchedule_twiceWhileNoProgramRunsIt_writesOneEntry() throws Exception {
+        String name = "n".repeat(Schedule.MAX_NAME_LENGTH);
+        space.schedule(name, DAILY, Report::new).close();
+
+        assertThat(SpaceClients.runSchedule(space, name)).isTrue();
+        assertThat(SpaceClients.runSchedule(space, name)).isTrue();
+        space.schedule(name, DAILY, Report::new);
+
+        assertThat(space.take(REPORTS, LONG)).isPresent();
+        assertNoReport();
+        clock.advance(DAY);
+        assertOnlyReport(1);
+    }
+
+    @GridTest
+    void giveUp_onAScheduleThatWaits_leavesItAlive() throws Exception {
+        space.write(new ScheduledTime("daily", DAILY.toString(), start.toEpochMilli()), TypedSpace.FOREVER);
+        space.claim(STORED, Retry.DEFAULT, LONG).orElseThrow().retryIn(DAY, "its function has failed");
+
+        assertThat(SpaceClients.endDelays(space, STORED, EndDelay.Kind.GIVE_UP)).isZero();
+        assertThat(SpaceClients.runSchedule(space, "daily")).isTrue();
+
+        space.schedule("daily", DAILY, Report::new);
+        assertOnlyReport(0);
     }
 }

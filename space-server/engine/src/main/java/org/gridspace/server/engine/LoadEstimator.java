@@ -81,6 +81,8 @@ record LoadEstimator(SpaceState state) {
             return List.of(count.template());
         } else if (request instanceof ClaimRequest.ListDead list) {
             return List.of(list.template());
+        } else if (request instanceof ClaimRequest.EndDelay end) {
+            return List.of(end.template());
         }
         return request instanceof ClaimRequest.Revive revive ? List.of(revive.template()) : List.of();
     }

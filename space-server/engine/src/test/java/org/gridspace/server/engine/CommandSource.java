@@ -261,6 +261,10 @@ final class CommandSource {
         long after = chance(70) ? 0 : absent;
         if (space.takes.level() >= ClaimRequest.CONDITIONS_SINCE && chance(25)) {
             return ofConditions(origin, chance(50) ? 0 : anyOf(claims, 2), after);
+        } else if (space.takes.level() >= ClaimRequest.EndDelay.SINCE && chance(6)) {
+            long last = chance(70) ? Long.MAX_VALUE : absent + random.nextInt(10);
+            var how = ClaimRequest.EndDelay.Kind.values()[pick(0, 1, 2, 2)];
+            return origin.asks(n -> new ClaimRequest.EndDelay(n, wideTemplate(), after, last, how));
         } else if (kind < 15) {
             return origin.asks(n -> new ClaimRequest.WriteAfter(n, entry(), delay()));
         } else if (kind < 19) {

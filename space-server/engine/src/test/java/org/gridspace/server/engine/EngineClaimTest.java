@@ -198,6 +198,35 @@ class EngineClaimTest extends EngineScenario {
     }
 
     @Test
+    void endDelay_ofEachKind_changesOnlyItsEntries() {
+        apply(new ServiceCommand.RaiseLevel(ClaimRequest.EndDelay.SINCE - 1));
+        long planned = writeAfter(5_000, FOREVER, "planned");
+        long postponed = writeAfter(0, FOREVER, "postponed");
+        release(claimOne(), Kind.POSTPONED, 5_000, "not yet");
+        long failed = writeAfter(0, FOREVER, "failed");
+        release(claimOne(), Kind.FAILED_WITH_DELAY, 5_000);
+        assertThat(endDelay(ClaimRequest.EndDelay.Kind.RETRY)).asString().contains("BAD_REQUEST");
+        apply(new ServiceCommand.RaiseLevel(ClaimRequest.EndDelay.SINCE));
+
+        assertThat(changedBy(ClaimRequest.EndDelay.Kind.RETRY)).containsExactly(failed);
+        AttemptedEntry again = claimOne();
+        assertThat(again.failedAttempts()).isOne();
+        release(again, Kind.FAILED_WITH_DELAY, 0);
+        assertThat(changedBy(ClaimRequest.EndDelay.Kind.GIVE_UP)).containsExactly(postponed);
+        assertThat(dead()).extracting(AttemptedEntry::reason).containsExactly("not yet", "because");
+        assertThat(changedBy(ClaimRequest.EndDelay.Kind.ADVANCE)).containsExactly(planned);
+        assertThat(claimOne().entry().entryId()).isEqualTo(planned);
+    }
+
+    private Outcome endDelay(ClaimRequest.EndDelay.Kind kind) {
+        return ask(n -> new ClaimRequest.EndDelay(n, ANY, 0, Long.MAX_VALUE, kind));
+    }
+
+    private long[] changedBy(ClaimRequest.EndDelay.Kind kind) {
+        return ((Outcome.Committed) endDelay(kind)).entryIds();
+    }
+
+    @Test
     void retryNow_withALargeBacklog_offersEveryEntryInOrder() {
         apply(new ServiceCommand.RaiseLevel(FeatureLevel.CONDITIONS));
         var failed = new ArrayList<Long>();

@@ -138,6 +138,8 @@ class EngineScopeTest extends ScopeScenario {
         refused.add(inside().asks(n -> new ClaimRequest.WriteAfter(n, entry(1_000, scopedNote, "A", "x"), 1)));
         refused.add(inside().asks(n -> new ClaimRequest.ListDead(n, templates.get(0), 0)));
         refused.add(inside().asks(n -> new ClaimRequest.Revive(n, templates.get(0), 0, FOREVER, true)));
+        refused.add(inside().asks(n ->
+                new ClaimRequest.EndDelay(n, templates.get(0), 0, FOREVER, ClaimRequest.EndDelay.Kind.ADVANCE)));
         refused.add(inside().asks(n -> new ClaimRequest.Replace(n, 1, new byte[0])));
         refused.add(inside().asks(n -> new ClaimRequest.WriteIf(n, 0, List.of())));
         refused.add(inside().asks(n -> new ClaimRequest.Remove(n, templates.get(0), 0)));

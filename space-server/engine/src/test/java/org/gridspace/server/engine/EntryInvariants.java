@@ -76,7 +76,12 @@ record EntryInvariants(SpaceState state) {
             long id = each.getLongKey();
             AttemptTable.Row row = attempts.get(id);
             require(store().table().contains(id), "entry %d has attempts, but does not exist", id);
-            require(row.failedAttempts() > 0 || row.isDelayed(), "entry %d has a needless row", id);
+            require(
+                    row.failedAttempts() > 0
+                            || row.isDelayed()
+                            || row.isDead() && !row.reason().isEmpty(),
+                    "entry %d has a needless row",
+                    id);
             require(row.failedAttempts() == 0 || !row.reason().isEmpty(), "entry %d failed without a reason", id);
             long earliest = state.context().nowMillis()
                     + (attempts.retrying().contains(id) ? 0 : 1); // a retry can be made due now

@@ -62,6 +62,8 @@ final class ReferenceClaims {
             return replace(replace, client);
         } else if (request instanceof ClaimRequest.Throttle throttle) {
             return throttles.perform(throttle, client);
+        } else if (request instanceof ClaimRequest.EndDelay end) {
+            return endDelay(end, client);
         } else if (request.since() == ClaimRequest.CONDITIONS_SINCE) {
             return new ReferenceConditions(space).perform(request, client);
         }
@@ -279,6 +281,33 @@ final class ReferenceClaims {
                 .filter(item ->
                         item.isRetrying && space.templates.classNamesOf(item).contains(className))
                 .forEach(item -> item.due = space.now());
+    }
+
+    private Outcome endDelay(ClaimRequest.EndDelay end, Client client) {
+        Outcome refusal = space.templates.refusalOf(List.of(end.template()));
+        if (refusal != null) {
+            return refusal;
+        }
+        boolean givesUp = end.kind() == ClaimRequest.EndDelay.Kind.GIVE_UP;
+        List<Item> chosen = absent.tailMap(end.afterEntryId(), false).values().stream()
+                .filter(item -> item.id <= end.lastEntryId() && item.due != DEAD)
+                .filter(item -> space.templates.matches(end.template(), item))
+                .filter(item -> item.isRetrying || end.kind() != ClaimRequest.EndDelay.Kind.RETRY)
+                .filter(item -> !givesUp || !item.reason.isEmpty())
+                .limit(RequestLimits.CLAIMED_ENTRIES)
+                .toList();
+        for (Item item : chosen) {
+            item.due = givesUp ? DEAD : space.now();
+            if (givesUp) {
+                item.isRetrying = false;
+                space.history.note(item, Story.Kind.DEAD);
+            }
+        }
+        releaseDue();
+        return kept(
+                client,
+                end,
+                new Outcome.Committed(chosen.stream().mapToLong(item -> item.id).toArray()));
     }
 
     void setAside(Item item, long due) {

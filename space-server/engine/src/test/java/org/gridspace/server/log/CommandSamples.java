@@ -76,6 +76,7 @@ final class CommandSamples {
         all.add(ORIGIN.asks(n -> new ClaimRequest.Throttle(n, "hi", ClaimRequest.Throttle.Kind.LIMIT, 5, 750)));
         var timed = new ConditionalEntry(ENTRY, 750, 300, List.of(), null);
         all.add(ORIGIN.asks(n -> new ClaimRequest.WriteIf(n, 8, List.of(timed))));
+        all.add(ORIGIN.asks(n -> new ClaimRequest.EndDelay(n, TEMPLATE, 9, 10, ClaimRequest.EndDelay.Kind.GIVE_UP)));
         return all;
     }
 

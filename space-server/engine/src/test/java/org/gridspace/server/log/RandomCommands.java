@@ -121,6 +121,9 @@ final class RandomCommands {
         } else if (kind == ClaimRequest.Throttle.class) {
             var how = (ClaimRequest.Throttle.Kind) value(ClaimRequest.Throttle.Kind.class, kind);
             return new ClaimRequest.Throttle(sequence, "a.B" + natural(), how, random.nextInt(1_000), natural());
+        } else if (kind == ClaimRequest.EndDelay.class) {
+            var how = (ClaimRequest.EndDelay.Kind) value(ClaimRequest.EndDelay.Kind.class, kind);
+            return new ClaimRequest.EndDelay(sequence, template, natural(), natural(), how);
         } else if (kind == ClaimRequest.Count.class) {
             return new ClaimRequest.Count(sequence, template);
         } else if (kind == ClaimRequest.Replace.class) {

@@ -132,7 +132,9 @@ public final class RequiredRights {
             return Set.of(Right.TAKE);
         } else if (request instanceof ClaimRequest.Revive revive) {
             return revive.removes() ? Set.of(Right.TAKE) : EnumSet.of(Right.TAKE, Right.WRITE);
-        } else if (request instanceof ClaimRequest.Remove || request instanceof ClaimRequest.Throttle) {
+        } else if (request instanceof ClaimRequest.Remove
+                || request instanceof ClaimRequest.Throttle
+                || request instanceof ClaimRequest.EndDelay) {
             return Set.of(Right.TAKE);
         } else if (request instanceof ClaimRequest.WriteIf write) {
             return requiredToWrite(write);

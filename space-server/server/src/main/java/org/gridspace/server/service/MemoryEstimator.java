@@ -182,6 +182,11 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
     }
 
     @Override
+    public MemoryEstimate endDelay(ClaimRequest.EndDelay request, MemoryEstimate sum) {
+        return sum;
+    }
+
+    @Override
     public MemoryEstimate replace(ClaimRequest.Replace request, MemoryEstimate sum) {
         sum.entries = request.fields().length + ENTRY_BYTES;
         sum.count = 1;

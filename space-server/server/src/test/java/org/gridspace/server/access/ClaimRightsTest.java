@@ -66,6 +66,9 @@ class ClaimRightsTest extends JobScenario {
                 "unless: write read", n -> new ClaimRequest.WriteIf(n, 0, unless),
                 "commit: write transactions", n -> new ClaimRequest.WriteIf(n, 1, plain),
                 "limit: take", n -> new ClaimRequest.Throttle(n, "a.B", ClaimRequest.Throttle.Kind.PAUSE, 0, 0),
+                "endDelay: take",
+                        n -> new ClaimRequest.EndDelay(
+                                n, template, 0, Long.MAX_VALUE, ClaimRequest.EndDelay.Kind.GIVE_UP),
                 "count: read", n -> new ClaimRequest.Count(n, template),
                 "removeWaiting: take", n -> new ClaimRequest.Remove(n, template, 0)));
         all.putAll(Map.of(

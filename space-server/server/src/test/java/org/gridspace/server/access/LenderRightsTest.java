@@ -461,6 +461,7 @@ class LenderRightsTest extends JobScenario {
         denied(n -> new ClaimRequest.Replace(n, 1, entry.fields()));
         denied(n -> new ClaimRequest.Revive(n, tile, 0, Long.MAX_VALUE, true));
         denied(n -> new ClaimRequest.Revive(n, tile, 0, Long.MAX_VALUE, false));
+        denied(n -> new ClaimRequest.EndDelay(n, tile, 0, Long.MAX_VALUE, ClaimRequest.EndDelay.Kind.RETRY));
     }
 
     private void requestsForTheListOfJobs() throws Exception {

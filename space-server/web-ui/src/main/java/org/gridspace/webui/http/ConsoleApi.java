@@ -91,6 +91,10 @@ final class ConsoleApi {
         add(POST, "spaces/{space}/entries/{number}/renew", WRITE, spaces::renew);
         add(POST, "spaces/{space}/entries/{number}/replace", TAKE_AND_WRITE, spaces::replace);
         add(POST, "spaces/{space}/entries/{number}/take", TAKE, r -> spaces.edit(r, SpaceEditor::take));
+        add(POST, "spaces/{space}/entries/{number}/retry", TAKE, r -> spaces.edit(r, SpaceEditor::retry));
+        add(POST, "spaces/{space}/entries/{number}/give-up", TAKE, r -> spaces.edit(r, SpaceEditor::giveUp));
+        add(POST, "spaces/{space}/retry", TAKE, spaces::retryAll);
+        add(POST, "spaces/{space}/schedules/run", TAKE_AND_WRITE, spaces::runSchedule);
         add(GET, "spaces/{space}/dead/{type}", READ, spaces::dead);
         add(POST, "spaces/{space}/dead/retry", TAKE_AND_WRITE, spaces::retryDead);
         add(POST, "spaces/{space}/dead/remove", TAKE, spaces::removeDead);

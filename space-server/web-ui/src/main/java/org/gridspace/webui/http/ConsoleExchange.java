@@ -27,6 +27,7 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLSession;
 import org.gridspace.client.RequestRefused;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.failure.RequestDenied;
 import org.gridspace.webui.metrics.Scrape;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +101,9 @@ record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, R
             refuse(refused);
         } else if (denial != null) {
             refuse(new HttpStatusException(HttpResponseStatus.FORBIDDEN, String.valueOf(denial.getMessage())));
-        } else if (cause instanceof IllegalArgumentException || cause instanceof RequestRefused) {
+        } else if (cause instanceof IllegalArgumentException
+                || cause instanceof RequestRefused
+                || cause instanceof RequestDenied) {
             refuse(new HttpStatusException(HttpResponseStatus.BAD_REQUEST, String.valueOf(cause.getMessage())));
         } else if (cause instanceof NoSuchElementException) {
             refuse(new HttpStatusException(HttpResponseStatus.NOT_FOUND, String.valueOf(cause.getMessage())));

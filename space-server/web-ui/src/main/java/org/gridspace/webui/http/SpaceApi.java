@@ -222,6 +222,18 @@ final class SpaceApi {
         return SpaceEditor.execute(() -> editor.throttle(body.path("class").asText(), kind, limit));
     }
 
+    Object retryAll(ApiRequest request) throws IOException {
+        SpaceEditor editor = editor(request);
+        return SpaceEditor.call(() -> editor.retryAll(DeadEntryApi.text(request.body(), "class")))
+                .thenApply(count ->
+                        count.isPresent() ? Map.of("done", true, "changed", count.getAsLong()) : Map.of("done", true));
+    }
+
+    Object runSchedule(ApiRequest request) throws IOException {
+        SpaceEditor editor = editor(request);
+        return SpaceEditor.execute(() -> editor.runSchedule(DeadEntryApi.text(request.body(), "name")));
+    }
+
     Object retryDead(ApiRequest request) throws IOException {
         return DeadEntryApi.change(editorOfAnySpace(request), false, request.body());
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -33,6 +34,7 @@ import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.server.access.Right;
 import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.ClaimRequest.EndDelay;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,12 +157,10 @@ public final class SpaceEditor {
     public Written replace(long entry, Map<String, @Nullable String> changes) throws Exception {
         permission.require(Right.TAKE);
         permission.require(Right.WRITE);
-        SpaceClient space = space();
+        SpaceClient space = spaceSince(ClaimRequest.SINCE, "replace an entry");
         RowFields source = inspect(space, entry);
         if (source.type().isJobEntry()) {
             throw new IllegalArgumentException("Entry #" + entry + " belongs to a job, so it cannot be edited.");
-        } else if (space.version() < ClaimRequest.SINCE) {
-            throw new IllegalArgumentException("The space cannot replace an entry until all its hosts are upgraded.");
         }
         var encoder = new FieldEncoder(space, source.type());
         byte[] fields = encoder.change(packedFields(source.row()), changes).fields();
@@ -199,11 +199,11 @@ public final class SpaceEditor {
         return Math.max(1, row.expiresMillis() - figures.nowMillis());
     }
 
-    /** Takes an entry out of the space. Fails if the entry is held. */
+    /** Takes an entry out of the space. Fails if the entry is held or dead. */
     public void take(long entry) throws Exception {
         permission.require(Right.TAKE);
         Row.Hold hold = changeableEntry(entry).row().hold();
-        if (hold.keeping() != Row.Keeping.FREE) {
+        if (hold.keeping() != Row.Keeping.FREE && hold.keeping() != Row.Keeping.DELAYED) {
             throw entryHeld(entry, hold, "taken");
         }
         try {
@@ -211,6 +211,47 @@ public final class SpaceEditor {
         } catch (UnknownLeaseException e) {
             throw entryNotFound(entry);
         }
+    }
+
+    /** Makes an entry due that waits for a retry or is postponed. */
+    public void retry(long entry) throws Exception {
+        endDelay(entry, EndDelay.Kind.ADVANCE);
+    }
+
+    /** Makes an entry dead that waits for a retry or is postponed. */
+    public void giveUp(long entry) throws Exception {
+        endDelay(entry, EndDelay.Kind.GIVE_UP);
+    }
+
+    private void endDelay(long entry, EndDelay.Kind kind) throws Exception {
+        permission.require(Right.TAKE);
+        SpaceClient space = spaceSince(EndDelay.SINCE, "retry an entry or give up on it");
+        RowFields found = inspect(space, entry);
+        if (found.type().isBookkeeping()) {
+            throw new IllegalArgumentException(
+                    "Entry #" + entry + " belongs to Gridspace itself, so it was not changed.");
+        } else if (found.row().hold().reason().isEmpty()
+                || !SpacePoller.get(space.onlooker().endDelay(entry, kind))) {
+            throw new IllegalArgumentException("Entry #" + entry
+                    + " was not changed, because it neither waits for a retry nor is postponed at this moment.");
+        }
+    }
+
+    /** Makes a schedule due once now. */
+    public void runSchedule(String name) throws Exception {
+        permission.require(Right.TAKE);
+        permission.require(Right.WRITE);
+        if (!SpaceClients.runSchedule(SpaceClients.typed(spaceSince(EndDelay.SINCE, "run a schedule early")), name)) {
+            throw new IllegalArgumentException("The space has no schedule “" + name + "”.");
+        }
+    }
+
+    private SpaceClient spaceSince(int version, String action) throws IOException {
+        SpaceClient space = space();
+        if (space.version() < version) {
+            throw new IllegalArgumentException("The space cannot " + action + " until all its hosts are upgraded.");
+        }
+        return space;
     }
 
     /** Describes dead entries as the user has seen them. An empty component matches anything. */
@@ -248,18 +289,25 @@ public final class SpaceEditor {
 
     /** Pauses, resumes or limits the claims of a class that the space knows, and of its subclasses. */
     public void throttle(String className, ClaimRequest.Throttle.Kind kind, ClaimLimit limit) throws Exception {
+        SpaceClient space = spaceWithQueue(className, "pause or limit a class");
+        SpaceClients.throttle(space, className, kind, limit.claims(), limit.periodMillis());
+    }
+
+    /** Makes the entries of a class due that wait for a retry. Returns their number, unless a host is too old to count. */
+    public OptionalLong retryAll(String className) throws Exception {
+        return SpaceClients.retry(SpaceClients.typed(spaceWithQueue(className, "retry a class")), className);
+    }
+
+    private SpaceClient spaceWithQueue(String className, String action) throws IOException {
         permission.require(Right.TAKE);
-        SpaceClient space = space();
+        SpaceClient space = spaceSince(ClaimRequest.CONDITIONS_SINCE, action);
         boolean isKnown = poller.seen().queues().stream()
                 .anyMatch(each -> List.of(each.className(), each.pausedClass(), each.limitedClass())
                         .contains(className));
         if (className.isEmpty() || !isKnown) {
             throw new IllegalArgumentException("The space has no queue of the class " + className + ".");
-        } else if (space.version() < ClaimRequest.CONDITIONS_SINCE) {
-            throw new IllegalArgumentException(
-                    "The space cannot pause or limit a class until all its hosts are upgraded.");
         }
-        SpaceClients.throttle(space, className, kind, limit.claims(), limit.periodMillis());
+        return space;
     }
 
     /** Renews the lease of an entry for the given duration from now. */
@@ -296,9 +344,9 @@ public final class SpaceEditor {
         String remedy = switch (hold.keeping()) {
             case TOKEN -> "It disappears when the owner releases the lock.";
             case UNCONFIRMED -> "Try again when that client's session has expired.";
-            case DELAYED -> "Try again when it is due.";
             case DEAD -> "Retry or remove it instead.";
-            case FREE, WRITTEN, TAKEN, READ -> "Wait for the transaction to end, or abort it." + STOP_CONSUMERS;
+            case FREE, DELAYED, WRITTEN, TAKEN, READ ->
+                "Wait for the transaction to end, or abort it." + STOP_CONSUMERS;
         };
         return new IllegalArgumentException("Entry #" + entry + " cannot be " + action + " because it is held"
                 + (who.isEmpty() ? "" : " by " + who) + " ("

@@ -102,7 +102,7 @@ public final class StoryFormatter {
             case FAILED -> "failed" + times + reason(event) + delay(event);
             case POSTPONED -> "postponed" + times + reason(event) + delay(event);
             case REJECTED -> "rejected" + times + reason(event);
-            case DEAD -> "dead";
+            case DEAD -> event.client() == 0 ? "dead" : "given up" + by(event) + ", and dead";
             case REVIVED -> "revived" + by(event);
             case TAKEN -> "taken" + by(event);
             case COMMITTED -> committed(event);

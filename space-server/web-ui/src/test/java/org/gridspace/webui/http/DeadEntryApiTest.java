@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.gridspace.client.Claim;
+import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
@@ -167,5 +168,28 @@ class DeadEntryApiTest {
             assertThatThrownBy(() -> change("remove", bad, Right.TAKE)).isInstanceOf(HttpStatusException.class);
         }
         assertThat(space.dead(ORDERS)).hasSize(1);
+    }
+
+    @Test
+    void delayedEntries_areRetriedGivenUpAndTaken_eachOnlyInItsState() throws Exception {
+        for (int id = 1; id <= 4; id++) {
+            space.write(new Order(id), TypedSpace.FOREVER);
+            space.claim(ORDERS, Retry.DEFAULT, LONG).orElseThrow().retryIn(Duration.ofDays(1), "out of memory");
+        }
+        space.writeAfter(new Order(5), Duration.ofDays(1), TypedSpace.FOREVER);
+        var editor = new SpaceEditor(sight);
+
+        editor.retry(1);
+        editor.giveUp(2);
+        editor.take(3);
+
+        assertThat(space.count(ORDERS)).isEqualTo(new Counts(1, 0, 2, 1));
+        for (long entry : List.of(1L, 2L, 5L)) {
+            assertThatThrownBy(() -> editor.retry(entry)).hasMessageContaining("was not changed");
+            assertThatThrownBy(() -> editor.giveUp(entry)).hasMessageContaining("was not changed");
+        }
+        assertThat(editor.retryAll(Order.class.getName())).hasValue(1);
+        assertThat(space.contents(ORDERS)).containsExactly(new Order(1), new Order(4));
+        assertThatThrownBy(() -> editor.runSchedule("daily")).hasMessageContaining("no schedule");
     }
 }

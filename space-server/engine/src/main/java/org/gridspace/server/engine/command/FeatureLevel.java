@@ -31,6 +31,7 @@ import org.gridspace.entry.WholeNumbers;
  *       can name the time of day at which it is due. Groups compare whole numbers by value across the versions of a
  *       class. So do the templates that have the flag {@code EntryType.ANY_WIDTH}, and their conditions. Groups take turns,
  *       and a claim can allow several entries of a group at a time. A new token retries only the claims of its class.
+ *       Delayed entries can be made due or dead by a template.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.

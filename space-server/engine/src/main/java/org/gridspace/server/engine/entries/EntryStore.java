@@ -275,10 +275,15 @@ public final class EntryStore {
     public void endRetryDelays(String className, long nowMillis) {
         for (long id : attempts.retrying().toLongArray()) {
             if (typeOf(id).type().isOrExtends(className)) {
-                AttemptTable.Row row = attempts.get(id);
-                attempts.put(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), nowMillis));
+                makeDue(id, nowMillis);
             }
         }
+    }
+
+    /** Makes a delayed entry due at the given time. It keeps its attempts. */
+    public void makeDue(long id, long nowMillis) {
+        AttemptTable.Row row = attempts.get(id);
+        attempts.put(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), nowMillis));
     }
 
     /** Removes an entry permanently, whichever set it is in. */
@@ -411,10 +416,18 @@ public final class EntryStore {
 
     /** Returns the IDs of the oldest matching dead entries above {@code after}, up to {@code last} and at most {@code most}. */
     public LongList findDead(CompiledTemplate pattern, long after, long last, int most) {
+        return findIn(dead, pattern, after, last, most, ANY);
+    }
+
+    /** Like {@link #findDead}, for the entries of any set that pass a test. */
+    public LongList findIn(
+            IndexedEntrySet set, CompiledTemplate pattern, long after, long last, int most, LongPredicate test) {
         var ids = new LongArrayList();
-        MatchCursor cursor = search(dead, pattern, true, after, false, null);
+        MatchCursor cursor = search(set, pattern, true, after, false, null);
         for (long id; (id = cursor.current()) >= 0 && id <= last && ids.size() < most; cursor.advance()) {
-            ids.add(id);
+            if (test.test(id)) {
+                ids.add(id);
+            }
         }
         return ids;
     }

@@ -7,6 +7,7 @@ import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles requests to claim, release and replace entries, to write them with a delay or a condition, to remove and count
- * them, and to list and revive dead ones.
+ * them, to end their delays, and to list and revive dead ones.
  */
 final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Outcome> {
     private final SpaceState state;
@@ -224,6 +225,36 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
             ids.forEach(store::remove);
         } else {
             state.terminations().revive(ids);
+        }
+        return new Outcome.Committed(ids.toLongArray());
+    }
+
+    @Override
+    public Outcome endDelay(ClaimRequest.EndDelay request, Session session) {
+        Outcome.Refused refusal = state.context().level() < ClaimRequest.EndDelay.SINCE
+                ? refused(Refusal.BAD_REQUEST, "ending a delay requires feature level 8")
+                : refusalOf(request.template());
+        if (refusal != null) {
+            return refusal;
+        }
+        LongPredicate isAffected = switch (request.kind()) {
+            case RETRY -> store.attempts().retrying()::contains;
+            case ADVANCE -> id -> true;
+            case GIVE_UP ->
+                id -> !store.attempts().get(id).reason().isEmpty()
+                        && !store.typeOf(id).isBookkeeping();
+        };
+        LongList ids = store.findIn(
+                store.delayed(),
+                pattern(request.template()),
+                request.afterEntryId(),
+                request.lastEntryId(),
+                RequestLimits.CLAIMED_ENTRIES,
+                isAffected);
+        if (request.kind() == ClaimRequest.EndDelay.Kind.GIVE_UP) {
+            ids.forEach(id -> state.terminations().giveUp(id));
+        } else {
+            state.terminations().advance(ids);
         }
         return new Outcome.Committed(ids.toLongArray());
     }

@@ -112,6 +112,11 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     }
 
     @Override
+    public Operation endDelay(ClaimRequest.EndDelay request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
     public Operation revive(ClaimRequest.Revive request, ScopeAccessChecker view) {
         throw ScopedCommandFilter.notAllowed(request);
     }

@@ -151,6 +151,21 @@ public final class TerminationHandler {
         available(ids, AvailabilityCause.RETURNED);
     }
 
+    /** Makes delayed entries available now. They keep their attempts. */
+    void advance(LongList ids) {
+        ids.forEach(id -> store.makeDue(id, context.nowMillis()));
+        releaseDue();
+    }
+
+    /** Makes a delayed entry dead. It keeps its attempts and its reason. */
+    void giveUp(long id) {
+        AttemptTable.Row row = store.attempts().get(id);
+        matcher.beforeRemoval(id);
+        history.record(Story.Kind.DEAD, id, null);
+        store.setAttempts(id, new AttemptTable.Row(row.failedAttempts(), row.reason(), AttemptTable.Row.DEAD));
+        store.attempts().markDeath(id, context.nowMillis());
+    }
+
     /** Only the expiry of a session counts against its claims. In every other case, its client has ended it on purpose. */
     private void expireSession(Session session) {
         for (Transaction transaction : session.transactions().values()) {

@@ -1,0 +1,45 @@
+package org.gridspace.cli.command;
+
+import java.util.OptionalLong;
+import org.gridspace.cli.output.Json;
+import org.gridspace.client.Query;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.common.Texts;
+import org.gridspace.entry.EntryType;
+import org.gridspace.wire.ClaimRequest.EndDelay;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Implements {@code gridspace queues retry}. */
+@Command(
+        name = "retry",
+        header = "Retry failed entries at once.",
+        description = "Make the matching entries due that wait for their next attempt, and print their number."
+                + " Postponed and dead entries stay as they are.")
+public final class QueuesRetryCommand extends QueryCommand {
+    @Mixin
+    private final ForceOption force = new ForceOption();
+
+    @Override
+    public Integer call() throws Exception {
+        QueuesCommand.refuseArgumentsBefore(spec());
+        return run(force.doubts());
+    }
+
+    @Override
+    void apply(TypedSpace typed, Query<?> query) {
+        boolean isWholeClass = conditions().conditions().isEmpty() && !className.equals(EntryType.ANY.className());
+        OptionalLong count = isWholeClass
+                ? SpaceClients.retry(typed, className)
+                : OptionalLong.of(SpaceClients.endDelays(typed, query, EndDelay.Kind.RETRY));
+        if (output.json()) {
+            Long retried = count.isPresent() ? count.getAsLong() : null;
+            Json.print(out(), Json.object("class", className, "state", "retried now", "retried", retried));
+        } else {
+            String subject =
+                    count.isPresent() ? Texts.counted(count.getAsLong(), "entry is", "entries are") : className + " is";
+            out().println(subject + " retried now");
+        }
+    }
+}
