@@ -64,8 +64,8 @@
 
   <profiles>
     <profile>
-      <!-- spring-shop is a project of its own, so the linters of this module check it. -->
-      <id>checks-of-spring-shop</id>
+      <!-- The Spring examples are projects of their own, so the linters of this module check them. -->
+      <id>checks-of-spring-examples</id>
       <activation><property><name>!quick</name></property></activation>
       <build>
         <plugins>
@@ -73,13 +73,13 @@
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
             <configuration>
-              <java><includes combine.children="append"><include>spring-shop/src/**/*.java</include></includes></java>
+              <java><includes combine.children="append"><include>spring-*/src/**/*.java</include></includes></java>
             </configuration>
           </plugin>
           <plugin>
             <artifactId>maven-checkstyle-plugin</artifactId>
             <configuration>
-              <sourceDirectories combine.children="append"><sourceDirectory>${project.basedir}/spring-shop/src</sourceDirectory></sourceDirectories>
+              <sourceDirectories combine.children="append"><sourceDirectory>${project.basedir}/spring-shop/src</sourceDirectory><sourceDirectory>${project.basedir}/spring-billing/src</sourceDirectory></sourceDirectories>
             </configuration>
           </plugin>
         </plugins>

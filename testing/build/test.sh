@@ -121,6 +121,7 @@ install_packages() {
       need /usr/sbin/sshd openssh-server
       need /usr/sbin/slurmctld 'slurmctld slurmd slurm-client munge'
     fi
+    [ -z "$wants_database" ] || ls /usr/lib/postgresql/*/bin/initdb > /dev/null 2>&1 || missing="$missing postgresql"
     need busybox busybox # simulates a system without the GNU tools
     need deb-systemd-helper init-system-helpers # dependencies of the Debian package
     need adduser adduser
@@ -142,7 +143,7 @@ install_packages() {
   fi
   DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends $missing > /dev/null ||
     echo "Could not install$missing. Tests that need them fail or are skipped."
-  for server in openssh-server:ssh munge:munge slurmctld:slurmctld slurmd:slurmd; do
+  for server in openssh-server:ssh munge:munge slurmctld:slurmctld slurmd:slurmd postgresql:postgresql; do
     case "$missing " in *" ${server%:*} "*) systemctl disable "${server#*:}" > /dev/null 2>&1 || true ;; esac
   done
   [ -z "${blocks_servers:-}" ] || { rm /usr/sbin/policy-rc.d && trap - EXIT INT TERM; }
@@ -220,11 +221,12 @@ if [ "$mode" = --lint ]; then
   exit
 fi
 
-wants_cluster='' wants_signing='' wants_manual='' wants_guest=''
+wants_cluster='' wants_signing='' wants_manual='' wants_guest='' wants_database=''
 case " $* " in *' --guest '* | *' --release '* | *' Guest'*'IT '*) wants_guest=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' ReleaseIT '* | *' ManualSiteIT '*) wants_manual=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' ReleaseIT '*) wants_signing=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' SshIT '* | *' SlurmIT '* | *' TutorialIT '*) wants_cluster=yes ;; esac
+case " $* " in *' --all '* | *' --release '* | *' OutboxIT '*) wants_database=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' KubernetesIT '*) install_kubernetes kubernetes ;; esac
 case " $* " in *' --guest '* | *' --release '* | *' GuestDockerIT '* | *' GuestKubernetesIT '*)
   install_kubernetes containers kubernetes-node=1.34.3 coredns docker-compose ;;

@@ -21,7 +21,8 @@ record GridspaceProperties(
         @DefaultValue("5s") Duration writeTimeout,
         @Nullable Duration grace,
         @DefaultValue("true") boolean listenersEnabled,
-        @DefaultValue("true") boolean privateTestFolder) {
+        @DefaultValue("true") boolean privateTestFolder,
+        @DefaultValue OutboxProperties outbox) {
     GridspaceProperties {
         data = data.strip();
         uri = uri.strip();

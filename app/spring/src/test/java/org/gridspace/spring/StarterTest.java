@@ -16,11 +16,9 @@ import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Stream;
 import org.gridspace.client.Query;
 import org.gridspace.client.Reject;
 import org.gridspace.client.Schedule;
@@ -43,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -276,9 +275,9 @@ class StarterTest {
                 .get("properties");
 
         assertThat(properties.findValuesAsText("name"))
-                .containsExactlyElementsOf(Stream.of(GridspaceProperties.class.getRecordComponents())
-                        .map(each -> "gridspace."
-                                + each.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT))
-                        .toList());
+                .containsExactlyElementsOf(
+                        IgnoredProperties.names(ConfigurationPropertyName.of("gridspace"), GridspaceProperties.class)
+                                .map(Object::toString)
+                                .toList());
     }
 }

@@ -83,7 +83,7 @@ public final class GridClock extends Clock implements Serializable {
     /**
      * Waits until the test's consumers and schedules have done all that they can at the current time, including the work that they
      * give each other. The entries that are left are delayed, wait for a retry, are dead or held back, or match no consumer.
-     * Tasks and plain takes are not awaited.
+     * The committed calls of a Spring application's outbox are awaited too. Tasks and plain takes are not.
      *
      * @throws IllegalStateException if the consumers are still busy after the timeout, in real time
      */

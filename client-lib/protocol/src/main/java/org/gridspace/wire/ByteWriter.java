@@ -113,7 +113,7 @@ public abstract class ByteWriter {
     }
 
     /** Writes a length-prefixed byte string. */
-    protected final void bytes(byte[] value) {
+    public final void bytes(byte[] value) {
         number(value.length);
         ensure(value.length);
         System.arraycopy(value, 0, bytes, size, value.length);

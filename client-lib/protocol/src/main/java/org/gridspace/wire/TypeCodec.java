@@ -3,8 +3,8 @@ package org.gridspace.wire;
 import java.util.ArrayList;
 import org.gridspace.entry.EntryType;
 
-/** Encodes and decodes entry types for the wire protocol. */
-final class TypeCodec {
+/** Encodes and decodes entry types for the wire protocol, and for the calls that an outbox stores. */
+public final class TypeCodec {
     /** Minimum encoded size of a level: a one-byte name and a field count. */
     private static final int MIN_LEVEL_BYTES = 3;
     /** Minimum encoded size of a field: two one-byte names. */
@@ -12,7 +12,7 @@ final class TypeCodec {
 
     private TypeCodec() {}
 
-    static void write(EntryType type, WireWriter out) {
+    public static void write(EntryType type, WireWriter out) {
         out.number(type.levels().size());
         for (EntryType.Level level : type.levels()) {
             out.string(level.className());
@@ -24,7 +24,7 @@ final class TypeCodec {
         }
     }
 
-    static EntryType read(WireReader in) throws WireFormatException {
+    public static EntryType read(WireReader in) throws WireFormatException {
         int levelCount = in.count(EntryType.MAX_LEVELS, MIN_LEVEL_BYTES, "classes in an entry type");
         var levels = new ArrayList<EntryType.Level>(levelCount);
         try {

@@ -210,6 +210,35 @@ public final class SpaceClients {
     }
 
     /**
+     * Returns a write as bytes, for an outbox.
+     *
+     * @param nowMillis the time of day from which its delay counts
+     * @throws IllegalArgumentException if the entry is invalid or too large
+     */
+    public static byte[] storeWrite(Write write, long nowMillis) {
+        return StoredCallCodec.encode(write, nowMillis);
+    }
+
+    /** Returns the removal of a query's matches as bytes, for an outbox. */
+    public static byte[] storeRemoval(Query<?> query) {
+        return StoredCallCodec.encode(query);
+    }
+
+    /**
+     * Returns the {@link Write}, or the {@link Query} of the removal, that was stored. Neither needs its entry class.
+     *
+     * @throws IllegalArgumentException if the bytes are damaged
+     */
+    public static Object restoreCall(byte[] stored, long nowMillis) {
+        return StoredCallCodec.decode(stored, nowMillis);
+    }
+
+    /** Returns whether a failure is the refusal of a request that can never succeed. */
+    public static boolean isInvalidRequest(Throwable failure) {
+        return RequestRefused.isInvalid(failure);
+    }
+
+    /**
      * Returns the options for a consumer whose handler returns something other than entries.
      *
      * @param reviewer gets each verdict in the consuming program, and returns the one that takes effect. The results of that

@@ -136,6 +136,10 @@ public final class Write {
         return entry;
     }
 
+    Due due() {
+        return due;
+    }
+
     long delayMillis(long nowMillis) {
         return due.delayMillis() == Due.UNTIL_THE_TIME ? Math.max(0, due.timeMillis() - nowMillis) : due.delayMillis();
     }

@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import org.gridspace.spring.SpaceOutbox;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -19,10 +20,10 @@ class OrderController {
     private static final long CREDIT_CENTS = 100_000;
 
     private final JdbcClient database;
-    private final Outbox outbox;
+    private final SpaceOutbox outbox;
     private final Shipping shipping;
 
-    OrderController(JdbcClient database, Outbox outbox, Shipping shipping) {
+    OrderController(JdbcClient database, SpaceOutbox outbox, Shipping shipping) {
         this.database = database;
         this.outbox = outbox;
         this.shipping = shipping;
@@ -39,7 +40,7 @@ class OrderController {
         database.sql("INSERT INTO orders VALUES (:id, :customer, :cents)")
                 .paramSource(order)
                 .update();
-        outbox.add(order);
+        outbox.write(order);
         if (order.cents() > CREDIT_CENTS) {
             throw new ResponseStatusException(HttpStatus.PAYMENT_REQUIRED, "the order exceeds the credit limit");
         }

@@ -17,13 +17,10 @@ import org.springframework.test.jdbc.JdbcTestUtils;
 import org.springframework.web.server.ResponseStatusException;
 
 @SpringBootTest(properties = "spring.datasource.url=jdbc:h2:mem:shop")
-@Sql(statements = {"DELETE FROM outbox", "DELETE FROM orders", "DELETE FROM parcels"})
+@Sql(statements = {"DELETE FROM orders", "DELETE FROM parcels"})
 class ShopTest {
     @Autowired
     OrderController orders;
-
-    @Autowired
-    Outbox outbox;
 
     @Autowired
     JdbcClient database;
@@ -35,7 +32,6 @@ class ShopTest {
     @GridTest(faultRuns = 30)
     void order_despiteFaults_isShippedOnce(GridClock clock) throws Exception {
         orders.place(new Order("A-1", "Ada", 990));
-        outbox.relay();
         clock.awaitIdle();
         assertThat(parcels()).isEqualTo(1);
     }
@@ -44,7 +40,6 @@ class ShopTest {
     void order_rolledBack_isNotShipped(GridClock clock) throws Exception {
         assertThatThrownBy(() -> orders.place(new Order("A-2", "Ada", 9_000_000)))
                 .isInstanceOf(ResponseStatusException.class);
-        outbox.relay();
         clock.awaitIdle();
         assertThat(parcels()).isZero();
     }

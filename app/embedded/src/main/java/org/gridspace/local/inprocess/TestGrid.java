@@ -23,11 +23,13 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
     private static final long FINISH_MILLIS = 200;
 
     private static final long INTERRUPTED_MILLIS = 2_000;
+    private static final long RELAY_MILLIS = 30_000;
 
     private final InProcessGrid grid;
     private final @Nullable FaultPlan plan;
     private final TestHooks hooks;
     private final Queue<RunningConsumer> consumers = new ConcurrentLinkedQueue<>();
+    private final Queue<RunningConsumer> relays = new ConcurrentLinkedQueue<>();
     private final AtomicLong agedMillis = new AtomicLong();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
@@ -50,6 +52,12 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
             public void onConsumer(RunningConsumer consumer) {
                 consumers.add(consumer);
             }
+
+            @Override
+            public void onRelay(RunningConsumer relay) {
+                relays.add(relay);
+                consumers.add(relay);
+            }
         };
     }
 
@@ -66,6 +74,13 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
         if (isClosed.get()) {
             throw new IllegalStateException("cannot advance the clock, because the test has closed its grid");
         }
+        try {
+            if (!relays.isEmpty()) {
+                awaitIdle(relays, RELAY_MILLIS); // the time must also pass for the entries that are on their way
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         if (Thread.currentThread().isInterrupted()) { // or a loop that advances would outlast its timeout
             throw new IllegalStateException("cannot advance the clock, because the test has been interrupted");
         }
@@ -73,10 +88,14 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
         grid.embeddedSpace().ageEntries(millis);
     }
 
-    /** One consumer can give another work, so all must have been idle from one round to the next. */
     @Override
-    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // polls, because no single event makes all consumers idle
     public void awaitIdle(long millis) throws InterruptedException {
+        awaitIdle(consumers, millis);
+    }
+
+    /** One consumer can give another work, so all must have been idle from one round to the next. */
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // polls, because no single event makes all consumers idle
+    private static void awaitIdle(Queue<RunningConsumer> consumers, long millis) throws InterruptedException {
         long startNanos = System.nanoTime();
         for (List<@Nullable Object> before = null; ; Thread.sleep(1)) {
             List<@Nullable Object> marks = new ArrayList<>();

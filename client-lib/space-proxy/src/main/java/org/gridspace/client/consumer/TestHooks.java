@@ -73,4 +73,7 @@ public abstract class TestHooks {
 
     /** Receives each new consumer. */
     public abstract void onConsumer(RunningConsumer consumer);
+
+    /** Receives the relay of an outbox. It counts as a consumer, and must also be idle before the test's clock advances. */
+    public void onRelay(RunningConsumer relay) {}
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Builds the Spring Boot example and the project of {@code new --spring} outside the checkout, and runs them as executable jars. */
+/** Builds the Spring Boot examples and the project of {@code new --spring} outside the checkout, and runs them as executable jars. */
 class SpringServiceIT {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int ORDERS = 300;
@@ -135,15 +135,33 @@ class SpringServiceIT {
                         && line.contains("pid " + service.process().pid()));
     }
 
+    private void copyExample(String name, String boot) throws Exception {
+        Path example = SourceCheckout.file("examples/spring-" + name);
+        finish(0, shell("mkdir " + name + " && cp -R '" + example + "/pom.xml' '" + example + "/src' " + name));
+        edit(name + "/pom.xml", "(starter-parent</artifactId>\\s*<version>)[^<]+", "$1" + boot);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5.16", "4.2.0"})
+    void billing_passesItsTestsAndWelcomesAnAccount(String boot) throws Exception {
+        copyExample("billing", boot);
+        assertThat(maven(0, "-f billing package")).contains("Tests run: 11, Failures: 0, Errors: 0, Skipped: 0");
+
+        Launched service = startJar("billing/target/billing.jar", "");
+        assertThat(call("/accounts/ada", "{}").statusCode()).isEqualTo(200);
+        assertThat(call("/accounts/ada/upgrade?card=stolen", "{}").statusCode()).isEqualTo(402);
+
+        await().atMost(PATIENCE).until(() -> service.out().toString().contains("Sent welcome ada"));
+        assertThat(call("/accounts/ada", "").body()).contains("TRIAL");
+        assertThat(call("/actuator/metrics/gridspace.outbox", "").body()).contains("waiting", "failed");
+        assertThat(service.out()).noneMatch(line -> line.matches(".*( WARN | ERROR ).*gridspace.*"));
+    }
+
     @ParameterizedTest
     @CsvSource({"3.5.16, --restore shop.backup --data restored", "4.2.0, --data queue"})
     void example_throughKillsAndAMoveToACluster_shipsEachCommittedOrderOnce(String boot, String source)
             throws Exception {
-        finish(
-                0,
-                shell("mkdir shop && cd '" + SourceCheckout.file("examples/spring-shop")
-                        + "' && cp -R pom.xml src \"$OLDPWD/shop\""));
-        edit("shop/pom.xml", "(starter-parent</artifactId>\\s*<version>)[^<]+", "$1" + boot);
+        copyExample("shop", boot);
         assertThat(maven(0, "-f shop package")).contains("Tests run: 32, Failures: 0, Errors: 0, Skipped: 0");
 
         Launched service = placeOrdersThroughKills();

@@ -1,0 +1,48 @@
+package org.gridspace.spring;
+
+import org.gridspace.client.Query;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.Write;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Inserts a row for each call, and wakes the relay once that row is committed. Thread-safe. */
+final class JdbcOutbox implements SpaceOutbox {
+    private final OutboxTable table;
+    private final OutboxRelay relay;
+
+    /** A transaction keeps its callbacks in a set, so it calls this one only once. */
+    private final TransactionSynchronization waker = new TransactionSynchronization() {
+        @Override
+        public void afterCompletion(int status) {
+            if (status != STATUS_ROLLED_BACK) {
+                relay.wake();
+            }
+        }
+    };
+
+    JdbcOutbox(OutboxTable table, OutboxRelay relay) {
+        this.table = table;
+        this.relay = relay;
+    }
+
+    @Override
+    public void write(Write write) {
+        insert(SpaceClients.storeWrite(write, relay.nowMillis()));
+    }
+
+    @Override
+    public void remove(Query<?> query) {
+        insert(SpaceClients.storeRemoval(query));
+    }
+
+    private void insert(byte[] payload) {
+        if (SpringTransactions.isOneOpen()) {
+            table.insertInTransaction(payload);
+            TransactionSynchronizationManager.registerSynchronization(waker);
+        } else {
+            table.insertAlone(payload);
+            relay.wake();
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package org.gridspace.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.logging.LogRecord;
+import javax.sql.DataSource;
+import org.gridspace.client.Query;
+import org.gridspace.client.TypedSpace;
+import org.gridspace.client.Write;
+import org.gridspace.junit.GridClock;
+import org.gridspace.junit.GridTest;
+import org.gridspace.testkit.PortReservations;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Tests the outbox as a bean of an application. */
+class SpaceOutboxTest {
+    private static final String ENABLED = "gridspace.outbox.enabled=true";
+    private static final Query<Mail> MAILS = Query.of(Mail.class);
+
+    @TempDir
+    private Path folder;
+
+    record SignedUp(String account) {}
+
+    record Mail(String to) {}
+
+    @ImportAutoConfiguration({GridspaceAutoConfiguration.class, OutboxAutoConfiguration.class})
+    static class WithoutDatabase {}
+
+    static class Service extends WithoutDatabase {
+        /** Without auto-commit, a statement that nobody commits is lost. */
+        @Bean
+        static DataSource dataSource(@Value("${url:}") String url) {
+            var pool = new HikariDataSource();
+            pool.setJdbcUrl(url.isEmpty() ? "jdbc:h2:mem:" + UUID.randomUUID() : url);
+            pool.setAutoCommit(false);
+            return pool;
+        }
+
+        @Bean
+        static TransactionTemplate transactions(DataSource source) {
+            return new TransactionTemplate(new JdbcTransactionManager(source));
+        }
+
+        @Bean
+        static MeterRegistry meters() {
+            return new SimpleMeterRegistry();
+        }
+    }
+
+    private static ConfigurableApplicationContext start(String... properties) {
+        return Applications.inMemory(Service.class, properties);
+    }
+
+    private String fileDatabase() {
+        return "url=jdbc:h2:" + folder.resolve("database");
+    }
+
+    private static double gauge(ApplicationContext context, String state) {
+        return context.getBean(MeterRegistry.class)
+                .get("gridspace.outbox")
+                .tag("state", state)
+                .gauge()
+                .value();
+    }
+
+    private static void awaitMails(ApplicationContext context, String... addressees) {
+        await().untilAsserted(() -> assertThat(
+                        context.getBean(TypedSpace.class).contents(MAILS).map(Mail::to))
+                .containsExactly(addressees));
+    }
+
+    @Test
+    void bean_withoutThePropertyOrADatabase_isAbsent() {
+        try (var disabled = start();
+                var without = Applications.inMemory(WithoutDatabase.class, ENABLED)) {
+            assertThat(disabled.getBeansOfType(SpaceOutbox.class)).isEmpty();
+            assertThat(without.getBeansOfType(SpaceOutbox.class)).isEmpty();
+        }
+    }
+
+    @Test
+    void start_withoutTheTable_isRefusedWithItsDefinition() {
+        for (String setting : List.of(fileDatabase(), "gridspace.outbox.initialize-schema=never")) {
+            assertThatThrownBy(() -> start(ENABLED, setting))
+                    .hasMessageContainingAll("initialize-schema=always", "CREATE TABLE gridspace_outbox");
+        }
+    }
+
+    @Test
+    void start_withSqlInTheTablesName_isRefused() {
+        assertThatThrownBy(() -> start(ENABLED, "gridspace.outbox.table=a; DROP TABLE b"))
+                .rootCause()
+                .hasMessageContaining("gridspace.outbox.table");
+    }
+
+    @Test
+    void rows_committedWhileTheSpaceIsDown_areCountedAndRelayedAtTheNextStart() {
+        String table = "gridspace.outbox.table=public.Mails";
+        try (var context = Applications.of(Service.class)
+                .properties(ENABLED, fileDatabase(), table, "gridspace.outbox.initialize-schema=always")
+                .properties("gridspace.uri=jini://127.0.0.1:" + PortReservations.reserve() + "/down")
+                .properties("gridspace.write-timeout=10ms")
+                .run()) {
+            SpaceOutbox outbox = context.getBean(SpaceOutbox.class);
+            List.of("ada", "bob", "eve").forEach(name -> outbox.write(new Mail(name)));
+            context.getBean(TransactionTemplate.class)
+                    .executeWithoutResult(status -> new JdbcTemplate(context.getBean(DataSource.class))
+                            .update("UPDATE mails SET payload = X'00' WHERE seq = 2"));
+            await().until(() -> gauge(context, "waiting") == 3);
+        }
+        try (var context = start(ENABLED, fileDatabase(), table, "spring.main.lazy-initialization=true")) {
+            awaitMails(context, "ada", "eve");
+            await().until(() -> gauge(context, "waiting") == 0 && gauge(context, "failed") == 1);
+        }
+    }
+
+    @Test
+    void call_inATransactionOfAnotherDatabase_isRefused() {
+        try (var context = start(ENABLED)) {
+            var foreign = new TransactionTemplate(new JdbcTransactionManager(ObservedDatabase.inMemory()));
+
+            assertThatThrownBy(() -> foreign.executeWithoutResult(
+                            status -> context.getBean(SpaceOutbox.class).write(new Mail("ada"))))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("DataSource");
+        }
+    }
+
+    @Test
+    void call_whileATransactionsEndIsReported_isItsOwnTransaction() {
+        try (var context = start(ENABLED)) {
+            context.getBean(TransactionTemplate.class)
+                    .executeWithoutResult(status ->
+                            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                                @Override
+                                public void afterCompletion(int outcome) {
+                                    context.getBean(SpaceOutbox.class).write(new Mail("ada"));
+                                }
+                            }));
+
+            awaitMails(context, "ada");
+        }
+    }
+
+    @Test
+    void directCalls_inATransaction_takeEffectAtOnceAndWarnOnce() {
+        try (var context = start();
+                var log = new Warnings(SpringTransactions.class)) {
+            TypedSpace space = context.getBean(TypedSpace.class);
+            space.write(Write.of(new Mail("ada")));
+            assertThat(log.records).isEmpty();
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                space.remove(MAILS);
+                space.write(Write.of(new Mail("bob")));
+                status.setRollbackOnly();
+            });
+
+            awaitMails(context, "bob");
+            assertThat(log.records.stream().map(LogRecord::getMessage))
+                    .singleElement()
+                    .satisfies(message -> assertThat(message).contains("TypedSpace.remove", "SpaceOutbox"));
+        }
+    }
+
+    static class Reminders {
+        private final SpaceOutbox outbox;
+
+        Reminders(SpaceOutbox outbox) {
+            this.outbox = outbox;
+        }
+
+        @SpaceListener
+        void plan(SignedUp event) {
+            outbox.write(Write.of(new Mail(event.account()))
+                    .after(Duration.ofDays(3))
+                    .once("k", Duration.ofDays(1)));
+        }
+    }
+
+    @Nested
+    @SpringBootTest(
+            classes = {Service.class, Reminders.class},
+            properties = ENABLED)
+    class InAGridTest {
+        @Autowired
+        SpaceOutbox outbox;
+
+        @GridTest(faultRuns = 10)
+        void awaitIdle_coversTheOutboxOfTheTestAndOfListeners(TypedSpace space, GridClock clock) throws Exception {
+            outbox.write(Write.of(new SignedUp("ada")).after(Duration.ofDays(1)));
+            clock.advance(Duration.ofDays(1));
+            clock.awaitIdle();
+
+            assertThat(space.count(MAILS).delayed()).isOne();
+            outbox.write(new Mail("not for the next run"));
+        }
+    }
+}
