@@ -1,5 +1,7 @@
 package org.gridspace.insight;
 
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -146,7 +148,15 @@ public sealed interface Answer {
      * @param comparison the comparison operator
      * @param value the value to compare with
      */
-    record Demand(String field, Filter.Comparison comparison, Cell value) {}
+    record Demand(String field, Filter.Comparison comparison, Cell value) {
+        /** Returns the value as the user entered it. For a prefix condition, this restores the string terminator. */
+        public Cell wanted() {
+            byte[] shown = value.shown();
+            return comparison == Filter.Comparison.STARTS_WITH && shown != null && value.isWhole()
+                    ? new Cell(shown.length + 1, Arrays.copyOf(shown, shown.length + 1))
+                    : value;
+        }
+    }
 
     /**
      * The state of the types that have entries or consumers, except for job entries.
@@ -175,7 +185,49 @@ public sealed interface Answer {
     }
 
     /** The pause and the limit of a class name and its subclasses. Without a limit, {@code claims} is 0. */
-    record Throttle(String className, boolean isPaused, int claims, long periodMillis) {}
+    record Throttle(String className, boolean isPaused, int claims, long periodMillis) {
+        /** The value for neither a pause nor a limit. */
+        public static final Throttle NONE = new Throttle("", false, 0, 0);
+
+        /** Returns the setting that allows the fewest claims per time, or {@link #NONE}. */
+        public static Throttle lowestLimit(List<Throttle> all) {
+            return all.stream()
+                    .filter(each -> each.claims > 0)
+                    .min(Comparator.comparingDouble(each -> (double) each.claims / each.periodMillis))
+                    .orElse(NONE);
+        }
+
+        /** Returns the first class name that is paused, or an empty string. */
+        public static String pausedClass(List<Throttle> all) {
+            return all.stream().filter(Throttle::isPaused).findFirst().orElse(NONE).className;
+        }
+    }
+
+    /**
+     * The accounts of the user's classes that have the most entries.
+     *
+     * @param largestClass the class, of any kind, that takes the most room; empty if the space has no entries
+     * @param largestBytes its size on the disk if that is short, and otherwise in the heap
+     */
+    record Accounts(
+            long nowMillis, List<AccountFigures> classes, Shortage shortage, String largestClass, long largestBytes)
+            implements Answer {
+        /** Copies the list. */
+        public Accounts {
+            classes = List.copyOf(classes);
+        }
+    }
+
+    /**
+     * Describes what a space refuses at present for lack of room.
+     *
+     * @param refusesResults whether it also refuses the results of consumers that are larger than their entries
+     * @param state a clause with the figures of the heap or the disk
+     */
+    record Shortage(boolean refusesWrites, boolean refusesResults, boolean isOfDisk, String state) {
+        /** The value for a space that has room. */
+        public static final Shortage NONE = new Shortage(false, false, false, "");
+    }
 
     /**
      * One page of dead entries by cause. The reason of each group is that of its newest entry.

@@ -58,6 +58,19 @@ public record Filter(String className, List<Test> tests) {
         AT_LEAST,
         STARTS_WITH;
 
+        /** Returns the operator as people read it. */
+        public String sign() {
+            return switch (this) {
+                case IS -> "=";
+                case IS_NOT -> "≠";
+                case LESS -> "<";
+                case AT_MOST -> "≤";
+                case GREATER -> ">";
+                case AT_LEAST -> "≥";
+                case STARTS_WITH -> "starts with";
+            };
+        }
+
         /**
          * Returns whether the value in {@code fields} from {@code start} to {@code end} satisfies this comparison with
          * {@code other}.

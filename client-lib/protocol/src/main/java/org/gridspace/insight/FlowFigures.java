@@ -1,6 +1,9 @@
 package org.gridspace.insight;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Describes where the entries of one type, without its subtypes, come from and how they end. The counts are those of the
@@ -42,8 +45,15 @@ public record FlowFigures(
      * @param written as in {@link Answer.TypeFigures}
      */
     public record Sample(long atMillis, long ready, long held, long entries, long written) {
-        /** Returns the sum of two types at the same moment. */
-        public Sample plus(Sample other) {
+        /** Adds up the samples that several types have at the same time, and returns them oldest first, followed by the present. */
+        public static List<Sample> series(Stream<Sample> samples, Sample present) {
+            Map<Long, Sample> byTime = new TreeMap<>(Map.of(present.atMillis, present));
+            samples.filter(sample -> sample.atMillis < present.atMillis)
+                    .forEach(sample -> byTime.merge(sample.atMillis, sample, Sample::plus));
+            return List.copyOf(byTime.values());
+        }
+
+        private Sample plus(Sample other) {
             return new Sample(
                     atMillis, ready + other.ready, held + other.held, entries + other.entries, written + other.written);
         }

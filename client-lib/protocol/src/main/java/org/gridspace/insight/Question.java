@@ -72,6 +72,12 @@ public sealed interface Question {
         public static final int SINCE_VERSION = 7;
     }
 
+    /** Asks what the entries of each class wait for, and whether the space is full. Result: {@link Answer.Accounts}. */
+    record Accounts() implements Question {
+        /** The first protocol version with this query. */
+        public static final int SINCE_VERSION = 8;
+    }
+
     /** Groups the next dead entries of exactly one type by reason. Result: {@link Answer.Dead}. */
     record Dead(int type, long after) implements Question {}
 

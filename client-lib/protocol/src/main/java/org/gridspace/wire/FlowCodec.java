@@ -78,14 +78,14 @@ final class FlowCodec {
         return new Inflow(count(in), in.number(), InspectionCodec.name(in), in.number());
     }
 
-    private static void failures(Failures failures, WireWriter out) {
+    static void failures(Failures failures, WireWriter out) {
         out.number(failures.size());
         out.number(failures.count());
         out.number(failures.alike());
         out.string(failures.reason());
     }
 
-    private static Failures failures(WireReader in) throws WireFormatException {
+    static Failures failures(WireReader in) throws WireFormatException {
         return new Failures(count(in), count(in), count(in), reason(in));
     }
 
@@ -104,19 +104,19 @@ final class FlowCodec {
                 count(in), in.number(), in.number(), count(in), count(in), InspectionCodec.cell(in), reason(in));
     }
 
-    private static void throttle(Answer.Throttle throttle, WireWriter out) {
+    static void throttle(Answer.Throttle throttle, WireWriter out) {
         out.string(throttle.className());
         out.flag(throttle.isPaused());
         out.number(throttle.claims());
         out.number(throttle.periodMillis());
     }
 
-    private static Answer.Throttle throttle(WireReader in) throws WireFormatException {
+    static Answer.Throttle throttle(WireReader in) throws WireFormatException {
         return new Answer.Throttle(
                 in.string(EntryType.MAX_NAME_LENGTH, "class name"), in.flag(), count(in), in.number());
     }
 
-    private static String reason(WireReader in) throws WireFormatException {
+    static String reason(WireReader in) throws WireFormatException {
         return in.string(RequestLimits.REASON_CHARS, "reason");
     }
 }

@@ -48,6 +48,8 @@ final class InspectionCodec {
             return Question.Consumption.SINCE_VERSION;
         } else if (question instanceof Question.Flows || question instanceof Question.Deaths) {
             return Question.Flows.SINCE_VERSION;
+        } else if (question instanceof Question.Accounts) {
+            return Question.Accounts.SINCE_VERSION;
         } else if (question instanceof Question.TimeOfDay) {
             return Question.TimeOfDay.SINCE_VERSION;
         }
@@ -129,6 +131,7 @@ final class InspectionCodec {
             case 22 -> new Question.Consumption(count(in), count(in));
             case 23 -> new Question.Flows();
             case 24 -> new Question.Deaths(count(in), in.number());
+            case 25 -> new Question.Accounts();
             case 11 -> new Question.Heaps();
             case 12 -> new Question.Time();
             case 13 -> new Question.History(filter(in), in.number(), in.number(), flag(in));
@@ -212,6 +215,7 @@ final class InspectionCodec {
             case 22 -> QueueCodec.readConsumption(in);
             case 23 -> FlowCodec.read(in);
             case 24 -> QueueCodec.readDeaths(in);
+            case 25 -> AccountCodec.read(in);
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
             case 11 -> new Answer.Time(in.number());
             case 12 -> StoryCodec.read(in);
@@ -398,13 +402,13 @@ final class InspectionCodec {
                 list(in, from -> new Answer.Wanted(count(from), list(from, InspectionCodec::demand))));
     }
 
-    private static void demand(Answer.Demand demand, WireWriter out) {
+    static void demand(Answer.Demand demand, WireWriter out) {
         out.string(demand.field());
         out.constant(demand.comparison());
         cell(demand.value(), out);
     }
 
-    private static Answer.Demand demand(WireReader in) throws WireFormatException {
+    static Answer.Demand demand(WireReader in) throws WireFormatException {
         return new Answer.Demand(name(in), comparison(in), cell(in));
     }
 

@@ -26,6 +26,8 @@ final class QueueCodec {
             out.u8(24);
             out.number(deaths.type());
             out.number(deaths.after());
+        } else if (question instanceof Question.Accounts) {
+            out.u8(25);
         }
     }
 
@@ -46,6 +48,9 @@ final class QueueCodec {
         } else if (answer instanceof Answer.Deaths deaths) {
             out.u8(encoding + 24);
             write(deaths, out);
+        } else if (answer instanceof Answer.Accounts accounts) {
+            out.u8(encoding + 25);
+            AccountCodec.write(accounts, out);
         }
     }
 

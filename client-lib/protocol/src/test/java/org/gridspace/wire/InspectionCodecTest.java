@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
@@ -12,6 +13,7 @@ import org.gridspace.insight.Question;
 import org.gridspace.insight.QueueFigures;
 import org.gridspace.insight.Row;
 import org.gridspace.insight.Story;
+import org.gridspace.insight.Trend;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,9 +57,36 @@ class InspectionCodecTest {
                 new Question.History(OPEN, 3, Long.MAX_VALUE, true),
                 new Question.Consumption(3, 8),
                 new Question.Flows(),
+                new Question.Accounts(),
                 new Question.Deaths(2, 77),
                 new Question.Time(),
                 new Question.TimeOfDay());
+    }
+
+    private static Answer accounts() {
+        var consumer = new AccountFigures.Consumer(
+                "packer 47 elm",
+                true,
+                List.of(new Answer.Demand("state", Filter.Comparison.IS, CELL)),
+                "tenant",
+                2,
+                70);
+        var figures = new AccountFigures(
+                "shop.Order",
+                900,
+                new AccountFigures.Sizes(1, 2, 3, 4),
+                true,
+                List.of(new AccountFigures.Part(AccountFigures.State.DEAD, true, 5, 60, 7, CELL, consumer)),
+                List.of(new AccountFigures.Reason(AccountFigures.State.RETRYING, "no stock", 3, 8)),
+                new AccountFigures.Keys("tenant", true, List.of(new AccountFigures.Key(CELL, 6))),
+                List.of(consumer),
+                16,
+                "shop.Document",
+                new Answer.Throttle("shop.Order", false, 5, 1_000),
+                new Trend(true, 30, 20),
+                new AccountFigures.Attempts(new FlowFigures.Failures(20, 9, 8, "no stock"), 4, 50));
+        return new Answer.Accounts(
+                90, List.of(figures), new Answer.Shortage(true, false, true, "it has 1 MB free"), "shop.Order", 800);
     }
 
     private static Answer flows() {
@@ -90,6 +119,7 @@ class InspectionCodecTest {
                         new Answer.Dead(List.of(new Answer.DeadGroup("no stock", List.of(7L))), 7, true),
                         List.of(80_000L)),
                 flows(),
+                accounts(),
                 new Answer.Gone(),
                 new Answer.Time(90_000),
                 new Answer.Consumption(40, Long.MAX_VALUE, 70, 2, 900, 4),

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import org.gridspace.cli.output.Json;
 import org.gridspace.cli.output.Table;
+import org.gridspace.client.account.QueueAccount;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
@@ -17,9 +17,6 @@ import org.gridspace.webui.model.SpaceOverview;
 
 /** Prints the problems, queues and schedules of spaces, as the console's first page shows them. Stateless. */
 final class QueuePrinter {
-    /** The findings that the table words differently, or shows in a column of their own. */
-    private static final Map<String, String> WORDS = Map.of("stuck", "not taken", "dead", "");
-
     private QueuePrinter() {}
 
     static void printJson(List<SpaceOverview> spaces, PrintWriter out) {
@@ -52,6 +49,7 @@ final class QueuePrinter {
                 "HELD",
                 "DELAYED",
                 "DEAD",
+                "SIZE",
                 "CONSUMERS",
                 "FROM",
                 "STATE");
@@ -101,6 +99,7 @@ final class QueuePrinter {
                 Long.toString(queue.held()),
                 Long.toString(queue.delayed()),
                 Long.toString(queue.dead()),
+                QuantityFormat.bytes(queue.account().bytes()),
                 SpaceSample.consumers(queue),
                 sources.isEmpty() ? "-" : QuantityFormat.names(sources),
                 stateOf(queue));
@@ -112,7 +111,10 @@ final class QueuePrinter {
 
     private static String stateOf(QueueSummary queue) {
         List<String> words = new ArrayList<>();
-        words.add(queue.data() ? "data" : WORDS.getOrDefault(queue.finding(), queue.finding()));
+        for (QueueAccount.Share share : queue.account().states()) {
+            words.add((share.count() + " " + share.state() + " " + share.ahead()).strip());
+        }
+        words.add(queue.pausedClass().isEmpty() || queue.account().count("paused") > 0 ? "" : "paused");
         words.add(queue.limit().isEmpty() ? "" : "limit " + queue.limit());
         words.removeIf(String::isEmpty);
         return words.isEmpty() ? "-" : String.join(", ", words);

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
         name = "queues",
         header = "List, pause, limit or mend the queues of a space.",
         description = {
-            "Sample SPACE, or all registered spaces, for one second. Print any problems, each class as a queue, and the"
-                    + " schedules. A pause or a limit binds all consumers of the class and its subclasses, and stays in the space."
+            "Sample SPACE, or all registered spaces, for one second. Print any problems, what the entries of each class wait for, and the"
+                    + " schedules. Exit with 4 if a space does not respond. A pause or a limit binds all consumers of the class and its subclasses, and stays in the space."
         },
         subcommands = {
             QueuesCommand.Pause.class,
@@ -50,8 +50,11 @@ public final class QueuesCommand extends LookupCommand {
             } else {
                 QueuePrinter.print(spaces, out());
             }
+            boolean allAnswer = spaces.stream()
+                    .allMatch(each -> each.awayMillis() == 0
+                            || each.alerts().stream().anyMatch(SpaceOverview.Alert::deniesAccess));
+            return (allAnswer ? ExitCode.DONE : ExitCode.UNREACHABLE).number();
         }
-        return ExitCode.DONE.number();
     }
 
     /** Refuses arguments before a subcommand's name. They would be ignored, and the change might reach another grid. */

@@ -3,6 +3,7 @@ package org.gridspace.client.account;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gridspace.common.DurationParser;
+import org.gridspace.insight.Answer;
 import org.gridspace.wire.ClaimRequest.Throttle;
 
 /** A limit on the claims of a class per time, as people write it. Without a limit, both numbers are 0. Immutable. */
@@ -37,9 +38,9 @@ public record ClaimLimit(int claims, long periodMillis) {
         return new ClaimLimit(claims, periodMillis);
     }
 
-    /** Returns the claims per second, which are infinite without a limit. */
-    public double perSecond() {
-        return claims == 0 ? Double.POSITIVE_INFINITY : claims * 1e3 / periodMillis;
+    /** Returns the limit of a setting. */
+    public static ClaimLimit of(Answer.Throttle setting) {
+        return new ClaimLimit(setting.claims(), setting.periodMillis());
     }
 
     /** Returns the period in its largest whole unit, such as {@code 90s}. */

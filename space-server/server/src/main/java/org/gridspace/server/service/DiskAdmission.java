@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.gridspace.insight.Answer;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.log.DiskRoom;
@@ -21,13 +22,17 @@ final class DiskAdmission {
     private static final long SMALL_BYTES = 64 << 10;
     /** The part of the margin that the log of a small disk needs while a snapshot is being written. */
     private static final long LOG_BYTES = 5 << 20;
+    /** After a refusal, the space is reported as full until a write of the margin divided by this number fits. */
+    private static final int MARGIN_DIVISOR = 8;
 
     private final String name;
     private final SpaceMemory memory;
     private final Supplier<DiskRoom> fullest;
+    private final RecentRefusals refused;
     private long nextWarningNanos = System.nanoTime();
 
-    DiskAdmission(String space, SpaceMemory memory, Supplier<DiskRoom> fullest) {
+    DiskAdmission(String space, SpaceMemory memory, Supplier<DiskRoom> fullest, RecentRefusals refused) {
+        this.refused = refused;
         this.name = space;
         this.memory = memory;
         this.fullest = fullest;
@@ -57,9 +62,8 @@ final class DiskAdmission {
                 || space.isKnown(request.origin())) {
             return null;
         }
-        String state = room.disk() + " has " + MemoryAdmissionControl.mebibytes(room.free())
-                + " MB free, and writing needs " + (MemoryAdmissionControl.mebibytes(room.reserve()) + 1)
-                + " MB, including the reserve for snapshots";
+        refused.add(bytes, isResult);
+        String state = stateOf(room);
         if (System.nanoTime() - nextWarningNanos >= 0) {
             nextWarningNanos = System.nanoTime() + WARNING_NANOS;
             LOG.log(
@@ -69,6 +73,21 @@ final class DiskAdmission {
         }
         return "the space is full: " + state + ". The request had no effect and can safely be retried after entries"
                 + " have been taken or room has been made on that disk";
+    }
+
+    /** Returns what the space has just refused for lack of disk space, or would refuse now. */
+    Answer.Shortage shortage() {
+        DiskRoom room = fullest.get();
+        long margin = room.margin() / MARGIN_DIVISOR;
+        long missing = -room.afterLogging(refused.neededBytes(true, margin)).spare();
+        return room.afterLogging(refused.neededBytes(false, margin)).isLow()
+                ? new Answer.Shortage(true, missing > room.margin() / 2, true, stateOf(room))
+                : Answer.Shortage.NONE;
+    }
+
+    private static String stateOf(DiskRoom room) {
+        return room.disk() + " has " + MemoryAdmissionControl.mebibytes(room.free()) + " MB free, and writing needs "
+                + (MemoryAdmissionControl.mebibytes(room.reserve()) + 1) + " MB, including the reserve for snapshots";
     }
 
     private static long bytesOf(SpaceUsage.Amount amount) {

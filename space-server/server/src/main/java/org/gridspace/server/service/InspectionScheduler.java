@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.IdCounters;
@@ -49,6 +50,7 @@ final class InspectionScheduler implements InspectionMetadata {
     private long appliedBefore;
     private boolean isScheduled;
     private @Nullable CommandLog log;
+    private Supplier<Answer.Shortage> shortage = () -> Answer.Shortage.NONE;
 
     /** A query that has not been answered yet. */
     private static final class PendingQuery {
@@ -77,9 +79,10 @@ final class InspectionScheduler implements InspectionMetadata {
         this.heap = heap;
     }
 
-    /** Sets the log whose disk usage is reported. */
-    void setLog(CommandLog where) {
+    /** Sets the log whose disk usage is reported, and the source of the refusals. */
+    void reportOn(CommandLog where, Supplier<Answer.Shortage> refusals) {
         log = where;
+        shortage = refusals;
     }
 
     /** Restarts the ID timeline and the history of entries from the engine's current state. */
@@ -264,6 +267,11 @@ final class InspectionScheduler implements InspectionMetadata {
     @Override
     public long disconnectedSinceMillis(long session) {
         return clients.lostMillis(session);
+    }
+
+    @Override
+    public Answer.Shortage shortage() {
+        return shortage.get();
     }
 
     @Override

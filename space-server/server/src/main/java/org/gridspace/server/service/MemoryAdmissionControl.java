@@ -3,7 +3,9 @@ package org.gridspace.server.service;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.gridspace.insight.Answer;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.ValueLoad;
@@ -25,21 +27,31 @@ final class MemoryAdmissionControl {
     private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long MEBIBYTE = 1 << 20;
 
+    /** After a refusal, the space is reported as full until the limit for writes divided by this number is free. */
+    private static final int MARGIN_DIVISOR = 16;
+
     private final String name;
     private final JvmHeapBudget heapBudget;
     private final SpaceMemory memory;
     private final DiskAdmission disk;
+    private final RecentRefusals refused;
     private final MemoryEstimator weights;
     private final MemoryEstimate weight = new MemoryEstimate();
     private boolean warned;
     private long nextWarningNanos = System.nanoTime();
 
-    MemoryAdmissionControl(String space, JvmHeapBudget heapBudget, SpaceMemory memory, Supplier<DiskRoom> fullestDisk) {
+    MemoryAdmissionControl(
+            String space,
+            JvmHeapBudget heapBudget,
+            SpaceMemory memory,
+            Supplier<DiskRoom> fullestDisk,
+            LongSupplier clock) {
         this.name = space;
         this.heapBudget = heapBudget;
         this.memory = memory;
         this.weights = new MemoryEstimator(memory::usage);
-        this.disk = new DiskAdmission(space, memory, fullestDisk);
+        this.disk = new DiskAdmission(space, memory, fullestDisk, new RecentRefusals(clock));
+        this.refused = new RecentRefusals(clock);
     }
 
     /** Returns the reason for refusing a command, or null if it is admitted. */
@@ -83,7 +95,20 @@ final class MemoryAdmissionControl {
             return null;
         }
         warnOfRefusal();
+        if (more.entries > 0) {
+            refused.add(bytes, follows(request, more, space));
+        }
         return full("full");
+    }
+
+    /** Returns what the space has just refused for lack of room, or would refuse now. */
+    Answer.Shortage shortage() {
+        Answer.Shortage ofDisk = disk.shortage();
+        long margin = heapBudget.boundBytes() / MARGIN_DIVISOR;
+        return ofDisk.refusesWrites() || memory.hasCapacity(refused.neededBytes(false, margin), false)
+                ? ofDisk
+                : new Answer.Shortage(
+                        true, !memory.hasCapacity(refused.neededBytes(true, margin), true), false, state());
     }
 
     /** A request that drains the space may load entries while the space is full, as it may build an index. */
@@ -152,12 +177,14 @@ final class MemoryAdmissionControl {
     String refusalOf(Command.Origin request, int bytes, boolean hasStartedJob) {
         SpaceUsage space = memory.usage();
         long more = (long) bytes * SpaceMemory.COPIES;
-        return memory.hasCapacity(more, true)
-                        || space.isKnown(request)
-                        || (hasStartedJob || bytesOf(space.takenBy(request.session())) >= bytes)
-                                && memory.hasRoomForConsumers(more)
-                ? null
-                : full("too full for a request of " + mebibytes(bytes) + " MB");
+        if (memory.hasCapacity(more, true)
+                || space.isKnown(request)
+                || (hasStartedJob || bytesOf(space.takenBy(request.session())) >= bytes)
+                        && memory.hasRoomForConsumers(more)) {
+            return null;
+        }
+        refused.add(more, space.takenBy(request.session()).entries() > 0);
+        return full("too full for a request of " + mebibytes(bytes) + " MB");
     }
 
     /**
@@ -180,10 +207,14 @@ final class MemoryAdmissionControl {
     }
 
     private String full(String how) {
-        return "the space is " + how + ": its host uses " + mebibytes(heapBudget.liveBytes())
-                + " MB of heap, and the limit for writes is " + mebibytes(heapBudget.currentBoundBytes())
-                + " MB. The request had no effect and can safely be retried after entries have"
+        return "the space is " + how + ": " + state()
+                + ". The request had no effect and can safely be retried after entries have"
                 + " been taken or the host has been restarted with a larger -Xmx";
+    }
+
+    private String state() {
+        return "its host uses " + mebibytes(heapBudget.liveBytes()) + " MB of heap, and the limit for writes is "
+                + mebibytes(heapBudget.currentBoundBytes()) + " MB";
     }
 
     static long mebibytes(long bytes) {

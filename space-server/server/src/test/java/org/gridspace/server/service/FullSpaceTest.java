@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.gridspace.client.account.Problem;
+import org.gridspace.client.account.SpaceAccount;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
@@ -208,6 +212,46 @@ class FullSpaceTest {
         assertThat(write(0, 10)).asString().contains("LIMIT", "the space is full", "disk of host h", "had no effect");
         assertThat(take(0, 1_000)).isInstanceOf(Reply.Found.class);
         assertThat(take(0, 0)).isInstanceOf(Reply.NothingFound.class);
+    }
+
+    private List<Problem> problems() throws Exception {
+        Reply.Told told = (Reply.Told) ask(new Request.Ask(++sequence, new Question.Accounts()));
+        return SpaceAccount.of("shop", (Answer.Accounts) told.answer()).problems();
+    }
+
+    @Test
+    void account_ofASpaceAtTheLimitOfItsHeap_saysSoAlthoughOneEntryHasLeft() throws Exception {
+        while (write(0, 10_000) instanceof Reply.Written) {
+            heap.isFilledWith(10_200);
+        }
+        assertThat(problems()).singleElement().asString().contains("refuses writes; Blob", "heap", "-Xmx");
+
+        take(0, 0);
+        assertThat(problems()).hasSize(1);
+
+        while (take(0, 0) instanceof Reply.Found) {
+            heap.isFilledWith(-10_200);
+        }
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void account_afterTheRefusalOfOneHugeWrite_hasNoProblem() throws Exception {
+        assertFull(write(0, MadeUpHeap.CAPACITY));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void account_ofASpaceWithALowDisk_namesTheDiskAndTheClassUntilThereIsRoom() throws Exception {
+        write(0, 5_000);
+        spareDisk(-1);
+        assertThat(problems()).singleElement().asString().contains("refuses writes; Blob", "5.0 kB", "disk of host h");
+
+        spareDisk(-5 << 20);
+        assertThat(problems()).singleElement().asString().contains("refuses writes and results");
+
+        spareDisk(1 << 20);
+        assertThat(problems()).isEmpty();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.gridspace.webui.diagnosis;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -22,14 +21,14 @@ public final class ConditionFormat {
         return demands.isEmpty()
                 ? "any"
                 : demands.stream()
-                        .map(demand -> demand.field() + " " + sign(demand.comparison()) + " "
-                                + FieldValueFormat.quoted(wanted(demand)))
+                        .map(demand -> demand.field() + " "
+                                + demand.comparison().sign() + " " + FieldValueFormat.quoted(demand.wanted()))
                         .collect(Collectors.joining(", "));
     }
 
     /** Formats a condition as a noun phrase, such as {@code the state “paid”} or {@code an amount of at least 100}. */
     static String withArticle(Answer.Demand demand) {
-        String value = FieldValueFormat.quoted(wanted(demand));
+        String value = FieldValueFormat.quoted(demand.wanted());
         String field = demand.field();
         return switch (demand.comparison()) {
             case IS -> "the " + field + " " + value;
@@ -48,7 +47,7 @@ public final class ConditionFormat {
 
     /** Formats the expected value for use after {@code not}, such as {@code “paid”} or {@code at least 100}. */
     static String value(Answer.Demand demand) {
-        String value = FieldValueFormat.quoted(wanted(demand));
+        String value = FieldValueFormat.quoted(demand.wanted());
         return switch (demand.comparison()) {
             case IS -> value;
             case IS_NOT -> "a different value";
@@ -65,7 +64,7 @@ public final class ConditionFormat {
      * explains the difference.
      */
     static String other(Cell value, Answer.Demand demand) {
-        Cell wanted = wanted(demand);
+        Cell wanted = demand.wanted();
         String actual = FieldValueFormat.quoted(value);
         if (demand.comparison() == Filter.Comparison.IS_NOT) {
             return actual;
@@ -82,19 +81,6 @@ public final class ConditionFormat {
 
     private static boolean isSameKind(Cell one, Cell other) {
         return Objects.equals(FieldValueFormat.typeName(one), FieldValueFormat.typeName(other));
-    }
-
-    /**
-     * Returns the value of a condition as the user entered it. For a prefix condition, this restores the string
-     * terminator.
-     */
-    private static Cell wanted(Answer.Demand demand) {
-        byte[] shown = demand.value().shown();
-        return demand.comparison() == Filter.Comparison.STARTS_WITH
-                        && shown != null
-                        && demand.value().isWhole()
-                ? new Cell(shown.length + 1, Arrays.copyOf(shown, shown.length + 1))
-                : demand.value();
     }
 
     /**
@@ -116,17 +102,5 @@ public final class ConditionFormat {
             }
         }
         return arguments.toString();
-    }
-
-    private static String sign(Filter.Comparison comparison) {
-        return switch (comparison) {
-            case IS -> "=";
-            case IS_NOT -> "≠";
-            case LESS -> "<";
-            case AT_MOST -> "≤";
-            case GREATER -> ">";
-            case AT_LEAST -> "≥";
-            case STARTS_WITH -> "starts with";
-        };
     }
 }

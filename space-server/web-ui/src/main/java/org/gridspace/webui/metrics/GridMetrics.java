@@ -45,7 +45,7 @@ public final class GridMetrics {
                 scrape.set(Metric.SPACE_SESSIONS_ASIDE, monitor.poller(name).sessionsAside(), name);
                 monitor.overview(name).ifPresent(overview -> {
                     reportHosts(scrape, name, overview.hosts());
-                    SpaceMetrics.reportQueues(scrape, name, overview.queues());
+                    SpaceMetrics.reportQueues(scrape, name, overview);
                 });
                 reportJobs(
                         scrape,

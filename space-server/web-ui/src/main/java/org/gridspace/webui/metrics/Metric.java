@@ -37,6 +37,9 @@ public enum Metric {
     SPACE_DISK_SIZE_BYTES("Size of the leader's disk.", "space"),
 
     CLASS_ENTRIES("Entries of a class.", "space", "class", "state"),
+    CLASS_ACCOUNT_ENTRIES("Entries of a class, by what they wait for.", "space", "class", "state"),
+    CLASS_BYTES("Size of the fields of a class's entries.", "space", "class"),
+    CLASS_PROBLEM("Is 1 while a class has a problem, or fills a space that is full.", "space", "class", "cause"),
     CLASS_OLDEST_READY_AGE_SECONDS("Time for which the oldest ready entry of a class has waited.", "space", "class"),
     CLASS_EVENTS_TOTAL(
             "Entries of a class that were written, were finished, failed or died.", "space", "class", "event"),

@@ -2,10 +2,13 @@ package org.gridspace.webui.metrics;
 
 import java.util.List;
 import java.util.function.ToLongFunction;
+import org.gridspace.client.account.Problem;
+import org.gridspace.client.account.QueueAccount;
 import org.gridspace.insight.Answer;
 import org.gridspace.webui.model.HoldingClient;
 import org.gridspace.webui.model.OperationCounter;
 import org.gridspace.webui.model.QueueSummary;
+import org.gridspace.webui.model.SpaceOverview;
 
 /** Reports the figures of a space, which consoles and hosts export under the same names. Stateless. */
 final class SpaceMetrics {
@@ -33,15 +36,26 @@ final class SpaceMetrics {
         }
     }
 
-    /** Reports the largest classes. Unknown figures are left out. */
-    static void reportQueues(Scrape scrape, String space, List<QueueSummary> queues) {
+    /** Reports the problems of all classes, and the figures of the largest. Unknown figures are left out. */
+    static void reportQueues(Scrape scrape, String space, SpaceOverview overview) {
+        List<QueueSummary> queues = overview.queues();
+        queues.stream()
+                .filter(queue -> !queue.cause().isEmpty())
+                .forEach(queue -> scrape.set(Metric.CLASS_PROBLEM, 1, space, queue.className(), queue.cause()));
+        overview.alerts().stream()
+                .filter(alert -> alert.cause().equals(Problem.Cause.FULL.word()))
+                .forEach(alert -> scrape.set(Metric.CLASS_PROBLEM, 1, space, alert.className(), alert.cause()));
         for (QueueSummary queue : queues.subList(0, Math.min(queues.size(), MAX_CLASSES))) {
             String name = queue.className();
             List<HoldingClient> consumers = queue.consumers();
             scrape.set(Metric.CLASS_ENTRIES, queue.ready(), space, name, "ready");
+            scrape.set(Metric.CLASS_ENTRIES, queue.behind(), space, name, QueueAccount.BEHIND);
             scrape.set(Metric.CLASS_ENTRIES, queue.held(), space, name, "held");
             scrape.set(Metric.CLASS_ENTRIES, queue.delayed(), space, name, "delayed");
             scrape.set(Metric.CLASS_ENTRIES, queue.dead(), space, name, "dead");
+            scrape.set(Metric.CLASS_BYTES, queue.account().bytes(), space, name);
+            QueueAccount.STATES.forEach(state ->
+                    scrape.set(Metric.CLASS_ACCOUNT_ENTRIES, queue.account().count(state), space, name, state));
             setIfKnown(scrape, Metric.CLASS_OLDEST_READY_AGE_SECONDS, queue.oldestMillis() / 1e3, space, name);
             setIfKnown(scrape, Metric.CLASS_ENTRIES_PER_SECOND, queue.in(), space, name, "in");
             setIfKnown(scrape, Metric.CLASS_ENTRIES_PER_SECOND, queue.out(), space, name, "out");

@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gridspace.client.account.ClaimLimit;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.FlowFigures;
@@ -21,14 +20,12 @@ import org.gridspace.insight.Story;
 /**
  * The figures of all versions of one of the user's entry classes, at one poll. Immutable.
  *
- * @param name the simple class name, or the binary one if another class has the same simple name
  * @param queues empty if the space's hosts run a release up to feature level 5
  * @param flows empty up to feature level 6
  * @param throttles the pauses and limits of the class and its superclasses
  */
 record ClassState(
         String className,
-        String name,
         List<Answer.TypeFigures> types,
         List<QueueFigures> queues,
         List<FlowFigures> flows,
@@ -51,8 +48,6 @@ record ClassState(
         flows.throttles().stream() // a class can be paused before its first entry
                 .filter(each -> !listed.contains(each.className()))
                 .forEach(each -> classes.put(each.className(), List.of()));
-        Map<String, Long> namesakes =
-                classes.keySet().stream().collect(Collectors.groupingBy(EntryType::simpleName, Collectors.counting()));
         var queuesByType = queues.types().stream().collect(Collectors.groupingBy(QueueFigures::type));
         var flowsByType = flows.types().stream().collect(Collectors.groupingBy(FlowFigures::type));
         var throttles = flows.throttles().stream().collect(Collectors.groupingBy(Answer.Throttle::className));
@@ -64,14 +59,8 @@ record ClassState(
                     .map(EntryType.Level::className);
             List<String> ancestry =
                     Stream.concat(Stream.of(className), levels).distinct().toList();
-            String simple = EntryType.simpleName(className);
             states.add(new ClassState(
-                    className,
-                    namesakes.getOrDefault(simple, 0L) > 1 ? className : simple,
-                    versions,
-                    all(ids, queuesByType),
-                    all(ids, flowsByType),
-                    all(ancestry, throttles)));
+                    className, versions, all(ids, queuesByType), all(ids, flowsByType), all(ancestry, throttles)));
         });
         states.sort(Comparator.comparingLong(state -> -state.sum(Answer.TypeFigures::entries)));
         return states;
@@ -91,32 +80,16 @@ record ClassState(
         return sum(type -> type.entries() - type.held());
     }
 
-    /** Returns the number of ready entries that no dead entry of their group holds up. */
-    long unblocked() {
-        return Math.max(
-                0,
-                ready()
-                        - flows.stream()
-                                .mapToLong(flow -> flow.blocked().entries())
-                                .sum());
-    }
-
-    /** Returns whether some ready entries wait for a person, because of a pause or a dead entry in their group. */
-    boolean isHeldUp() {
-        return ready() > (pausedClass().isEmpty() ? unblocked() : 0);
-    }
-
-    /** Returns the host's samples of all versions, oldest first, and then the present with the given number of ready entries. */
-    List<FlowFigures.Sample> samples(long nowMillis, long ready) {
-        Map<Long, FlowFigures.Sample> byTime = new TreeMap<>();
-        flows.stream()
-                .flatMap(flow -> flow.samples().stream())
-                .filter(sample -> sample.atMillis() < nowMillis)
-                .forEach(sample -> byTime.merge(sample.atMillis(), sample, FlowFigures.Sample::plus));
-        List<FlowFigures.Sample> all = new ArrayList<>(byTime.values());
-        all.add(new FlowFigures.Sample(
-                nowMillis, ready, held(), sum(Answer.TypeFigures::entries), sum(Answer.TypeFigures::written)));
-        return all;
+    /** Returns the host's samples of all versions, oldest first, and then the present. */
+    List<FlowFigures.Sample> samples(long nowMillis) {
+        return FlowFigures.Sample.series(
+                flows.stream().flatMap(flow -> flow.samples().stream()),
+                new FlowFigures.Sample(
+                        nowMillis,
+                        ready(),
+                        held(),
+                        sum(Answer.TypeFigures::entries),
+                        sum(Answer.TypeFigures::written)));
     }
 
     int blockedGroups() {
@@ -135,31 +108,12 @@ record ClassState(
 
     /** Returns the name of the class or superclass that is paused, or an empty string. */
     String pausedClass() {
-        return throttles.stream()
-                .filter(Answer.Throttle::isPaused)
-                .map(Answer.Throttle::className)
-                .findFirst()
-                .orElse("");
+        return Answer.Throttle.pausedClass(throttles);
     }
 
     /** Returns the lowest limit. */
-    ClaimLimit limit() {
-        return lowestLimit().map(ClassState::limitOf).orElse(ClaimLimit.NONE);
-    }
-
-    /** Returns the name of the class or superclass that has the lowest limit, or an empty string. */
-    String limitedClass() {
-        return lowestLimit().map(Answer.Throttle::className).orElse("");
-    }
-
-    private Optional<Answer.Throttle> lowestLimit() {
-        return throttles.stream()
-                .filter(each -> each.claims() > 0)
-                .min(Comparator.comparingDouble(each -> limitOf(each).perSecond()));
-    }
-
-    private static ClaimLimit limitOf(Answer.Throttle throttle) {
-        return new ClaimLimit(throttle.claims(), throttle.periodMillis());
+    Answer.Throttle limit() {
+        return Answer.Throttle.lowestLimit(throttles);
     }
 
     /** Returns the figures of the version that has the oldest available entry. */

@@ -34,8 +34,36 @@ public record GridOverview(
      * @param more its consequences or its remedy
      * @param space the space that it concerns, or empty
      * @param to the page with details, as in {@link SpaceOverview.Alert#to}; may be empty
+     * @param cause as in {@link SpaceOverview.Alert}, like the remaining components
      */
-    public record Problem(String level, String says, String more, String space, String to) {}
+    public record Problem(
+            String level,
+            String says,
+            String more,
+            String space,
+            String to,
+            String cause,
+            String className,
+            String evidence,
+            String remedy) {
+        /** Creates a problem that no account has raised. */
+        public Problem(String level, String says, String more, String space, String to) {
+            this(level, says, more, space, to, "", "", more, "");
+        }
+
+        static Problem of(SpaceOverview.Alert alert, String space) {
+            return new Problem(
+                    alert.level(),
+                    alert.says(),
+                    alert.more(),
+                    space,
+                    alert.to(),
+                    alert.cause(),
+                    alert.className(),
+                    alert.evidence(),
+                    alert.remedy());
+        }
+    }
 
     /**
      * A space of the grid.

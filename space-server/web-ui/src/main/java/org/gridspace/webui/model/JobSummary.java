@@ -3,6 +3,7 @@ package org.gridspace.webui.model;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.gridspace.webui.timeline.Advice;
 import org.gridspace.webui.timeline.WorkCounts;
@@ -111,6 +112,15 @@ public record JobSummary(
             all.add(isBlocked || hasFailed ? 0 : warnings, verdict);
         }
         return with(all.get(0), all.subList(1, all.size()), isConsumer ? -1 : leftMillis);
+    }
+
+    /** Returns this job with its first statement that is no advice about efficiency. Such advice is no problem of the grid. */
+    JobSummary withoutEfficiencyAdvice() {
+        return Stream.concat(Stream.of(verdict), notes.stream())
+                .filter(each -> !Advice.ABOUT_EFFICIENCY.contains(each.cause()))
+                .findFirst()
+                .map(first -> with(first, List.of(), leftMillis))
+                .orElse(this);
     }
 
     /** Returns this job as it is shown while its space does not respond. */

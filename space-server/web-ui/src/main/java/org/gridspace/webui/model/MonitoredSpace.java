@@ -180,8 +180,7 @@ final class MonitoredSpace {
     /** Returns the problems of a space and its jobs. */
     static List<GridOverview.Problem> problems(State state, List<JobSummary> jobs) {
         return SpaceAlerts.withJobs(state.alerts, state.awayMillis > 0 ? List.of() : jobs).stream()
-                .map(alert -> new GridOverview.Problem(
-                        alert.level(), alert.says(), alert.more(), state.space.poller.name(), alert.to()))
+                .map(alert -> GridOverview.Problem.of(alert, state.space.poller.name()))
                 .toList();
     }
 }

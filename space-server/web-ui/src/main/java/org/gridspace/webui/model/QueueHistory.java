@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.gridspace.entry.EntryType;
@@ -23,11 +22,9 @@ final class QueueHistory {
 
     private final FlowTotals totals = new FlowTotals();
     private Sample now;
-    private long drainedMillis;
     private long oldestEntry;
     private long readySinceMillis;
     private boolean isReadySinceExact;
-    private boolean isGrowing;
 
     /** @param alive the entries that are not dead */
     private record Sample(
@@ -55,7 +52,6 @@ final class QueueHistory {
                 entries - state.sum(Answer.TypeFigures::dead),
                 totals.with(written),
                 totals.inflows());
-        drainedMillis = state.unblocked() == 0 ? nowMillis : drainedMillis;
         while (recent.size() > 1 && nowMillis - recent.get(1).atMillis >= RATE_MILLIS) {
             recent.remove(0);
         }
@@ -87,16 +83,6 @@ final class QueueHistory {
         return isReadySinceExact;
     }
 
-    /** Returns the growth of the backlog, without the entries that wait behind a dead one. Call it once for each poll. */
-    Optional<BacklogGrowth> growth(ClassState state) {
-        long ageMillis = Math.min(oldestMillis(), now.atMillis - drainedMillis);
-        Optional<BacklogGrowth> growth = state.flows().isEmpty() || state.isData()
-                ? Optional.empty()
-                : BacklogGrowth.of(state.samples(now.atMillis, state.unblocked()), ageMillis, isGrowing);
-        isGrowing = growth.isPresent();
-        return growth;
-    }
-
     private long goneSince(Sample then) {
         return Math.max(0, now.totals.written() - then.totals.written() + then.entries - now.entries);
     }
@@ -121,9 +107,6 @@ final class QueueHistory {
 
     /** Returns the time until no entry is ready or held, if known. Neither deaths nor removals of dead entries count as progress. */
     OptionalLong leftMillis(ClassState state) {
-        if (state.isHeldUp()) {
-            return OptionalLong.empty();
-        }
         Sample then = recent.get(0);
         double shrinking = rateOf(Math.min(then.alive - now.alive, then.entries - now.entries))
                 .orElse(0);
@@ -131,9 +114,7 @@ final class QueueHistory {
         if (left == 0) {
             return OptionalLong.of(0);
         }
-        return shrinking > 0 && !isGrowing
-                ? OptionalLong.of(Math.max(1, Math.round(left * 1e3 / shrinking)))
-                : OptionalLong.empty();
+        return shrinking > 0 ? OptionalLong.of(Math.max(1, Math.round(left * 1e3 / shrinking))) : OptionalLong.empty();
     }
 
     List<QueueSummary.Source> sources() {

@@ -4,13 +4,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.client.account.Problem;
+import org.gridspace.client.account.SpaceAccount;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EntryType;
+import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
+import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.gridspace.wire.ClaimRequest;
 
 /** Follows the user's entry classes from poll to poll. Confined to one thread at a time. */
@@ -20,6 +26,8 @@ final class QueueMonitor {
             "A host of this space runs an earlier release.",
             "");
 
+    private static final int MAX_ALERTS = 20;
+
     private final ClientNameCache names;
     private final OperationCounter counter;
     private Map<String, QueueHistory> histories = Map.of();
@@ -28,19 +36,35 @@ final class QueueMonitor {
     private long termMillis;
     private long hostMillis;
 
-    /** The queues, and their alerts and doubts. */
-    record Result(List<QueueSummary> queues, List<SpaceOverview.Notice> findings) {
-        <T extends SpaceOverview.Notice> List<T> only(Class<T> type) {
-            return findings.stream().filter(type::isInstance).map(type::cast).toList();
+    /** The queues, the problems that their accounts show, and the doubts. */
+    record Result(List<QueueSummary> queues, List<Problem> problems, List<SpaceOverview.Doubt> doubts) {
+        /** Returns an alert for each of the first problems, and one for all the others. */
+        List<SpaceOverview.Alert> alerts() {
+            int more = problems.size() - MAX_ALERTS;
+            String summary = QuantityFormat.count(more, "more queue has", "more queues have") + " a problem.";
+            return Stream.concat(
+                            problems.stream().limit(MAX_ALERTS).map(SpaceOverview.Alert::of),
+                            Stream.ofNullable(
+                                    more > 0 ? new SpaceOverview.Alert(WaitDiagnosis.WARN, summary, "", "") : null))
+                    .toList();
         }
     }
 
     /** The answers of one poll. Those that the space's release lacks are empty. */
-    record Poll(Answer.Figures figures, Answer.Queues queues, Answer.Flows flows, Map<Integer, EntryType> types) {
+    record Poll(
+            Answer.Figures figures,
+            Answer.Queues queues,
+            Answer.Flows flows,
+            Answer.Accounts accounts,
+            Map<Integer, EntryType> types) {
         static Poll of(SpaceClient space, Answer.Figures figures, Map<Integer, EntryType> types) throws Exception {
             CompletableFuture<Answer.Flows> flows = space.version() >= Question.Flows.SINCE_VERSION
                     ? space.onlooker().look(new Question.Flows(), Answer.Flows.class)
                     : null;
+            CompletableFuture<Answer.Accounts> accounts = space.version() >= Question.Accounts.SINCE_VERSION
+                    ? space.onlooker().look(new Question.Accounts(), Answer.Accounts.class)
+                    : CompletableFuture.completedFuture(
+                            new Answer.Accounts(figures.nowMillis(), List.of(), Answer.Shortage.NONE, "", 0));
             Answer.Queues queues = space.version() >= ClaimRequest.SINCE
                     ? SpacePoller.get(space.onlooker().look(new Question.Queues(), Answer.Queues.class))
                     : new Answer.Queues(0, List.of());
@@ -50,6 +74,7 @@ final class QueueMonitor {
                     flows == null
                             ? new Answer.Flows(queues.sinceMillis(), List.of(), List.of())
                             : SpacePoller.get(flows),
+                    SpacePoller.get(accounts),
                     types);
         }
     }
@@ -65,7 +90,7 @@ final class QueueMonitor {
         Result result = update(space.address().name(), Poll.of(space, figures, types));
         boolean isUnknown = space.version() < ClaimRequest.SINCE
                 && result.queues.stream().anyMatch(each -> each.ready() + each.held() > 0);
-        return isUnknown ? new Result(result.queues, List.of(EARLIER_RELEASE)) : result;
+        return isUnknown ? new Result(result.queues, List.of(), List.of(EARLIER_RELEASE)) : result;
     }
 
     /** Records a poll, and describes the classes. */
@@ -77,28 +102,51 @@ final class QueueMonitor {
         }
         boolean isComparable =
                 polledMillis >= 0 && termMillis == poll.queues.sinceMillis() && hostMillis == poll.flows.sinceMillis();
-        var alerts = new QueueAlerts(space, nowMillis, poll.queues.sinceMillis(), poll.types);
+        Map<String, AccountFigures> reported = new HashMap<>();
+        poll.accounts.classes().forEach(each -> reported.put(each.className(), each));
+        List<ClassState> states = ClassState.of(poll.figures, poll.queues, poll.flows, poll.types);
         Map<String, QueueHistory> current = new HashMap<>();
-        List<QueueSummary> summaries = new ArrayList<>();
-        List<QueueAlerts.Finding> findings = new ArrayList<>();
-        for (ClassState state : ClassState.of(poll.figures, poll.queues, poll.flows, poll.types)) {
+        List<AccountFigures> figures = new ArrayList<>();
+        for (ClassState state : states) {
             QueueHistory history = Optional.ofNullable(histories.get(state.className()))
                     .orElseGet(() -> new QueueHistory(polledMillis));
             current.put(state.className(), history);
             long written = state.sum(type -> counter.of(type.type()).written());
             history.add(state, written, poll.types, isComparable, nowMillis);
             history.dateOldest(state, poll.flows.sinceMillis());
-            Optional<QueueAlerts.Finding> finding = alerts.of(state, history);
-            finding.ifPresent(findings::add);
-            String word = finding.map(QueueAlerts.Finding::word).orElse("");
-            summaries.add(QueueSummary.of(state, history, consumers(state, nowMillis), word, nowMillis));
+            figures.add(reported.computeIfAbsent(
+                    state.className(),
+                    absent -> new EstimatedAccount(state, nowMillis)
+                            .figures(history.oldestMillis(), poll.queues.sinceMillis())));
         }
         histories = current;
         polledMillis = nowMillis;
         lastEntry = poll.figures.lastEntry();
         termMillis = poll.queues.sinceMillis();
         hostMillis = poll.flows.sinceMillis();
-        return new Result(summaries, QueueAlerts.ranked(findings));
+        return describe(space, poll.accounts, states, figures);
+    }
+
+    /** @param figures the figures of each of the {@code states}, in their order */
+    private Result describe(
+            String space, Answer.Accounts answer, List<ClassState> states, List<AccountFigures> figures) {
+        SpaceAccount account = SpaceAccount.of(
+                space,
+                new Answer.Accounts(
+                        answer.nowMillis(), figures, answer.shortage(), answer.largestClass(), answer.largestBytes()));
+        List<QueueSummary> summaries = new ArrayList<>();
+        for (int i = 0; i < states.size(); i++) {
+            ClassState state = states.get(i);
+            summaries.add(QueueSummary.of(
+                    state,
+                    Objects.requireNonNull(histories.get(state.className())),
+                    consumers(state, polledMillis),
+                    figures.get(i),
+                    account.queues().get(i),
+                    account.problemOf(state.className()).orElse(null),
+                    polledMillis));
+        }
+        return new Result(summaries, account.problems(), List.of());
     }
 
     private List<HoldingClient> consumers(ClassState state, long nowMillis) {

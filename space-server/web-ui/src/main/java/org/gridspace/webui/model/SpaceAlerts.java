@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.gridspace.client.account.Problem;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.common.QuantityFormat;
 import org.gridspace.failure.PolicyDenied;
@@ -56,9 +57,11 @@ final class SpaceAlerts {
         var alerts = new ArrayList<SpaceOverview.Alert>();
         addHosts(replicas.hosts(), alerts);
         addMissingReplicas(space, replicas.missing(), alerts);
-        addDisk(space, figures, alerts);
-        addFollowersDisks(space, replicas.hosts(), alerts);
-        addHeap(space, figures, alerts);
+        var room = new ArrayList<SpaceOverview.Alert>();
+        addDisk(space, figures, room);
+        addFollowersDisks(space, replicas.hosts(), room);
+        addHeap(space, figures, room);
+        room.forEach(alert -> alerts.add(alert.withCause(SpaceOverview.Alert.FILLING)));
         clients.forEach(client -> addListeners(client, figures.nowMillis(), alerts));
         clients.forEach(client -> addAside(client, figures.nowMillis(), alerts));
         alerts.addAll(orphans(transactions));
@@ -76,9 +79,18 @@ final class SpaceAlerts {
         return alerts;
     }
 
+    /** Leaves out the warnings that a space is filling if it is full already. */
+    static List<SpaceOverview.Alert> withoutForecasts(List<SpaceOverview.Alert> alerts) {
+        boolean isFull = alerts.stream().anyMatch(alert -> alert.cause().equals(Problem.Cause.FULL.word()));
+        return alerts.stream()
+                .filter(alert -> !isFull || !alert.cause().equals(SpaceOverview.Alert.FILLING))
+                .toList();
+    }
+
     /** Adds an alert for each job that needs attention. It replaces the alert for that job's wait for results. */
     static List<SpaceOverview.Alert> withJobs(List<SpaceOverview.Alert> others, List<JobSummary> jobs) {
         List<JobSummary> troubled = jobs.stream()
+                .map(JobSummary::withoutEfficiencyAdvice)
                 .filter(job -> job.verdict().needsAttention() && (job.isOpen() || isRecentlyLost(job)))
                 .sorted(Comparator.comparingInt(job -> WaitDiagnosis.rank(level(job))))
                 .toList();
@@ -293,6 +305,7 @@ final class SpaceAlerts {
 
     static SpaceOverview.Alert denied(String space, PolicyDenied denial) {
         return new SpaceOverview.Alert(
-                WaitDiagnosis.BAD, "Cannot inspect the space " + space + ".", denial.getMessage() + ".", "");
+                        WaitDiagnosis.BAD, "Cannot inspect the space " + space + ".", denial.getMessage() + ".", "")
+                .withCause(SpaceOverview.Alert.DENIED);
     }
 }

@@ -3,6 +3,7 @@ package org.gridspace.webui.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
+import org.gridspace.client.account.Problem;
 import org.gridspace.insight.Answer;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 
@@ -121,10 +122,52 @@ public record SpaceOverview(
      * @param says a description of the problem
      * @param more its consequences
      * @param to the page with details, such as {@code waits/17} or {@code jobs/ID}; may be empty
+     * @param cause as in {@link Problem}, like the remaining components; otherwise {@code filling}, {@code denied} or empty
      */
-    public record Alert(String level, String says, String more, String to) implements Notice {
+    public record Alert(
+            String level,
+            String says,
+            String more,
+            String to,
+            String cause,
+            String className,
+            String evidence,
+            String remedy)
+            implements Notice {
         /** The start of {@link #to} for dead entries. Their warnings are routine, so they come last. */
         static final String DEAD_PAGE = "dead/";
+
+        /** The cause of the alerts that a heap or a disk is nearly full. */
+        static final String FILLING = "filling";
+
+        static final String DENIED = "denied";
+
+        /** Creates an alert that no account has raised. */
+        public Alert(String level, String says, String more, String to) {
+            this(level, says, more, to, "", "", more, "");
+        }
+
+        /** Returns whether the space answers, but may not be read. */
+        public boolean deniesAccess() {
+            return cause.equals(DENIED);
+        }
+
+        Alert withCause(String name) {
+            return new Alert(level, says, more, to, name, className, evidence, remedy);
+        }
+
+        static Alert of(Problem problem) {
+            String page = problem.cause().equals(Problem.Cause.DEAD.word()) ? DEAD_PAGE : "queue/";
+            return new Alert(
+                    problem.level(),
+                    problem.title(),
+                    (problem.evidence() + " " + problem.remedy()).strip(),
+                    problem.className().isEmpty() ? "" : page + problem.className(),
+                    problem.cause(),
+                    problem.className(),
+                    problem.evidence(),
+                    problem.remedy());
+        }
 
         /** Returns the position of an alert among others; lower is more important. */
         static int rank(String level, String to) {

@@ -359,14 +359,14 @@ public final class SpacePoller implements AutoCloseable {
                 new ArrayList<>(SpaceAlerts.of(name, figures, replicas, waits.lines(), transactions, names.all()));
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
         QueueMonitor.Result queued = queues.update(space, figures, types);
-        problems.addAll(queued.only(SpaceOverview.Alert.class));
-        doubts.addAll(queued.only(SpaceOverview.Doubt.class));
+        problems.addAll(queued.alerts());
+        doubts.addAll(queued.doubts());
         long lagMillis = get(SpaceTimeLag.readMillis(space));
         long timeOfDay = figures.nowMillis() + lagMillis;
         List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values(), timeOfDay);
         // A schedule can follow its program's clock, so it is not late by the host's clock alone.
         problems.addAll(ScheduleSummary.alerts(schedules, Math.min(timeOfDay, System.currentTimeMillis())));
-        otherAlerts = List.copyOf(problems);
+        otherAlerts = SpaceAlerts.withoutForecasts(problems);
         jobs = found;
         List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(
                 otherAlerts, found.unfinished(found.hasOpenJobs() ? spaceDirectory.workers() : List.of()));

@@ -1,5 +1,7 @@
 package org.gridspace.webui.timeline;
 
+import java.util.Set;
+
 /**
  * A finding about a job that its task timings support. All texts are complete sentences in plain text. Immutable.
  *
@@ -28,4 +30,7 @@ public record Advice(String kind, String says, String evidence, String remedy) {
     public static final String FAILED_ATTEMPTS = "failed-attempts";
     /** The tasks are so short that handling them costs more than running them. */
     public static final String SMALL_TASKS = "small-tasks";
+
+    /** The kinds that only say how a working job could be faster. */
+    public static final Set<String> ABOUT_EFFICIENCY = Set.of(GET_IN_LOOP, MOVING_DATA, STRAGGLERS, SMALL_TASKS);
 }

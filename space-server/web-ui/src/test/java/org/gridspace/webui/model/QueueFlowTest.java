@@ -134,13 +134,13 @@ class QueueFlowTest {
         }
 
         assertThat(onlyAlert().toString())
-                .contains("bad", "12 of the last 20", "no tax rate for order 11", "15 are dead")
+                .contains("bad", "last 12 entries", "no tax rate for order 11", "15 entries are dead")
                 .doesNotContain("negative");
 
         for (int i = 0; i < 20; i++) {
             claim(ORDERS).commit(List.of());
         }
-        assertThat(onlyAlert().toString()).contains("15 dead entries", "12 failed like this: “no tax rate");
+        assertThat(onlyAlert().toString()).contains("15 Order entries are dead", "that of 12 entries, is “no tax rate");
     }
 
     @Test
@@ -166,7 +166,7 @@ class QueueFlowTest {
         claim(inOrder).reject("no city");
 
         assertThat(onlyAlert().toString())
-                .contains("customer “ada” is blocked", "3 entries", "Order #1", "no street", "1 other group");
+                .contains("2 Order entries are dead", "4 more waiting", "customer “ada” behind #1", "no street");
 
         space.removeDead(ORDERS);
         assertThat(sight.refresh().alerts()).isEmpty();
@@ -187,8 +187,7 @@ class QueueFlowTest {
         editor.throttle(order, Throttle.Kind.PAUSE, ClaimLimit.NONE);
         editor.throttle(order, Throttle.Kind.LIMIT, ClaimLimit.parse("100/90s"));
 
-        assertThat(onlyAlert().toString())
-                .contains("Order is paused", "2 entries", "queues resume shop '" + order + "'");
+        assertThat(queue(Order.class).account().count("paused")).isEqualTo(2);
         assertThat(queue(Order.class).limit()).isEqualTo("100/90s");
         assertThat(space.claim(ORDERS, RETRY, Duration.ZERO)).isEmpty();
     }
@@ -197,7 +196,7 @@ class QueueFlowTest {
     void class_pausedBeforeItsFirstEntry_isListed() {
         space.pause(Paid.class);
 
-        assertThat(queue(Paid.class).finding()).isEqualTo("paused");
+        assertThat(queue(Paid.class).pausedClass()).isEqualTo(Paid.class.getName());
     }
 
     @Test

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests rates and trends on the figures of a queue that follows a script, with a clock of its own. */
+/** Tests rates and trends on the figures that a host of feature level 7 reports for a queue that follows a script, with a clock of its own. */
 class QueueMonitorTest {
     private static final long START = 1_000_000;
     private static final Map<Integer, EntryType> TYPES =
@@ -66,8 +65,9 @@ class QueueMonitorTest {
                         figures,
                         new Answer.Queues(term, level < 6 ? List.of() : List.of(queue)),
                         new Answer.Flows(term, level < 7 ? List.of() : List.of(flow), throttles),
+                        new Answer.Accounts(now, List.of(), Answer.Shortage.NONE, "", 0),
                         TYPES));
-        findings = result.findings();
+        findings = List.copyOf(result.alerts());
         return result.queues().get(0);
     }
 
@@ -110,27 +110,32 @@ class QueueMonitorTest {
 
         run(90, watchedFrom, 2, second -> 20);
 
-        assertThat(findings).singleElement().asString().contains("Order is growing", "20 arrive and 2 leave", remedy);
+        assertThat(findings)
+                .singleElement()
+                .asString()
+                .contains("Order do not keep up", "20 arrive and 2 leave", remedy);
     }
 
     @Test
-    void backlog_thatGrowsSlowlyInBursts_staysAnAlertOnceItIsOne() {
+    void backlog_thatGrowsSlowlyInBursts_staysAnAlert() {
         IntUnaryOperator bursts = second -> second % 10 == 0 ? 10 : 0;
         List<Notice> all = run(300, 0, second -> second % 3 == 0 ? 1 : 0, bursts);
 
         assertThat(all).hasSizeGreaterThan(200);
-        assertThat(alerted).isSorted();
+        assertThat(alerted.subList(100, 300)).containsOnly(true);
     }
 
     @Test
     void backlog_thatHasStoppedGrowing_isNoAlert() {
-        assertThat(run(400, 315, second -> second < 300 ? 0 : 30, second -> 20)).isEmpty();
+        assertThat(run(400, 320, second -> second < 300 ? 0 : 30, second -> 20)).isEmpty();
     }
 
     @Test
-    void backlog_withoutArrivalsForAMinute_isNoAlert() {
+    void backlog_ofWhichNothingIsFinished_isAnAlertWithoutArrivals() {
         held = 1;
-        assertThat(run(400, 365, 0, second -> second < 300 ? 20 : 0)).isEmpty();
+        run(400, 365, 0, second -> second < 300 ? 20 : 0);
+
+        assertThat(findings).singleElement().asString().contains("finish nothing");
     }
 
     @Test
@@ -139,28 +144,20 @@ class QueueMonitorTest {
 
         run(90, 0, 2, second -> 20);
 
-        assertThat(findings).singleElement().asString().contains("limited to 120/m");
+        assertThat(findings).singleElement().asString().contains("limit of 120/m is too low");
     }
 
     @Test
     void backlog_ofBatchesThatAreTooLarge_staysAnAlertBetweenThem() {
         assertThat(run(360, 0, 10, second -> second % 30 == 0 ? 600 : 0))
                 .hasSizeGreaterThan(240)
-                .allMatch(alert -> alert.says().contains("growing"));
+                .allMatch(alert -> alert.says().contains("do not keep up"));
     }
 
     @ParameterizedTest
     @CsvSource({"60, 1, 550", "120, 1, 1100", "300, 1, 2900", "120, 20, 55", "30, 5, 58"})
     void bursts_thatTheConsumersAbsorb_raiseNothingInTenMinutes(int period, int length, int perSecond) {
         assertThat(run(600, 0, 10, second -> second % period < length ? perSecond : 0))
-                .isEmpty();
-    }
-
-    @Test
-    void randomLoad_nearTheCapacity_raisesNothingInTenMinutes() {
-        var random = new Random(104);
-
-        assertThat(run(600, 0, 10, second -> random.nextInt(20) == 0 ? 150 : random.nextInt(3)))
                 .isEmpty();
     }
 

@@ -95,10 +95,8 @@ class QueueCommandsIT extends ShopWithCommands {
         await().atMost(LONG).untilAsserted(() -> assertThat(inShop("why").out()).contains("is paused"));
         assertThat(space.count(WORK).ready()).isEqualTo(3);
         assertThat(inShop("why", work).out()).contains("the class is paused", "limited to 2/d");
-        assertThat(inShop("queues").out())
-                .contains("Work is paused")
-                .containsPattern("shop +Work +3 .* paused, limit 2/d");
-        assertThat(inShop("queues", "--json").out()).contains("\"finding\":\"paused\"");
+        assertThat(inShop("queues").out()).containsPattern("shop +Work +3 .* 3 paused, limit 2/d");
+        assertThat(inShop("queues", "--json").out()).contains("\"state\":\"paused\"");
 
         inShop("queues resume", work);
         await().atMost(LONG).untilAsserted(() -> assertThat(inShop("why").out()).contains("reached its limit"));

@@ -1,5 +1,7 @@
 package org.gridspace.server.engine.command;
 
+import org.gridspace.insight.Answer;
+
 /**
  * Gives inspection clients, such as the web console, information that is not part of a space's replicated state.
  * Implemented by the code that drives the engine. Times are in milliseconds on the space's clock ({@link SpaceTime}),
@@ -46,6 +48,11 @@ public interface InspectionMetadata {
 
     /** Returns the memory and disk capacity for entries. */
     Capacity capacity();
+
+    /** Returns what the space refuses at present for lack of room. */
+    default Answer.Shortage shortage() {
+        return Answer.Shortage.NONE;
+    }
 
     /**
      * The memory and disk capacity for entries, in bytes.

@@ -89,6 +89,13 @@ public record CompiledTemplate(
                 keyed.of(fields, scopeFields));
     }
 
+    /** Returns a template for all entries of the same types. */
+    CompiledTemplate withoutConditions() {
+        byte[] none = PackedFields.pack(new byte[type.fieldCount()][]);
+        return new CompiledTemplate(
+                type, anyVersion, anyWidth, skipsJobEntries, none, 0, 0, FieldConditions.NONE, false, 0, 0);
+    }
+
     /** Returns whether this template can match other versions of its class that exist. */
     boolean hasVersions() {
         return anyVersion && !type.otherVersions().isEmpty();

@@ -36,6 +36,7 @@ public final class EntryStore {
     private final List<IndexedEntrySet> sets; // in the order of their indexes
     private final AttemptTable attempts = new AttemptTable();
     private final ReturnedEntries returns = new ReturnedEntries();
+    private final TakerTable takers = new TakerTable();
     private final Long2ObjectOpenHashMap<EntryLock> locks = new Long2ObjectOpenHashMap<>();
     private final AddedEntryFeed arrivals = new AddedEntryFeed();
     private final IndexBudget budget = new IndexBudget();
@@ -126,6 +127,11 @@ public final class EntryStore {
     /** Returns the entries that have recently come back after a take. */
     public ReturnedEntries returns() {
         return returns;
+    }
+
+    /** Returns the queries with which sessions have recently taken entries. */
+    public TakerTable takers() {
+        return takers;
     }
 
     /** Returns the groups of the claims that limit the entries per value of a field. */

@@ -1,10 +1,14 @@
 package org.gridspace.server.engine.entries;
 
 import it.unimi.dsi.fastutil.longs.Long2IntLinkedOpenHashMap;
+import it.unimi.dsi.fastutil.longs.Long2LongLinkedOpenHashMap;
 import it.unimi.dsi.fastutil.longs.Long2ObjectLinkedOpenHashMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
+import it.unimi.dsi.fastutil.longs.LongLinkedOpenHashSet;
 import it.unimi.dsi.fastutil.longs.LongList;
+import it.unimi.dsi.fastutil.longs.LongSet;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -16,17 +20,32 @@ public final class FlowStatistics {
     /** The number of entries in a sample of failures. */
     public static final int SAMPLE_SIZE = 20;
 
+    /** The time without work after which the consumers count as starting anew. */
+    public static final long GAP_MILLIS = 30_000;
+
     private static final int MAX_SOURCES = 32;
+    private static final int MAX_FAILING = 32;
 
     private final Long2ObjectLinkedOpenHashMap<Source> types = new Long2ObjectLinkedOpenHashMap<>(0);
     private final Long2ObjectLinkedOpenHashMap<Source> clients = new Long2ObjectLinkedOpenHashMap<>(0);
     private final Long2IntLinkedOpenHashMap slots = new Long2IntLinkedOpenHashMap(0);
+
+    private final LongLinkedOpenHashSet finishers = new LongLinkedOpenHashSet(0);
+
+    /** The time of the first failure of some unfinished entries. Any other has first failed by {@link #unlistedMillis}. */
+    private final Long2LongLinkedOpenHashMap failing = new Long2LongLinkedOpenHashMap(0);
 
     /** A ring with the ID of each entry that has failed its first attempt, and 0 for each that has not. */
     private long @Nullable [] firstAttempts;
 
     private long firstAttemptCount;
     private long firstFailureMillis;
+    private long unlistedMillis;
+    private long streakSinceMillis;
+    private long finishedMillis;
+    private long startedMillis;
+    private long resumedMillis;
+    private long unblockedMillis;
     private long finished;
     private long failed;
     private long died;
@@ -94,9 +113,31 @@ public final class FlowStatistics {
         return clients.values();
     }
 
-    /** Counts an entry that was taken for good, possibly by the commit of its first attempt. */
-    public void finish(boolean isFirstAttempt) {
+    /**
+     * Records a take or a claim.
+     *
+     * @param isAlone whether no other entry of the type is held
+     */
+    public void start(boolean isAlone, long nowMillis) {
+        if (isAlone && nowMillis - Math.max(finishedMillis, startedMillis) >= GAP_MILLIS) {
+            resumedMillis = nowMillis;
+        }
+        startedMillis = nowMillis;
+    }
+
+    /** Returns when the consumers last started to work after a gap in which they were absent, held back, or only failed. */
+    public long resumedMillis() {
+        return resumedMillis;
+    }
+
+    /** Counts an entry that a client has taken for good, possibly by the commit of its first attempt. */
+    public void finish(long client, boolean isFirstAttempt, long nowMillis) {
         finished++;
+        finishedMillis = nowMillis;
+        streakSinceMillis = 0;
+        if (finishers.addAndMoveToLast(client) && finishers.size() > TypeStatistics.MAX_TAKERS) {
+            finishers.removeFirstLong();
+        }
         if (isFirstAttempt) {
             addFirstAttempt(0);
         }
@@ -105,11 +146,57 @@ public final class FlowStatistics {
     /** Counts a failed attempt. */
     public void fail(long id, boolean isFirstAttempt, long nowMillis) {
         failed++;
+        startedMillis = 0; // a failed attempt is no work that ends a gap
+        streakSinceMillis = streakSinceMillis == 0 ? nowMillis : streakSinceMillis;
+        returned(id, isFirstAttempt, nowMillis);
         if (isFirstAttempt) {
             firstAttempts = firstAttempts == null ? new long[SAMPLE_SIZE] : firstAttempts;
             firstFailureMillis = nowMillis;
             addFirstAttempt(id);
         }
+    }
+
+    /** Records that an entry has come back, after a failed attempt or from an ordinary transaction. */
+    public void returned(long id, boolean isFirstTime, long nowMillis) {
+        if (failing.size() < MAX_FAILING) {
+            failing.putIfAbsent(id, isFirstTime ? nowMillis : unlistedMillis);
+        } else if (isFirstTime) {
+            unlistedMillis = nowMillis;
+        }
+    }
+
+    /** Records that an entry is dead or has been removed. Returns whether it is known to have been failing for long. */
+    public boolean forget(long id, long nowMillis) {
+        return !failing.isEmpty() && failing.containsKey(id) && nowMillis - failing.remove(id) >= GAP_MILLIS;
+    }
+
+    /** Records that old entries may have joined the backlog, because they were revived or their group is no longer held up. */
+    public void unblock(long nowMillis) {
+        unblockedMillis = nowMillis;
+    }
+
+    public long unblockedMillis() {
+        return unblockedMillis;
+    }
+
+    /** Returns some of the entries that have been failing for longest. */
+    public LongSet failing() {
+        return failing.keySet();
+    }
+
+    /** Returns the latest time at which an unfinished entry can have first failed. It is 0 for a time before this replica started. */
+    public long failingSinceMillis(long id) {
+        return failing.getOrDefault(id, unlistedMillis);
+    }
+
+    /** Returns the time of the first failure since an entry was last finished, or 0. */
+    public long streakSinceMillis() {
+        return streakSinceMillis;
+    }
+
+    /** Returns whether a client is among those that have most recently finished an entry. */
+    public boolean hasFinisher(long client) {
+        return finishers.contains(client);
     }
 
     private void addFirstAttempt(long failedId) {
@@ -143,9 +230,12 @@ public final class FlowStatistics {
         }
     }
 
-    /** Returns what a consumer has last reported, or 0. */
-    public int slotsOf(long session) {
-        return slots.get(session);
+    /** Returns the sum of what the sessions have last reported, or 0 unless all of them have. */
+    public int slotsOf(List<Long> sessions) {
+        long sum = sessions.stream().mapToLong(each -> slots.get((long) each)).sum();
+        return sessions.stream().allMatch(each -> slots.containsKey((long) each))
+                ? (int) Math.min(Integer.MAX_VALUE, sum)
+                : 0;
     }
 
     public long finished() {

@@ -61,6 +61,11 @@ final class GroupIndex {
     private long lastGroup;
     private long lastOffer;
 
+    /** The group of the previous claim, and whether any claim has had another. Both are for inspection only. */
+    private long claimedGroup = NO_GROUP;
+
+    private boolean hasServedSeveral;
+
     /** Creates an index that covers no ready entries yet, except edited ones. */
     GroupIndex(EntryStore store, IndexBudget budget, GroupQuery query, boolean isKept) {
         this.store = store;
@@ -128,6 +133,8 @@ final class GroupIndex {
             onRemoved(id, store.visible());
             onAdded(id, store.held());
         }
+        hasServedSeveral |= claimedGroup != NO_GROUP && claimedGroup != lastGroup;
+        claimedGroup = lastGroup;
         byte[] key = query.pattern().type().hasTurns() ? keyOf(id) : null;
         if (key != null) {
             long before = store.turns().take(query.pattern().type(), fieldName, key);
@@ -170,6 +177,26 @@ final class GroupIndex {
 
     private GroupTable.Waiting waitingFrom(long firstPlace, long group, long blocker) {
         return new GroupTable.Waiting(members.count(group, NONE, Long.MAX_VALUE), firstPlace, fieldOf(blocker));
+    }
+
+    /** Returns the entry that a ready match must wait for, or 0 if there is none. This does not extend the index. */
+    long aheadOf(long id) {
+        byte[] key = keyOf(id);
+        if (key == null) {
+            return NONE;
+        }
+        long group = groupOf(key);
+        long first = members.firstValue(group, Long.MIN_VALUE);
+        if (first < NONE) {
+            return members.count(group, Long.MIN_VALUE, NONE) >= query.limit() ? -first : NONE;
+        }
+        return query.limit() == 1 && first != store.groups().placeOf(id)
+                ? store.groups().idAt(first)
+                : NONE;
+    }
+
+    boolean hasServedSeveral() {
+        return hasServedSeveral;
     }
 
     /** Covers some more ready entries. Returns false if all are covered already. */

@@ -246,6 +246,31 @@ public final class GroupTable {
         return null;
     }
 
+    /**
+     * Returns the entry of its group that a ready match of a query must wait for, or 0 if there is none or the query has no index.
+     * For inspection only.
+     */
+    public long aheadOf(long id, TakerTable.Query query) {
+        Kept kept = indexes.get(query.asked());
+        return kept == null ? 0 : kept.index.aheadOf(id);
+    }
+
+    /** Returns whether the index of a query has seen claims in more than one group. For inspection only. */
+    public boolean hasServedSeveral(TakerTable.Query query) {
+        Kept kept = indexes.get(query.asked());
+        return kept != null && kept.index.hasServedSeveral();
+    }
+
+    /** Returns the key that an entry has if it is grouped by a field, or null if it has none. A value on disk is empty. */
+    public byte @Nullable [] keyOf(long id, String field) {
+        TypeNode type = store.typeOf(id);
+        int index = type.fieldCount() - 1;
+        while (index >= 0 && !type.fieldName(index).equals(field)) {
+            index--;
+        }
+        return GroupQuery.keyOf(type, store.table().fields(id), index);
+    }
+
     private GroupIndex indexFor(GroupQuery query) {
         queries++;
         Kept kept = indexes.get(query);

@@ -1,5 +1,8 @@
 package org.gridspace.server.engine.entries;
 
+import it.unimi.dsi.fastutil.HashCommon;
+import it.unimi.dsi.fastutil.longs.Long2LongLinkedOpenHashMap;
+import it.unimi.dsi.fastutil.longs.Long2LongMap;
 import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
@@ -15,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 public final class IdQueue {
     private static final int MIN_CAPACITY = 4;
     private static final int MIN_SIZE_TO_COMPACT = 32;
+
+    /** A stratum of a sample is at most this many times as wide as an equal part of its distance from the nearer end. */
+    private static final long TAPER = 8;
+
     private static final int OBJECT_BYTES = 56;
     private static final int RETURNED_SET_BYTES = 400;
     private static final int RETURNED_ID_BYTES = 32;
@@ -84,6 +91,32 @@ public final class IdQueue {
         if (returned != null) {
             returned.forEach(visitor);
         }
+    }
+
+    /**
+     * Returns some of the IDs, each with the number of positions that it stands for. These are all IDs of a queue with fewer than
+     * twice as many as {@code strata}, which is at least 8. The sample is denser towards both ends, where the entries that nobody takes collect.
+     */
+    Long2LongMap sample(int strata, LongPredicate present) {
+        var weights = new Long2LongLinkedOpenHashMap();
+        int widest = Math.max(1, live < 2 * strata ? 1 : size / strata);
+        for (int from = 0, width; from < size; from += width) {
+            width = Math.max(1, Math.min(widest, (int) (Math.min(from, size - from) * TAPER / strata)));
+            long id = at(from + (int) Long.remainderUnsigned(HashCommon.murmurHash3(at(from)), width));
+            if (present.test(id)) {
+                weights.put(id, width);
+            }
+        }
+        if (returned != null && returned.size() < 2 * strata) {
+            returned.forEach(id -> weights.put(id, 1));
+        } else if (returned != null) {
+            long step = (returned.lastLong() - returned.firstLong()) / strata;
+            for (int i = 0; i < strata; i++) {
+                long offset = i == 0 ? 0 : i * step + Long.remainderUnsigned(HashCommon.murmurHash3((long) i), step);
+                weights.addTo(returned.tailSet(returned.firstLong() + offset).firstLong(), returned.size() / strata);
+            }
+        }
+        return weights;
     }
 
     /** Returns the lowest present ID greater than {@code after}, or -1 if there is none. */

@@ -83,13 +83,18 @@ public final class LargeValues {
 
     private void keepHead(long id, TypeNode type, byte[] head, int length) {
         table.replace(id, head, length);
-        type.countHeads(1);
+        countHead(id, type, 1);
+    }
+
+    private void countHead(long id, TypeNode type, int change) {
+        type.countHeads(change);
+        type.statistics().addBytesOnDisk((long) change * (table.length(id) - table.fields(id).length));
     }
 
     /** Must be called before an entry leaves the table. */
     void onRemoved(long id, TypeNode type) {
         if (table.isHead(id)) {
-            type.countHeads(-1);
+            countHead(id, type, -1);
         } else if (table.length(id) >= largeBytes) {
             largeBytesInHeap -= table.length(id);
         }
@@ -233,8 +238,8 @@ public final class LargeValues {
         if (fields == null) {
             return;
         }
+        countHead(id, store.typeOf(id), -1);
         table.replace(id, fields, 0);
-        store.typeOf(id).countHeads(-1);
         largeBytesInHeap += fields.length >= largeBytes ? fields.length : 0;
     }
 }

@@ -24,13 +24,18 @@ public final class ReturnedEntries {
 
     /** Counts a return from an ordinary transaction, or from a take that was never acknowledged. */
     public void returned(long id, String cause, long session, long nowMillis) {
-        int before = rows.getOrDefault(id, Row.NONE).count;
+        int before = of(id).count;
         put(id, new Row(Math.max(before, before + 1), cause, session, nowMillis));
+    }
+
+    /** Returns the row of an entry, whose count is 0 if it has none. */
+    public Row of(long id) {
+        return rows.getOrDefault(id, Row.NONE);
     }
 
     /** Records that an entry has failed attempts. */
     void failed(long id) {
-        put(id, rows.getOrDefault(id, Row.NONE));
+        put(id, of(id));
     }
 
     /** Forgets an entry, which then starts with no returns. */

@@ -20,6 +20,7 @@ public final class TypeStatistics {
     private long taken;
     private long read;
     private long bytes;
+    private long bytesOnDisk;
     private long listed;
     private long takenMillis;
     private long refilledMillis;
@@ -129,6 +130,16 @@ public final class TypeStatistics {
     /** Adjusts the total size of the fields by the given number of bytes, which may be negative. */
     void addBytes(long change) {
         bytes += change;
+    }
+
+    /** Adjusts the part of that size that is not in the heap. */
+    void addBytesOnDisk(long change) {
+        bytesOnDisk += change;
+    }
+
+    /** Returns the part of {@link #bytes} that is in the heap. */
+    public long bytesInHeap() {
+        return bytes - bytesOnDisk;
     }
 
     public long written() {

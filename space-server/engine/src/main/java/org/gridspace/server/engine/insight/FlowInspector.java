@@ -3,20 +3,14 @@ package org.gridspace.server.engine.insight;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.gridspace.insight.Answer;
-import org.gridspace.insight.FailureCause;
 import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.FlowFigures.BlockedGroups;
-import org.gridspace.insight.FlowFigures.Failures;
 import org.gridspace.insight.FlowFigures.Inflow;
 import org.gridspace.server.engine.command.InspectionMetadata;
-import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryScanner;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.FlowStatistics;
@@ -30,11 +24,8 @@ final class FlowInspector {
 
     private static final int MAX_BLOCKING_ENTRIES = 1024;
 
-    /** Beyond this many reasons in one query, only equal ones count as alike. */
-    private static final int MAX_CAUSES = 400;
-
     /** The time after which failures no longer describe the consumers. */
-    private static final long FAILURE_MILLIS = 300_000;
+    static final long FAILURE_MILLIS = 300_000;
 
     /** The time for which a client stays a source. It exceeds a day, because some write once a night. */
     private static final long SOURCE_MILLIS = 36 * 3_600_000;
@@ -44,29 +35,34 @@ final class FlowInspector {
     private final EntryStore store;
     private final InspectionMetadata metadata;
     private final QueueInspector queues;
-    private int causes;
+    private final FailureCauses causes;
 
     FlowInspector(SpaceState state, InspectionMetadata metadata, QueueSamples samples) {
         this.state = state;
         this.samples = samples;
         this.store = state.store();
         this.metadata = metadata;
+        this.causes = new FailureCauses(store);
         this.queues = new QueueInspector(state, metadata);
     }
 
-    Answer flows() {
+    static List<Answer.Throttle> throttles(EntryStore store) {
         var throttles = new ArrayList<Answer.Throttle>();
         store.throttles()
                 .freeze()
                 .forEach((className, row) -> throttles.add(
                         new Answer.Throttle(className, row.isPaused(), row.claims(), row.periodMillis())));
+        return throttles;
+    }
+
+    Answer flows() {
         return new Answer.Flows(
                 metadata.sinceMillis(),
                 QueueInspector.typesOf(state)
                         .limit(MAX_TYPES)
                         .map(this::figures)
                         .toList(),
-                throttles);
+                throttles(store));
     }
 
     private FlowFigures figures(TypeNode type) {
@@ -77,21 +73,16 @@ final class FlowInspector {
                 .filter(each -> metadata.nowMillis() - each.lastMillis() < SOURCE_MILLIS)
                 .forEach(each -> inflows.add(new Inflow(
                         0, each.id(), each.name().isEmpty() ? metadata.nameOf(each.id()) : each.name(), each.count())));
-        List<Long> slots = queues.consumers(type).stream()
-                .map(each -> (long) flow.slotsOf(each))
-                .toList();
-        long allSlots =
-                slots.contains(0L) ? 0 : slots.stream().mapToLong(each -> each).sum();
         return new FlowFigures(
                 type.id(),
                 flow.finished(),
                 flow.failed(),
                 flow.died(),
                 inflows,
-                (int) Math.min(Integer.MAX_VALUE, allSlots),
+                flow.slotsOf(queues.consumers(type)),
                 queues.isAwaited(type),
-                failures(flow.firstAttempts(metadata.nowMillis() - FAILURE_MILLIS)),
-                failures(dead(type, true, FlowStatistics.SAMPLE_SIZE)),
+                causes.among(flow.firstAttempts(metadata.nowMillis() - FAILURE_MILLIS)),
+                causes.among(dead(type, true, FlowStatistics.SAMPLE_SIZE)),
                 blocked(type),
                 samples.of(type, metadata.nowMillis()));
     }
@@ -104,24 +95,6 @@ final class FlowInspector {
             ids.add(id);
         }
         return ids;
-    }
-
-    /** Reads the reasons from the entries, so that none is reported after its entry has been removed. */
-    private Failures failures(LongList newestFirst) {
-        Map<String, List<String>> byCause = new LinkedHashMap<>();
-        int count = 0;
-        for (long id : newestFirst) {
-            AttemptTable.Row row = store.attempts().get(id);
-            if (row.failedAttempts() > 0) {
-                String cause = ++causes <= MAX_CAUSES ? FailureCause.of(row.reason()) : row.reason();
-                byCause.computeIfAbsent(cause, absent -> new ArrayList<>()).add(row.failure());
-                count++;
-            }
-        }
-        List<String> alike = byCause.values().stream()
-                .max(Comparator.comparingInt(List::size))
-                .orElse(List.of());
-        return new Failures(newestFirst.size(), count, alike.size(), alike.isEmpty() ? "" : alike.get(0));
     }
 
     private BlockedGroups blocked(TypeNode type) {

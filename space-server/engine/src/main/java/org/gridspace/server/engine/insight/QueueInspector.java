@@ -31,7 +31,7 @@ final class QueueInspector {
     private static final int MAX_TYPES = 1024;
     private static final int MAX_REASON_CHARS = 200;
     /** The time for which a client counts as a consumer after it has asked for an entry. */
-    private static final long CONSUMER_MILLIS = 30_000;
+    static final long CONSUMER_MILLIS = 30_000;
     /** The time for which the returns of an entry are reported while nobody takes it again. */
     private static final long RETURN_MILLIS = 600_000;
 

@@ -95,6 +95,8 @@ public final class SpaceInspector {
             return new QueueInspector(state, metadata).consumption(consumption);
         } else if (question instanceof Question.Flows) {
             return new FlowInspector(state, metadata, samples).flows();
+        } else if (question instanceof Question.Accounts) {
+            return new AccountInspector(state, metadata, samples).accounts();
         } else if (question instanceof Question.Heaps) {
             return heaps();
         } else if (question instanceof Question.Time) {

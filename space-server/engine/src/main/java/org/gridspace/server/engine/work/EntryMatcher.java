@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gridspace.server.engine.command.EngineLimits;
@@ -33,6 +34,7 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,7 @@ public final class EntryMatcher {
     private final EngineLimits limits;
     private final BlockedRequestFinder finder;
     private final EntryDelivery delivery;
+    private final LongFunction<String> names;
     private final List<RemovedEntry> gone = new ArrayList<>();
     private final List<BlockedRequest> gatherers = new ArrayList<>();
 
@@ -75,6 +78,7 @@ public final class EntryMatcher {
         this.transactions = transactions;
         this.context = context;
         this.limits = limits;
+        this.names = history::nameOf;
         this.finder = new BlockedRequestFinder(store, transactions);
         this.delivery = new EntryDelivery(store, transactions, context, limits, history, this::beforeRemoval);
     }
@@ -87,7 +91,7 @@ public final class EntryMatcher {
             return new Outcome.Refused(Refusal.LIMIT, "too many transactions");
         }
         if (parameters.takes()) {
-            pattern.type().statistics().askedBy(session.number(), context.nowMillis());
+            noteTaker(session, pattern, parameters);
         }
         long id = store.find(pattern, parameters.takes(), transaction);
         if (id >= 0) {
@@ -107,7 +111,7 @@ public final class EntryMatcher {
             List<CompiledTemplate> patterns,
             Session session,
             @Nullable Transaction transaction) {
-        patterns.forEach(each -> each.type().statistics().askedBy(session.number(), context.nowMillis()));
+        patterns.forEach(each -> noteTaker(session, each, parameters));
         EntryBatch batch = delivery.take(parameters, patterns, session, transaction);
         if (!batch.isEmpty()) {
             return delivery.deliver(parameters, session, transaction, batch);
@@ -412,7 +416,36 @@ public final class EntryMatcher {
 
     private void noteTaker(BlockedRequest wait) {
         for (int i = 0; wait.parameters().takes() && i < wait.patternCount(); i++) {
-            wait.pattern(i).type().statistics().askedBy(wait.session().number(), context.nowMillis());
+            noteTaker(wait.session(), wait.pattern(i), wait.parameters());
+        }
+    }
+
+    private void noteTaker(Session session, CompiledTemplate pattern, MatchParameters parameters) {
+        pattern.type().statistics().askedBy(session.number(), context.nowMillis());
+        noteQuery(session, pattern, parameters, context.nowMillis());
+    }
+
+    private void noteQuery(Session session, CompiledTemplate pattern, MatchParameters parameters, long nowMillis) {
+        if (pattern.type().hasHistory() && session.isAttached()) {
+            MatchParameters.Claims claims = parameters.claims();
+            int field = claims == null ? ClaimRequest.Claim.NO_GROUPS : claims.groupField();
+            store.takers()
+                    .asked(
+                            session.number(),
+                            names,
+                            pattern,
+                            field,
+                            claims == null ? 0 : claims.groupLimit(),
+                            nowMillis);
+        }
+    }
+
+    /** Records that the sessions of the blocked takes and claims still want entries, which changes no outcome. */
+    public void noteBlockedTakers(long nowMillis) {
+        for (BlockedRequest wait : waits.all()) {
+            for (int i = 0; wait.parameters().takes() && wait.isListed() && i < wait.patternCount(); i++) {
+                noteQuery(wait.session(), wait.pattern(i), wait.parameters(), nowMillis);
+            }
         }
     }
 

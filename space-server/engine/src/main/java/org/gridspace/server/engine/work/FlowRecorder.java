@@ -38,6 +38,16 @@ final class FlowRecorder {
 
     void record(Story.Kind kind, long id, TypeNode type, long client, @Nullable Transaction under, long nowMillis) {
         FlowStatistics flow = type.statistics().flow();
+        boolean hasFailedForLong = (kind.isRemoval() || kind == Story.Kind.DEAD) && flow.forget(id, nowMillis);
+        boolean freesGroup = kind.isRemoval()
+                && store.groups().isInUse()
+                && (hasFailedForLong || store.dead().contains(id));
+        if (freesGroup || kind == Story.Kind.REVIVED) {
+            flow.unblock(nowMillis);
+        }
+        if (kind == Story.Kind.CLAIMED || kind == Story.Kind.HELD || kind == Story.Kind.TAKEN) {
+            flow.start(store.held().count(type) == 0, nowMillis);
+        }
         if (under != null && (under.id() == edit || kind == Story.Kind.WRITTEN)) {
             return;
         }
@@ -52,7 +62,7 @@ final class FlowRecorder {
                 }
             }
             case TAKEN, COMMITTED -> {
-                flow.finish(under != null && under.claim() != null && isFirstAttempt(id));
+                flow.finish(client, under != null && under.claim() != null && isFirstAttempt(id), nowMillis);
                 if (under != null && kind == Story.Kind.COMMITTED) {
                     addTaken(under, type);
                 }

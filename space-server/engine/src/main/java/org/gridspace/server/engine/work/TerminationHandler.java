@@ -376,7 +376,11 @@ public final class TerminationHandler {
         LongIterator each = ids.iterator();
         for (int i = 0; i < MAX_COUNTED_RETURNS && each.hasNext(); i++) {
             long id = each.nextLong();
-            if (store.table().contains(id) && !store.typeOf(id).isJobEntry()) {
+            if (store.table().contains(id) && store.typeOf(id).hasHistory()) {
+                store.typeOf(id)
+                        .statistics()
+                        .flow()
+                        .returned(id, store.returns().of(id).count() == 0, context.nowMillis());
                 store.returns().returned(id, cause, session == null ? 0 : session.number(), context.nowMillis());
             }
         }

@@ -1,0 +1,157 @@
+package org.gridspace.server.engine.entries;
+
+import it.unimi.dsi.fastutil.longs.Long2ObjectLinkedOpenHashMap;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.gridspace.wire.ClaimRequest;
+
+/**
+ * Remembers the queries with which sessions have most recently taken or claimed the user's entries, also after these sessions
+ * have ended. No behavior depends on this table, and snapshots do not contain it.
+ */
+public final class TakerTable {
+    private static final int MAX_TAKERS = 512;
+    private static final int MAX_QUERIES = 16;
+    private static final int MAX_QUERY_BYTES = CompiledTemplate.OVERHEAD_BYTES + 512;
+    private static final int TYPE_BITS = 24;
+
+    private final Long2ObjectLinkedOpenHashMap<Taker> takers = new Long2ObjectLinkedOpenHashMap<>();
+
+    /** The queries of one session for one type. */
+    public static final class Taker {
+        private final long session;
+        private final String name;
+        private final List<Query> queries = new ArrayList<>(1);
+
+        private Taker(long session, String name) {
+            this.session = session;
+            this.name = name;
+        }
+
+        public List<Query> queries() {
+            return queries;
+        }
+    }
+
+    /** One query of a session. */
+    public static final class Query {
+        private final Taker taker;
+        private final GroupQuery asked;
+        private final boolean isClaim;
+        private final boolean isKnown;
+        private final long firstMillis;
+        private long lastMillis;
+
+        private Query(Taker taker, GroupQuery asked, boolean isClaim, boolean isKnown, long nowMillis) {
+            this.taker = taker;
+            this.asked = asked;
+            this.isClaim = isClaim;
+            this.isKnown = isKnown;
+            this.firstMillis = nowMillis;
+        }
+
+        public long session() {
+            return taker.session;
+        }
+
+        /** Returns the name that the client had when it first asked. It may be empty. */
+        public String name() {
+            return taker.name;
+        }
+
+        public CompiledTemplate pattern() {
+            return asked.pattern();
+        }
+
+        public boolean isClaim() {
+            return isClaim;
+        }
+
+        /** Returns false if this stands for the session's queries that are too many or too large, and has no conditions. */
+        public boolean isKnown() {
+            return isKnown;
+        }
+
+        /** Returns the name of the field that forms the groups, or an empty string. */
+        public String groupField() {
+            return asked.field() == ClaimRequest.Claim.NO_GROUPS ? "" : asked.fieldName();
+        }
+
+        public int groupLimit() {
+            return asked.limit();
+        }
+
+        public long firstMillis() {
+            return firstMillis;
+        }
+
+        public long lastMillis() {
+            return lastMillis;
+        }
+
+        /** Orders queries so that those which get the same entries in the same way are equal. */
+        public int compareRequests(Query other) {
+            int order = Boolean.compare(isClaim, other.isClaim);
+            order = order != 0 ? order : Boolean.compare(isKnown, other.isKnown);
+            return order != 0 ? order : asked.compareTo(other.asked);
+        }
+
+        GroupQuery asked() {
+            return asked;
+        }
+    }
+
+    /**
+     * Records that a session wants entries now.
+     *
+     * @param groupField as in {@link ClaimRequest.Claim}
+     * @param groupLimit as in {@link ClaimRequest.Claim}, or 0 for a take that is no claim
+     */
+    public void asked(
+            long session,
+            LongFunction<String> names,
+            CompiledTemplate pattern,
+            int groupField,
+            int groupLimit,
+            long nowMillis) {
+        long key = session << TYPE_BITS ^ pattern.type().id();
+        Taker taker = takers.getAndMoveToLast(key);
+        if (taker == null) {
+            taker = new Taker(session, names.apply(session));
+            takers.put(key, taker);
+            if (takers.size() > MAX_TAKERS) {
+                takers.removeFirst();
+            }
+        }
+        queryOf(taker, new GroupQuery(pattern, groupField, groupLimit), nowMillis).lastMillis = nowMillis;
+    }
+
+    private static Query queryOf(Taker taker, GroupQuery asked, long nowMillis) {
+        boolean isClaim = asked.limit() > 0;
+        for (int i = 0; i < taker.queries.size(); i++) {
+            Query each = taker.queries.get(i);
+            if (!each.isKnown && each.isClaim == isClaim || each.isKnown && isSame(each.asked, asked)) {
+                return each;
+            }
+        }
+        if (taker.queries.size() < MAX_QUERIES && asked.pattern().bytes() <= MAX_QUERY_BYTES) {
+            taker.queries.add(new Query(taker, asked, isClaim, true, nowMillis));
+        } else {
+            taker.queries.removeIf(each -> each.isClaim == isClaim);
+            var any = new GroupQuery(asked.pattern().withoutConditions(), ClaimRequest.Claim.NO_GROUPS, asked.limit());
+            taker.queries.add(new Query(taker, any, isClaim, false, nowMillis));
+        }
+        return taker.queries.get(taker.queries.size() - 1);
+    }
+
+    private static boolean isSame(GroupQuery one, GroupQuery other) {
+        return one.pattern().hash() == other.pattern().hash() && one.compareTo(other) == 0;
+    }
+
+    /** Returns the takers, with the one that has asked most recently last. */
+    public Collection<Taker> all() {
+        return takers.values();
+    }
+}

@@ -1,0 +1,144 @@
+package org.gridspace.server.engine.insight;
+
+import java.util.List;
+import org.gridspace.insight.AccountFigures.State;
+import org.gridspace.server.engine.command.InspectionMetadata;
+import org.gridspace.server.engine.entries.AttemptTable;
+import org.gridspace.server.engine.entries.EntryLock;
+import org.gridspace.server.engine.entries.EntryLockOwner;
+import org.gridspace.server.engine.entries.EntryStore;
+import org.gridspace.server.engine.entries.TypeNode;
+import org.gridspace.server.engine.insight.ClassConsumers.Consumer;
+import org.gridspace.server.engine.session.Transaction;
+import org.gridspace.server.engine.work.SpaceState;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what an entry of one class waits for. It reads only the values in the heap, and builds no index. */
+final class StateFinder {
+    /** The failures from which an entry counts as retrying between its delays too. */
+    private static final int REPEATED_FAILURES = 2;
+
+    private final SpaceState state;
+    private final EntryStore store;
+    private final InspectionMetadata metadata;
+    private final ClassConsumers consumers;
+
+    /** Whether nobody claims the class, and nobody has taken it or programs mostly read it. */
+    private final boolean isTable;
+
+    /**
+     * Whether entries that no known query matches are data. That holds if the class's own consumers write such entries as their
+     * results, or if programs only take selected entries.
+     */
+    private final boolean hasUnmatchedData;
+
+    /**
+     * The state of one entry.
+     *
+     * @param ahead the entry of its group that it waits for, and that has the state; otherwise 0
+     * @param millis the due time of a planned or postponed entry; otherwise the time since which it has been in the state
+     * @param consumer the consumer whose query matches it, if it is ready
+     */
+    record Status(
+            State state, long ahead, long millis, @Nullable Consumer consumer) {}
+
+    StateFinder(SpaceState state, InspectionMetadata metadata, List<TypeNode> types, ClassConsumers consumers) {
+        this.state = state;
+        this.store = state.store();
+        this.metadata = metadata;
+        this.consumers = consumers;
+        long taken = types.stream().mapToLong(type -> type.statistics().taken()).sum();
+        long read = types.stream()
+                .mapToLong(type ->
+                        type.statistics().timesRead() + type.statistics().timesListed())
+                .sum();
+        boolean storesResults = types.stream()
+                .flatMap(type -> type.statistics().flow().types().stream())
+                .anyMatch(source -> types.stream().anyMatch(type -> type.id() == source.id()));
+        this.isTable = !consumers.hasClaims() && (taken == 0 || read > taken);
+        this.hasUnmatchedData =
+                isTable || taken == 0 || storesResults || !consumers.isEmpty() && !consumers.hasClaims();
+    }
+
+    Status of(long id) {
+        return store.visible().contains(id) ? ofReady(id) : ofUnavailable(id);
+    }
+
+    private Status ofUnavailable(long id) {
+        AttemptTable.Row row = store.attempts().get(id);
+        if (row.isDead()) {
+            return new Status(State.DEAD, 0, known(store.attempts().diedMillis(id)), null);
+        } else if (row.isDelayed() ? store.attempts().retrying().contains(id) : hasFailedRepeatedly(id)) {
+            return retrying(id);
+        } else if (row.isDelayed()) {
+            return new Status(row.reason().isEmpty() ? State.PLANNED : State.POSTPONED, 0, row.dueMillis(), null);
+        }
+        Transaction holder = holderOf(id);
+        return new Status(State.RUNNING, 0, known(holder == null ? 0 : metadata.transactionBegan(holder.id())), null);
+    }
+
+    @Nullable
+    Transaction holderOf(long id) {
+        EntryLock lock = store.lockIfAny(id);
+        EntryLockOwner owner = lock == null ? null : lock.taker() == null ? lock.writer() : lock.taker();
+        return owner instanceof Transaction transaction ? transaction : null;
+    }
+
+    private boolean hasFailedRepeatedly(long id) {
+        return (long) store.attempts().get(id).failedAttempts()
+                        + store.returns().of(id).count()
+                >= REPEATED_FAILURES;
+    }
+
+    private Status retrying(long id) {
+        long since = store.typeOf(id).statistics().flow().failingSinceMillis(id);
+        return new Status(State.RETRYING, 0, Math.max(since, known(metadata.entryWritten(id))), null);
+    }
+
+    private Status ofReady(long id) {
+        TypeNode type = store.typeOf(id);
+        long since =
+                Math.max(known(metadata.entryWritten(id)), type.statistics().refilledMillis());
+        Consumer consumer = consumers.of(id);
+        long ahead = consumer == null ? 0 : store.groups().aheadOf(id, consumer.query());
+        State head = ahead == 0 ? null : stateAhead(ahead);
+        boolean isWanted = consumer != null && consumer.isPresent();
+        boolean ignoresPause = consumer != null && isWanted && !consumer.query().isClaim();
+        if (head != null && head != State.RUNNING) {
+            return new Status(head, ahead, since, consumer);
+        } else if (store.throttles().isPaused(type) && !ignoresPause) {
+            return new Status(State.PAUSED, 0, Math.max(since, type.statistics().takenMillis()), consumer);
+        } else if (!isWanted) {
+            long left = consumer == null ? state.context().termSinceMillis() : consumer.leftMillis();
+            boolean isData = consumer == null ? hasUnmatchedData : isTable;
+            return new Status(isData ? State.DATA : State.UNWANTED, 0, Math.max(since, left), consumer);
+        } else if (head != null) {
+            return new Status(head, ahead, since, consumer);
+        }
+        return hasFailedRepeatedly(id) ? retrying(id) : new Status(State.BUSY, 0, since, consumer);
+    }
+
+    /** Returns null for an entry that only waits for its turn, as the entries behind it then do. */
+    private @Nullable State stateAhead(long id) {
+        if (!store.visible().contains(id)) {
+            return ofUnavailable(id).state();
+        }
+        Consumer consumer = consumers.of(id);
+        boolean isTried =
+                consumer != null && consumer.isPresent() && !store.throttles().isPaused(store.typeOf(id));
+        return isTried && hasFailedRepeatedly(id) ? State.RETRYING : null;
+    }
+
+    /** Replaces an unknown time by the latest one that it can have been. */
+    private long known(long millis) {
+        return millis == 0 ? metadata.sinceMillis() : millis;
+    }
+
+    /** Returns why an entry has last come back. */
+    String reasonOf(long id, State of) {
+        AttemptTable.Row row = store.attempts().get(id);
+        return row.reason().isEmpty()
+                ? store.returns().of(id).cause()
+                : of == State.POSTPONED ? row.reason() : row.failure();
+    }
+}

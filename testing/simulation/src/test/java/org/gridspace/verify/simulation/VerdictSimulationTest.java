@@ -1,0 +1,55 @@
+package org.gridspace.verify.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.gridspace.client.account.Problem;
+import org.gridspace.verify.simulation.VerdictSimulation.Fault;
+import org.gridspace.verify.simulation.VerdictSimulation.Phase;
+import org.gridspace.verify.simulation.VerdictSimulation.Reading;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks every verdict on a simulated service against the true cause. {@code -Dseeds=N} sets the seeds for each fault. */
+class VerdictSimulationTest {
+    private static final long NAMED_WITHIN_MILLIS = 90_000;
+    private static final long GONE_WITHIN_MILLIS = 75_000;
+    private static final List<String> FAILURES = List.of("release", "failing", "poison");
+
+    @ParameterizedTest
+    @EnumSource
+    void fault_isTheOnlyProblemWhileItLasts(Fault fault) {
+        for (int i = 0; i < Integer.getInteger("seeds", 1); i++) {
+            long seed = 100L * i + fault.ordinal();
+            List<Reading> readings = VerdictSimulation.run(fault, seed);
+            assertThat(readings).as("seed %d", seed).hasSizeGreaterThan(130);
+            readings.forEach(reading -> check(fault, seed, reading));
+        }
+    }
+
+    private static void check(Fault fault, long seed, Reading reading) {
+        var problems = assertThat(reading.account().problems())
+                .as("%s, seed %d, %s for %d ms", fault, seed, reading.phase(), reading.millis());
+        if (reading.phase() == Phase.FAULTY) {
+            problems.allMatch(problem ->
+                            concerns(problem, fault) && problem.cause().equals(fault.cause))
+                    .hasSizeBetween(reading.millis() < NAMED_WITHIN_MILLIS ? 0 : 1, 1);
+        } else if (reading.phase() == Phase.REPAIRED && reading.millis() < GONE_WITHIN_MILLIS) {
+            problems.allMatch(problem -> concerns(problem, fault)
+                    && (problem.cause().equals(fault.cause) || isAftermath(problem.cause(), fault.cause)));
+        } else {
+            problems.isEmpty();
+        }
+    }
+
+    /** Failed entries stay until their next attempt, and consumers that were hung need some seconds to show their speed. */
+    private static boolean isAftermath(String cause, String repaired) {
+        return FAILURES.contains(cause) && FAILURES.contains(repaired)
+                || cause.equals("busy") && repaired.equals("stalled");
+    }
+
+    /** Any class may be the largest in a space whose heap has been filled from outside. */
+    private static boolean concerns(Problem problem, Fault fault) {
+        return fault == Fault.FULL_SPACE || problem.className().equals(fault.type.getName());
+    }
+}
