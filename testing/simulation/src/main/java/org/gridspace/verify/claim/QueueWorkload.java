@@ -11,6 +11,7 @@ import org.gridspace.client.Query;
 import org.gridspace.client.Retry;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.Write;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.verify.history.OperationResult;
 import org.gridspace.verify.history.RecordedRequest.QueueStep;
 import org.gridspace.verify.history.RecordedRequest.QueueStep.Kind;
@@ -35,6 +36,7 @@ public final class QueueWorkload {
     private final RandomGenerator random;
     private final Class<? extends Grouped> type;
     private final String groupField;
+    private final boolean hasParallelClaims;
     private final Query<? extends Grouped> orders;
 
     private interface Grouped extends Item {
@@ -47,8 +49,14 @@ public final class QueueWorkload {
     /** An entry with a text, whose group has a long name. */
     public record TextOrder(int key, int group, long id, String groupName, String text) implements Grouped {}
 
-    /** @param key separates the entries of this history from others in the same space */
-    public QueueWorkload(TypedSpace space, WorkloadClient client, int key, RandomGenerator random) {
+    /**
+     * Creates a workload.
+     *
+     * @param key separates the entries of this history from others in the same space
+     * @param libraryLevel the feature level of the client library, which may be that of an earlier release
+     */
+    public QueueWorkload(TypedSpace space, WorkloadClient client, int key, RandomGenerator random, int libraryLevel) {
+        this.hasParallelClaims = libraryLevel > FeatureLevel.CONDITIONS;
         this.space = space;
         this.client = client;
         this.key = key;
@@ -65,7 +73,7 @@ public final class QueueWorkload {
             write(
                     dice < 12 ? Kind.WRITE : dice < 26 ? Kind.ONCE : Kind.UNLESS,
                     random.nextInt(QueueStep.PARALLEL_GROUP));
-        } else if (dice < 42) {
+        } else if (dice < 42 && hasParallelClaims) {
             claimInParallel();
         } else if (dice < 86) {
             claim(Kind.CLAIM, random.nextBoolean() ? 0 : random.nextInt(maxWaitMillis));

@@ -35,7 +35,7 @@ final class RandomWorkload implements Runnable {
         this.keys = work.keys();
         this.random = new Random(work.seed());
         this.claims = work.level() >= FeatureLevel.CONSUMERS ? caller.claims(keys, random) : null;
-        this.queues = work.level() >= FeatureLevel.CONDITIONS ? caller.queues(keys, random) : null;
+        this.queues = work.level() >= FeatureLevel.CONDITIONS ? caller.queues(keys, random, work.level()) : null;
     }
 
     void halt() {

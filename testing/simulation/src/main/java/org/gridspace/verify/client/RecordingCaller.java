@@ -36,8 +36,8 @@ final class RecordingCaller implements WorkloadClient {
     }
 
     /** Like {@link #claims}, for conditions, groups and limits. */
-    QueueWorkload queues(EntryKeyRange keys, Random random) {
-        return new QueueWorkload(calls.typed(), this, keys.first(), random);
+    QueueWorkload queues(EntryKeyRange keys, Random random, int libraryLevel) {
+        return new QueueWorkload(calls.typed(), this, keys.first(), random, libraryLevel);
     }
 
     @Override

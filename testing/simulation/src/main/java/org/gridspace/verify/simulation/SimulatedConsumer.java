@@ -2,6 +2,7 @@ package org.gridspace.verify.simulation;
 
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.verify.claim.ClaimWorkload;
 import org.gridspace.verify.claim.QueueWorkload;
 import org.gridspace.verify.claim.WorkloadClient;
@@ -20,7 +21,8 @@ record SimulatedConsumer(SimulatedClient client, SimulationContext context) impl
 
     static QueueWorkload queues(SimulatedClient client, SimulationContext context) {
         var random = new SplittableRandom(context.kernel().bits());
-        return new QueueWorkload(client.space().typed(), new SimulatedConsumer(client, context), 0, random);
+        return new QueueWorkload(
+                client.space().typed(), new SimulatedConsumer(client, context), 0, random, FeatureLevel.NEWEST);
     }
 
     @Override
