@@ -38,7 +38,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FullSpaceStartIT {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final int STEPS = 10;
-    private static final int UPLOADS = 25_000;
+
+    /** Their failed attempts take about a tenth of the heap, which is more than the results leave free. */
+    private static final int UPLOADS = 60_000;
+
     private static final ConsumeOptions ONCE =
             ConsumeOptions.builder().retry(Retry.attempts(1)).build();
     private static final Schedule DAILY = Schedule.every(Duration.ofDays(1));
