@@ -37,9 +37,10 @@ public final class KeptGrid implements AutoCloseable {
         }
     }
 
-    KeptGrid(Path folder) {
+    KeptGrid(Path folder, String... trackerJvmOptions) {
         this.folder = folder;
-        Launched first = add(Launched.gridspace("tracker", "--port", "0", "--http", "0"));
+        Launched first =
+                add(Launched.gridspaceIn(folder, List.of(trackerJvmOptions), "tracker", "--port", "0", "--http", "0"));
         tracker = first.awaitReady().get(3).substring("jini://".length());
     }
 

@@ -19,21 +19,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.client.Query;
-import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.grid.ConnectOptions;
+import org.gridspace.grid.Grid;
+import org.gridspace.testkit.BuiltDistribution;
+import org.gridspace.testkit.PreviousRelease;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replaces a replica of a space whose backlog is larger than the heap. The system property {@code backlog.megabytes} sets
+ * Upgrades and replaces the replicas of a space whose backlog is larger than the heap. The system property {@code backlog.megabytes} sets
  * the size of the backlog.
  */
 class ReplicatedBacklogIT {
     private static final int DOCUMENT_BYTES = 100_000;
     private static final int BACKLOG = Integer.getInteger("backlog.megabytes", 500) * 10;
     private static final int BATCH = 10;
+
+    /** More documents than fit into the half of its heap that a host uses for entries. */
+    private static final int MORE_THAN_A_HEAP = 1_500;
     /** More documents than a stopped host can have in its socket buffers. */
     private static final int LEAD = 300;
 
@@ -43,7 +48,9 @@ class ReplicatedBacklogIT {
     @TempDir
     Path folder;
 
+    private String keys = "-Dgridspace.keys=none";
     private KeptGrid grid;
+    private Grid client;
     private TypedSpace space;
 
     record Document(int number, byte[] content) {
@@ -54,24 +61,22 @@ class ReplicatedBacklogIT {
         }
     }
 
-    @BeforeEach
-    void startTracker() {
-        grid = new KeptGrid(folder);
-    }
-
     @AfterEach
     void stop() {
+        if (client != null) {
+            client.close();
+        }
         grid.close();
         hosts.forEach(host -> assertThat(host.err()).noneMatch(line -> line.contains("OutOfMemoryError")));
     }
 
     @Test
     void backlog_replicaReplacedDuringWritesAndLeaderKilled_newReplicaServesEveryByte() throws Exception {
+        grid = new KeptGrid(folder);
         host("second");
         Launched third = host("third");
         Launched leader = host("trio", "--replicas", "3");
-        await().atMost(KeptGrid.SOON).until(() -> replicas().matches("(?s)(.*follows){2}.*"));
-        space = ((RemoteSpace) grid.find("trio")).typed();
+        connect(ConnectOptions.builder());
         while (written.get() < BACKLOG) {
             write(BATCH);
         }
@@ -99,11 +104,61 @@ class ReplicatedBacklogIT {
         drain();
     }
 
+    @Test
+    void backlog_ofThePreviousReleaseUnderTls_outgrowsTheHeapsAfterARollingUpgradeAndReachesANewReplica()
+            throws Exception {
+        startSecuredGrid();
+        String previous = PreviousRelease.dist().resolve("lib") + "/*";
+        List<String> names = List.of("second", "third", "trio");
+        names.forEach(name -> hostOn(previous, name, "--replicas", name.equals("trio") ? "3" : "1"));
+        connect(ConnectOptions.builder().credentials(folder.resolve("keys")));
+        while (written.get() < LEAD) {
+            write(BATCH);
+        }
+
+        for (int i = 0; i < names.size(); i++) {
+            assertThat(replicas()).contains("feature level 7");
+            hosts.get(i).signal("TERM");
+            hosts.get(i).awaitExit(KeptGrid.SOON);
+            write(BATCH);
+            host(names.get(i));
+        }
+        await().atMost(KeptGrid.SOON).until(() -> replicas().contains("feature level 8"));
+        while (written.get() < MORE_THAN_A_HEAP) {
+            write(BATCH);
+        }
+        host("spare");
+
+        assertThat(replicas("--replace", "second", "--with", "spare")).contains("spare");
+        assertThat(files("spare")).anyMatch(file -> file.endsWith(".values"));
+        drain();
+    }
+
+    private void startSecuredGrid() throws InterruptedException {
+        keys = "-Dgridspace.keys=" + folder.resolve("keys");
+        try (Launched init = Launched.gridspaceIn(folder, List.of(keys), "keys", "init", "acme")) {
+            assertThat(init.awaitExit(Launched.LONGEST)).as("%s", init.err()).isZero();
+        }
+        grid = new KeptGrid(folder, keys);
+    }
+
+    /** Waits until the space has three replicas, and connects to it. */
+    private void connect(ConnectOptions.Builder options) throws Exception {
+        await().atMost(KeptGrid.SOON).until(() -> replicas().matches("(?s)(.*follows){2}.*"));
+        client = Grid.connect("jini://" + grid.tracker() + "/trio", options.build());
+        space = client.typedSpace();
+    }
+
     private Launched host(String name, String... more) {
+        return hostOn(BuiltDistribution.CLASS_PATH, name, more);
+    }
+
+    private Launched hostOn(String classPath, String name, String... more) {
         var args = new ArrayList<>(List.of("space", name, "--tracker", grid.tracker()));
         args.addAll(List.of("--data", grid.data(name).toString()));
         args.addAll(List.of(more));
-        Launched host = grid.add(Launched.gridspaceIn(folder, List.of("-Xmx256m"), args.toArray(String[]::new)));
+        Launched host =
+                grid.add(Launched.gridspaceOn(classPath, List.of("-Xmx256m", keys), args.toArray(String[]::new)));
         hosts.add(host);
         host.awaitReady();
         return host;
@@ -112,7 +167,7 @@ class ReplicatedBacklogIT {
     private String replicas(String... more) throws InterruptedException {
         var args = new ArrayList<>(List.of("replicas", "trio", "--tracker", grid.tracker()));
         args.addAll(List.of(more));
-        try (Launched command = Launched.gridspace(args.toArray(String[]::new))) {
+        try (Launched command = Launched.gridspaceIn(folder, List.of(keys), args.toArray(String[]::new))) {
             int exitCode = command.awaitExit(Launched.LONGEST);
             return String.join("\n", exitCode == 0 ? command.out() : command.err());
         }
