@@ -99,9 +99,8 @@ public final class ClaimWindow {
         if (!isTiming) {
             isTiming = true;
             reply.whenComplete((done, problem) -> {
-                tripNanos +=
-                        (Math.min(ConsumerTimes.MAX_HORIZON_NANOS / route.trips, clock.getAsLong() - now) - tripNanos)
-                                / SMOOTHING;
+                long excessNanos = clock.getAsLong() - now - tripNanos;
+                tripNanos += Math.min(ConsumerTimes.MAX_TRIP_EXCESS_NANOS, excessNanos) / SMOOTHING;
                 isTiming = false;
             });
         }
@@ -136,7 +135,7 @@ public final class ClaimWindow {
 
     /** Returns the time for which the window is to keep the handlers busy. */
     private long horizonNanos() {
-        return Math.min(ConsumerTimes.MAX_HORIZON_NANOS, route.transitNanos + route.trips * tripNanos);
+        return route.transitNanos + route.trips * tripNanos;
     }
 
     /** Returns the time after which an entry that has not started must go back. */

@@ -25,10 +25,10 @@ public final class ConsumerTimes {
 
     // Claiming ahead
 
-    /** The longest time for which the entries that are claimed ahead are to keep the handlers busy. */
-    static final long MAX_HORIZON_NANOS = millis(300);
+    /** The most by which one reply counts as slower than the usual round trip, so that a failover does not widen the window. */
+    static final long MAX_TRIP_EXCESS_NANOS = millis(250);
 
-    /** The time for which such an entry may wait beyond what is expected. */
+    /** The time for which an entry that is claimed ahead may wait beyond what is expected. */
     static final long TOLERANCE_NANOS = millis(200);
 
     /** The pauses between requests that find nothing, as when the queue is short, has a rate limit, or starts with a retry. */

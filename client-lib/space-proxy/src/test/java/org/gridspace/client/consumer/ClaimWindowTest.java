@@ -100,7 +100,25 @@ class ClaimWindowTest {
 
     @ParameterizedTest
     @EnumSource
-    void patience_howeverSlowTheLog_leavesTimeToReturnWithinASecond(Route route) {
-        assertThat(window(route, 5_000).patienceNanos()).isLessThanOrEqualTo(MILLISECONDS.toNanos(650));
+    void patience_onAQuickSpace_leavesTimeToReturnWithinASecond(Route route) {
+        assertThat(window(route, 20).patienceNanos()).isLessThanOrEqualTo(MILLISECONDS.toNanos(650));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void patience_afterOneVerySlowReply_leavesTimeToReturnWithinASecond(Route route) {
+        ClaimWindow window = window(route, 1);
+        var reply = new CompletableFuture<Void>();
+        window.onFinished(SLOTS, 0, reply);
+        nowNanos += MILLISECONDS.toNanos(5_000);
+        reply.complete(null);
+
+        assertThat(window.patienceNanos()).isLessThanOrEqualTo(MILLISECONDS.toNanos(900));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"THREADS, 5", "WORKERS, 19"})
+    void patience_onASlowSpace_isBoundedInRoundTrips(Route route, long trips) {
+        assertThat(window(route, 500).patienceNanos()).isLessThanOrEqualTo(MILLISECONDS.toNanos(trips * 500));
     }
 }

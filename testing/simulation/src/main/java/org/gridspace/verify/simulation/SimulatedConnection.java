@@ -17,6 +17,7 @@ final class SimulatedConnection {
     private final Endpoint client;
     private @Nullable Endpoint server;
     private boolean cut;
+    private long distanceMicros;
 
     /** One end of a connection. */
     interface Endpoint {
@@ -39,7 +40,8 @@ final class SimulatedConnection {
                 return;
             }
             segments.add(bytes);
-            nextNanos = Math.max(nextNanos, kernel.nowNanos() + kernel.around(LATENCY_MICROS) * 1000);
+            nextNanos =
+                    Math.max(nextNanos, kernel.nowNanos() + (distanceMicros + kernel.around(LATENCY_MICROS)) * 1000);
             kernel.atNanos(nextNanos, () -> deliver(towardsServer));
         }
 
@@ -98,6 +100,11 @@ final class SimulatedConnection {
 
     void sendToClient(byte[] bytes) {
         toClient.send(bytes, false);
+    }
+
+    /** Adds the given time to every later round trip. */
+    void setRoundTrip(long millis) {
+        distanceMicros = millis * 1000 / 2;
     }
 
     /** Delays data in both directions for the given time. */

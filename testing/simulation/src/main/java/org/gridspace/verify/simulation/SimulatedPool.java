@@ -23,6 +23,7 @@ final class SimulatedPool<T> implements HandlerRunner<T> {
     private final List<Task<T>> queued = new ArrayList<>();
     private final Map<Thread, Task<T>> running = new LinkedHashMap<>();
     private boolean hasWorker = true;
+    private long transitMillis;
 
     private record Task<T>(T entry, RunningAttempt attempt, Receiver receiver) {}
 
@@ -37,17 +38,37 @@ final class SimulatedPool<T> implements HandlerRunner<T> {
         hasWorker = isPresent;
     }
 
+    /** Sets the time that a task takes to reach the workers. */
+    void setTransit(long millis) {
+        transitMillis = millis;
+    }
+
     @Override
     public void start(T entry, RunningAttempt attempt, boolean mayBatch, Receiver receiver) {
-        (mayBatch ? heldBack : queued).add(new Task<>(entry, attempt, receiver));
-        dispatch();
+        var task = new Task<>(entry, attempt, receiver);
+        if (mayBatch) {
+            heldBack.add(task);
+        }
+        send(mayBatch ? List.of() : List.of(task));
     }
 
     @Override
     public void flush() {
-        queued.addAll(heldBack);
+        List<Task<T>> batch = List.copyOf(heldBack);
         heldBack.clear();
-        dispatch();
+        send(batch);
+    }
+
+    private void send(List<Task<T>> tasks) {
+        Runnable arrival = () -> {
+            queued.addAll(tasks);
+            dispatch();
+        };
+        if (transitMillis == 0) {
+            arrival.run();
+        } else {
+            machine.runLater(arrival, transitMillis);
+        }
     }
 
     @Override

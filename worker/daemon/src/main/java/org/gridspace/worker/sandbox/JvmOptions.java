@@ -39,6 +39,16 @@ final class JvmOptions {
     private static final long INITIAL_GENERATION_BYTES = 96L << 20;
     private static final long MAX_YOUNG_BYTES = 1L << 30;
 
+    /** Inlining the path around a task, including the codec, costs the compiler seconds, and saves a task almost nothing. */
+    private static final List<String> NOT_INLINED = List.of(
+            "sandbox.runtime.Job*",
+            "sandbox.runtime.Task*",
+            "sandbox.runtime.Program*",
+            "sandbox.runtime.protocol.*",
+            "graph.Graph*",
+            "graph.Class*",
+            "graph.Pending*");
+
     private JvmOptions() {}
 
     /** Returns the options that are the same for all processes of a sandbox. */
@@ -57,13 +67,7 @@ final class JvmOptions {
                 "-XX:MaxMetaspaceSize=" + metaspace,
                 "-XX:CompressedClassSpaceSize=" + Math.min(metaspace / 3 * 2, 3L << 30),
                 "-XX:ReservedCodeCacheSize=128m",
-                // Inlining the runtime's path around a task costs the compiler seconds, and saves a task almost
-                // nothing.
                 "-XX:CompileCommand=quiet",
-                "-XX:CompileCommand=dontinline,org.gridspace.sandbox.runtime.Job*::*",
-                "-XX:CompileCommand=dontinline,org.gridspace.sandbox.runtime.Task*::*",
-                "-XX:CompileCommand=dontinline,org.gridspace.sandbox.runtime.Program*::*",
-                "-XX:CompileCommand=dontinline,org.gridspace.sandbox.runtime.protocol.*::*",
                 "-XX:-UsePerfData",
                 "-XX:+DisableAttachMechanism",
                 "-XX:+CrashOnOutOfMemoryError", // unlike an exit, a crash reports the stack
@@ -73,6 +77,7 @@ final class JvmOptions {
                 "-XX:+DisplayVMOutputToStderr",
                 "-Xlog:disable",
                 "-Xlog:all=error:stderr"));
+        NOT_INLINED.forEach(classes -> options.add("-XX:CompileCommand=dontinline,org.gridspace." + classes + "::*"));
         options.addAll(heap(profile.limit(Resource.MEMORY)));
         if (localOptions().stream().anyMatch(JvmArguments::setsAssertions)) {
             options.add("-D" + SandboxProcessSettings.OWN_ASSERTIONS + "=true");
