@@ -142,7 +142,7 @@ final class ClassPathSplitter {
             Files.copy(place, to);
         } else {
             try (var jar = new JarContent(place)) {
-                JarContent.write(open, jar::open, to);
+                jar.writePart(open, to);
             }
         }
     }
@@ -156,7 +156,7 @@ final class ClassPathSplitter {
                     place, entries.stream().map(place::resolve).sorted().toList(), to);
         } else {
             try (var jar = new JarContent(place)) {
-                JarContent.write(entries, jar::open, to);
+                jar.writePart(entries, to);
             }
         }
     }

@@ -35,7 +35,7 @@ public final class ClassPathUploader {
     private static final System.Logger LOG = System.getLogger(ClassPathUploader.class.getName());
 
     /** Part of each cache key. Change it whenever the rules that split an entry change. */
-    private static final String RULES = "allow-list 5";
+    private static final String RULES = "allow-list 6";
 
     private static final String TRUSTED_PART = "trusted part";
     private static final String REPLACED = " replaced";

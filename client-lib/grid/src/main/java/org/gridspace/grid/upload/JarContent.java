@@ -1,5 +1,6 @@
 package org.gridspace.grid.upload;
 
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,18 +14,24 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.jar.JarEntry;
-import java.util.zip.Deflater;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import java.util.zip.ZipOutputStream;
+import org.gridspace.disk.JarCopier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the files of a jar, and writes new jars. Confined to one thread. */
 public final class JarContent implements Closeable {
     private static final LocalDateTime FIXED_TIMESTAMP = LocalDateTime.of(1980, 2, 1, 0, 0);
+
+    /** Compressing takes about this many times as long as inflating, which copying needs for the whole jar. */
+    private static final int COMPRESSION_COST = 5;
 
     private final ZipFile zip;
 
@@ -58,18 +65,84 @@ public final class JarContent implements Closeable {
     /** Writes a jar with the given files and folders, and leaves the stream open. */
     public static void write(Collection<String> entries, ResourceAllowList.FileSource files, OutputStream to)
             throws IOException {
-        var jar = new ZipOutputStream(to);
-        jar.setLevel(Deflater.BEST_SPEED);
+        var jar = new JarCopier(to);
         for (String name : entries) {
-            var entry = new ZipEntry(name);
-            entry.setTimeLocal(FIXED_TIMESTAMP);
-            jar.putNextEntry(entry);
-            if (!name.endsWith("/")) {
-                try (InputStream in = files.open(name)) {
-                    in.transferTo(jar);
+            compress(name, files, jar);
+        }
+        jar.finish();
+    }
+
+    private static void compress(String name, ResourceAllowList.FileSource files, JarCopier jar) throws IOException {
+        jar.putNextEntry(newEntry(name));
+        if (!name.endsWith("/")) {
+            try (InputStream in = files.open(name)) {
+                in.transferTo(jar);
+            }
+        }
+        jar.closeEntry();
+    }
+
+    private static ZipEntry newEntry(String name) {
+        var entry = new ZipEntry(name);
+        entry.setTimeLocal(FIXED_TIMESTAMP);
+        return entry;
+    }
+
+    /**
+     * Like {@link #write}, with files and folders of this jar. Nothing else of the jar is written, not even a launch script
+     * or a comment. The files keep their compression if they are a large part of a jar that can be read as a stream.
+     */
+    void writePart(Collection<String> entries, OutputStream to) throws IOException {
+        Path copy = isLargePart(entries) ? tryCopy(entries) : null;
+        if (copy == null) {
+            write(entries, this::open, to);
+            return;
+        }
+        try {
+            Files.copy(copy, to);
+        } finally {
+            Files.delete(copy);
+        }
+    }
+
+    private boolean isLargePart(Collection<String> entries) {
+        long partBytes = entries.stream()
+                .map(zip::getEntry)
+                .filter(Objects::nonNull)
+                .mapToLong(ZipEntry::getSize)
+                .sum();
+        return partBytes >= zip.stream().mapToLong(ZipEntry::getSize).sum() / COMPRESSION_COST;
+    }
+
+    /** Writes to a temporary file, because a file's bytes are copied before they prove to be those that were examined. */
+    private @Nullable Path tryCopy(Collection<String> entries) {
+        try {
+            return temporaryFile(out -> copy(entries, out));
+        } catch (IOException unusual) {
+            return null;
+        }
+    }
+
+    private void copy(Collection<String> entries, OutputStream to) throws IOException {
+        Map<String, Long> occurrences =
+                zip.stream().collect(Collectors.groupingBy(ZipEntry::getName, Collectors.counting()));
+        Set<String> missing = new LinkedHashSet<>(entries);
+        var jar = new JarCopier(to);
+        try (var source = new JarCopier.Source(new BufferedInputStream(Files.newInputStream(Path.of(zip.getName()))))) {
+            for (ZipEntry next = source.getNextEntry(); next != null; next = source.getNextEntry()) {
+                String name = next.getName();
+                if (!missing.remove(name)) {
+                    continue;
+                }
+                if (occurrences.getOrDefault(name, 0L) == 1 && JarCopier.canCopy(zip.getEntry(name))) {
+                    jar.copy(source, newEntry(name), zip.getEntry(name));
+                } else {
+                    compress(name, this::open, jar);
                 }
             }
-            jar.closeEntry();
+        }
+        for (String name : missing) {
+            compress(name, this::open, jar);
         }
         jar.finish();
     }

@@ -41,10 +41,10 @@ final class BlobFileList implements ChunkStorage {
      * @param missing the files that are to be downloaded
      * @param beforeWrite may stop the download
      */
-    BlobFileList(InputStore store, List<StoredInput> inputs, Set<BlobFile> missing, InputCache.Step beforeWrite) {
+    BlobFileList(InputStore store, List<InputKey> inputs, Set<BlobFile> missing, InputCache.Step beforeWrite) {
         this.beforeWrite = beforeWrite;
         Set<BlobFile> unassigned = new HashSet<>(missing);
-        for (StoredInput input : inputs) {
+        for (InputKey input : inputs) {
             BlobFile file = store.sharedFile(input.fileKey());
             wanted.set(files.size(), unassigned.remove(file));
             files.add(file);
@@ -52,7 +52,7 @@ final class BlobFileList implements ChunkStorage {
     }
 
     /** Returns a list that only serves the chunks that are cached. */
-    static BlobFileList ofCached(InputStore store, List<StoredInput> inputs) {
+    static BlobFileList ofCached(InputStore store, List<InputKey> inputs) {
         return new BlobFileList(store, inputs, Set.of(), () -> {});
     }
 

@@ -6,6 +6,7 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches the missing inputs of a list in one download, whose chunks arrive in any order. A file is downloaded into its
- * own directory and renamed when it is complete. Any other input is unpacked from an archive while that arrives, or
+ * own directory and renamed when it is complete. A folder is unpacked from an archive while that arrives, or
  * straight from the hosts if the disk has no room for the archive. If the download is interrupted, its chunks stay in
  * the cache for the next attempt.
  *
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ChunkedFetch {
     private final InputCache cache;
     private final InputStore store;
-    private final List<StoredInput> wanted;
+    private final List<InputKey> wanted;
     private final Network network;
     private final Duration patience;
     private final Map<CachedInput, BlobFile> missing = new LinkedHashMap<>();
@@ -44,7 +45,7 @@ final class ChunkedFetch {
     }
 
     /** @param patience how long the download continues while no task waits for it */
-    ChunkedFetch(InputCache cache, List<StoredInput> wanted, Network network, Duration patience) {
+    ChunkedFetch(InputCache cache, List<InputKey> wanted, Network network, Duration patience) {
         this.cache = cache;
         this.store = cache.store();
         this.wanted = wanted;
@@ -58,27 +59,26 @@ final class ChunkedFetch {
      * @param claims one claim for each input of the list
      */
     void start(List<Claim> claims, UUID job, Executor downloads) {
-        Map<CachedInput, StoredInput> packed = new LinkedHashMap<>();
-        for (int i = 0; i < claims.size(); i++) {
-            CachedInput input = claims.get(i).input();
-            StoredInput stored = wanted.get(i);
-            if (stored.isVerbatim()) {
-                prepareFile(claims.get(i));
-            } else if (claims.get(i).mustPrepare()) {
+        List<CachedInput> packed = new ArrayList<>();
+        for (Claim claim : claims) {
+            CachedInput input = claim.input();
+            if (!input.key.isFolder()) {
+                prepareFile(claim);
+            } else if (claim.mustPrepare()) {
                 cache.orFail(input, () -> {
                     if (store.prepare(input)) {
-                        packed.put(input, stored);
+                        packed.add(input);
                     }
                 });
             }
         }
-        packed.forEach((input, stored) -> {
-            Claim archive = store.claim(stored.fileKey(), job);
+        packed.forEach(input -> {
+            Claim archive = store.claim(input.key.fileKey(), job);
             input.ready.whenComplete((path, failure) -> archive.input().end());
             prepareFile(archive);
         });
         cache.limitTime(List.copyOf(missing.keySet()));
-        cache.limitTime(List.copyOf(packed.keySet()));
+        cache.limitTime(packed);
         try {
             if (!missing.isEmpty()) {
                 downloads.execute(this::download);
@@ -86,8 +86,7 @@ final class ChunkedFetch {
         } catch (RuntimeException | OutOfMemoryError e) { // no thread is available
             missing.keySet().forEach(input -> store.fail(input, e, true));
         }
-        packed.forEach((input, stored) ->
-                cache.orFail(input, () -> cache.queueCopy(input, stored.source().apply(this::read))));
+        packed.forEach(input -> cache.orFail(input, () -> cache.queueCopy(input, InputCache.from(this::read))));
     }
 
     private void prepareFile(Claim claim) {

@@ -151,8 +151,8 @@ public final class InputCache {
     }
 
     /** Borrows several inputs, and fetches the missing ones in one download that can be resumed. */
-    List<InputLoan> borrow(List<StoredInput> wanted, UUID job, ChunkedFetch.Network from) {
-        List<Claim> claims = store.claim(wanted.stream().map(StoredInput::key).toList(), job);
+    List<InputLoan> borrow(List<InputKey> wanted, UUID job, ChunkedFetch.Network from) {
+        List<Claim> claims = store.claim(wanted, job);
         if (claims.stream().anyMatch(Claim::mustPrepare)) {
             var fetch = new ChunkedFetch(this, wanted, from, timeout.dividedBy(ABANDON_DIVISOR));
             try {

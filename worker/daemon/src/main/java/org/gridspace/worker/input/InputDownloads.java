@@ -105,12 +105,12 @@ public final class InputDownloads implements AutoCloseable {
      *
      * @param inputs all workers of the job must list the same blobs in the same order, or they do not find each other
      */
-    List<InputLoan> borrow(List<StoredInput> inputs, UUID job, SpaceClient client) {
-        List<BlobReference> blobs = inputs.stream().map(StoredInput::blob).toList();
+    List<InputLoan> borrow(List<InputKey> inputs, UUID job, SpaceClient client) {
+        List<BlobReference> blobs = inputs.stream().map(InputKey::content).toList();
         if (peers == null || !ChunkExchange.canShare(client, blobs)) {
             BlobSource hosts = hosts(client);
             return inputs.stream()
-                    .map(input -> cache.borrow(input.key(), job, input.source().apply(hosts)))
+                    .map(input -> cache.borrow(input, job, InputCache.from(hosts)))
                     .toList();
         }
         ServedList list = serve(new ListKey(job, blobs), peers, client);
@@ -210,7 +210,7 @@ public final class InputDownloads implements AutoCloseable {
         }
 
         /** Serves inputs that were already in the cache, so that the job's other workers need not ask the hosts. */
-        void serveCached(List<StoredInput> inputs) {
+        void serveCached(List<InputKey> inputs) {
             BlobFileList files = BlobFileList.ofCached(cache.store(), inputs);
             try {
                 if (isStarted.compareAndSet(false, true) && files.hasFiles()) {

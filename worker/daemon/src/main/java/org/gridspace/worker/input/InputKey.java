@@ -39,6 +39,11 @@ record InputKey(String name, boolean isFolder, BlobReference content, boolean is
         return new InputKey(BlobFile.DOWNLOAD, false, blob, true);
     }
 
+    /** Returns the key of the cached file that has exactly the bytes of the blob. */
+    InputKey fileKey() {
+        return isFolder ? ofArchive(content) : this;
+    }
+
     /** Returns whether this is the blob from which another input is unpacked, and which no task reads. */
     boolean isArchive() {
         return isProgram && !isFolder && name.equals(BlobFile.DOWNLOAD);

@@ -36,12 +36,17 @@ import org.jspecify.annotations.Nullable;
 public final class ProgramClassPathFiles implements AutoCloseable {
     private static final String FILE = "file:";
 
+    /** The name of the file that holds the open part of a split folder. */
+    private static final String OPEN_PART = "open-part.zip";
+
     /** A random salt that makes the cache keys of local files unpredictable. */
     private static final String SALT = new BigInteger(128, new SecureRandom()).toString(36);
 
     private final List<InputLoan> borrowed = new ArrayList<>();
     private final List<Path> paths = new ArrayList<>();
     private final List<BooleanSupplier> fileChecks = new ArrayList<>();
+
+    private record Join(SplitClassPathEntry parts, InputKey result) {}
 
     private ProgramClassPathFiles() {}
 
@@ -64,11 +69,13 @@ public final class ProgramClassPathFiles implements AutoCloseable {
             SpaceClient client)
             throws CodeCache.CodeUnavailableException, InterruptedException {
         var files = new ProgramClassPathFiles();
+        List<InputLoan> openParts = new ArrayList<>();
         boolean complete = false;
         try {
             List<ClassPathEntry> parts = ClassPathListCodec.in(jar);
             InputCache cache = downloads.cache();
-            Map<Integer, StoredInput> stored = new LinkedHashMap<>(); // by position in the class path
+            Map<Integer, InputKey> stored = new LinkedHashMap<>(); // by position in the class path
+            Map<Integer, Join> joins = new LinkedHashMap<>();
             for (int i = 0; i < parts.size(); i++) {
                 ClassPathEntry part = parts.get(i);
                 int position = files.borrowed.size() + stored.size();
@@ -77,7 +84,10 @@ public final class ProgramClassPathFiles implements AutoCloseable {
                 } else if (decryption != null
                         && i + 1 < parts.size()
                         && parts.get(i + 1).completes(part)) {
-                    stored.put(position, merged(part, parts.get(++i), decryption));
+                    stored.put(
+                            position,
+                            new InputKey(part.isFolder() ? OPEN_PART : part.name(), false, blobOf(part), true));
+                    joins.put(position, join(part, parts.get(++i), decryption));
                 } else if (!part.isSealed()) {
                     stored.put(position, open(part));
                 } else if (decryption != null) {
@@ -87,6 +97,12 @@ public final class ProgramClassPathFiles implements AutoCloseable {
             Iterator<InputLoan> loans =
                     fetch(List.copyOf(stored.values()), job, downloads, client).iterator();
             stored.keySet().forEach(position -> files.borrowed.add(position, loans.next()));
+            for (Map.Entry<Integer, Join> each : joins.entrySet()) {
+                Path open = files.borrowed.get(each.getKey()).path().get();
+                Join join = each.getValue();
+                InputLoan joined = cache.borrow(join.result(), job, join.parts().from(open, downloads.hosts(client)));
+                openParts.add(files.borrowed.set(each.getKey(), joined));
+            }
             for (InputLoan each : files.borrowed) {
                 files.paths.add(each.path().get());
                 files.fileChecks.add(each.watchFiles());
@@ -100,6 +116,7 @@ public final class ProgramClassPathFiles implements AutoCloseable {
             throw new CodeCache.CodeUnavailableException(
                     "cannot fetch an entry of the program's class path: " + cause.getMessage(), cause);
         } finally {
+            openParts.forEach(InputLoan::end);
             if (!complete) {
                 files.close();
             }
@@ -107,15 +124,14 @@ public final class ProgramClassPathFiles implements AutoCloseable {
     }
 
     /** Borrows the open entries. Those that this worker has as {@link InstalledJars} are put into the cache first. */
-    private static List<InputLoan> fetch(
-            List<StoredInput> entries, UUID job, InputDownloads downloads, SpaceClient client)
+    private static List<InputLoan> fetch(List<InputKey> entries, UUID job, InputDownloads downloads, SpaceClient client)
             throws ExecutionException, InterruptedException {
         List<InputLoan> installed = new ArrayList<>();
         try {
-            for (StoredInput entry : entries) {
-                if (entry.isVerbatim() && InstalledJars.OWN.mayHave(entry.blob())) {
+            for (InputKey entry : entries) {
+                if (!entry.isFolder() && InstalledJars.OWN.mayHave(entry.content())) {
                     BlobSource source = InstalledJars.OWN.before(downloads.hosts(client));
-                    installed.add(downloads.cache().borrow(entry.key(), job, InputCache.from(source)));
+                    installed.add(downloads.cache().borrow(entry, job, InputCache.from(source)));
                 }
             }
             for (InputLoan each : installed) {
@@ -139,18 +155,18 @@ public final class ProgramClassPathFiles implements AutoCloseable {
                 (wanted, file, quota) -> hosts.read(content, in -> Files.copy(key.decrypting(in), file)));
     }
 
-    private static StoredInput open(ClassPathEntry part) throws IOException {
-        return StoredInput.of(new InputKey(part.name(), part.isFolder(), blobOf(part), true));
+    private static InputKey open(ClassPathEntry part) throws IOException {
+        return new InputKey(part.name(), part.isFolder(), blobOf(part), true);
     }
 
-    /** Joins the open and the encrypted part of an entry. The result is cached apart from the open part. */
-    private static StoredInput merged(ClassPathEntry open, ClassPathEntry sealed, UnaryOperator<byte[]> opening)
+    /** Describes the joining of an entry's parts. The open part is cached too, because only it may outlast the worker. */
+    private static Join join(ClassPathEntry open, ClassPathEntry sealed, UnaryOperator<byte[]> opening)
             throws IOException {
         var key = new ContentKey(opening.apply(sealed.sealedKey()));
         var entry = new SplitClassPathEntry(blobOf(open), blobOf(sealed), key);
         BlobReference content =
                 secretName(open.blob() + " " + sealed.blob(), key.bytes(), entry.maxBytes(open.isFolder()));
-        return new StoredInput(new InputKey(open.name(), open.isFolder(), content, true), entry.open(), entry::from);
+        return new Join(entry, new InputKey(open.name(), open.isFolder(), content, true));
     }
 
     private static BlobReference blobOf(ClassPathEntry part) throws IOException {

@@ -8,15 +8,14 @@ import java.io.InterruptedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
-import java.util.zip.ZipOutputStream;
 import org.gridspace.client.piece.BlobReference;
+import org.gridspace.disk.JarCopier;
 import org.gridspace.job.ContentKey;
 import org.gridspace.task.file.FolderArchiver;
 import org.gridspace.task.file.FolderArchiver.FileQuota;
@@ -43,27 +42,40 @@ record SplitClassPathEntry(BlobReference open, BlobReference encrypted, ContentK
         return isFolder ? parts : parts + parts / 2 + SPARE_BYTES;
     }
 
-    /** Returns a source that reads both parts from the given blobs. */
-    InputCache.InputSource from(BlobSource blobs) {
-        return (wanted, file, quota) -> join(blobs, wanted.isFolder(), file, quota);
+    /** Returns a source that reads the open part from a file, and the encrypted part from the hosts. */
+    InputCache.InputSource from(Path openPart, BlobSource hosts) {
+        return (wanted, file, quota) -> {
+            try (InputStream in = read(openPart)) {
+                join(in, hosts, wanted.isFolder(), file, quota);
+            }
+        };
     }
 
-    private void join(BlobSource from, boolean isFolder, Path file, FileQuota quota) throws IOException {
+    private static InputStream read(Path cached) throws IOException {
+        try {
+            return new BufferedInputStream(Files.newInputStream(cached), BUFFER_BYTES);
+        } catch (NoSuchFileException e) {
+            throw InputDisk.deleted(e);
+        }
+    }
+
+    private void join(InputStream openPart, BlobSource hosts, boolean isFolder, Path file, FileQuota quota)
+            throws IOException {
         if (isFolder) {
-            from.read(open, in -> FolderArchiver.read(in, file, open.length(), quota));
-            from.read(encrypted, in -> FolderArchiver.add(key.decrypting(in), file, encrypted.length(), quota));
+            FolderArchiver.read(openPart, file, open.length(), quota);
+            hosts.read(encrypted, in -> FolderArchiver.add(key.decrypting(in), file, encrypted.length(), quota));
             return;
         }
         try (var jar = new JarWriter(file, maxBytes(false))) {
-            from.read(open, jar::add);
-            from.read(encrypted, in -> jar.add(key.decrypting(in)));
+            jar.add(openPart);
+            hosts.read(encrypted, in -> jar.add(key.decrypting(in)));
         }
     }
 
     /** Writes the files of several jars to one jar of limited size. Confined to one thread. */
     private static final class JarWriter implements AutoCloseable {
         private final SeekableByteChannel file;
-        private final ZipOutputStream jar;
+        private final JarCopier jar;
         private final long maxBytes;
         private final Set<String> names = new HashSet<>();
         private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -72,12 +84,11 @@ record SplitClassPathEntry(BlobReference open, BlobReference encrypted, ContentK
         JarWriter(Path path, long maxBytes) throws IOException {
             this.maxBytes = maxBytes;
             file = Files.newByteChannel(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            jar = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)));
-            jar.setLevel(Deflater.BEST_SPEED);
+            jar = new JarCopier(new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_BYTES));
         }
 
         void add(InputStream part) throws IOException {
-            try (var zip = new ZipInputStream(new BufferedInputStream(part, BUFFER_BYTES))) {
+            try (var zip = new JarCopier.Source(part)) {
                 for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                     if (names.add(entry.getName())) {
                         copy(entry, zip);
@@ -88,11 +99,16 @@ record SplitClassPathEntry(BlobReference open, BlobReference encrypted, ContentK
             }
         }
 
-        private void copy(ZipEntry entry, InputStream content) throws IOException {
+        private void copy(ZipEntry entry, JarCopier.Source content) throws IOException {
             directoryBytes += ENTRY_BYTES + entry.getName().length();
             checkLimits();
             var copy = new ZipEntry(entry.getName());
             copy.setTime(entry.getTime());
+            if (JarCopier.canCopy(entry)) {
+                checkSize(file.position() + Math.min(entry.getCompressedSize(), maxBytes));
+                jar.copy(content, copy, entry);
+                return;
+            }
             jar.putNextEntry(copy);
             for (int count = content.read(buffer); count >= 0; count = content.read(buffer)) {
                 jar.write(buffer, 0, count);

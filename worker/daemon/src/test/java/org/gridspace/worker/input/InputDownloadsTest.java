@@ -99,12 +99,12 @@ class InputDownloadsTest {
         }
     }
 
-    private StoredInput file(String name, byte[] bytes) throws IOException {
-        return StoredInput.of(new InputKey(name, false, store(bytes)));
+    private InputKey file(String name, byte[] bytes) throws IOException {
+        return new InputKey(name, false, store(bytes));
     }
 
     /** Stores a folder that has {@link #content} as the file {@code data}, and some empty files. */
-    private StoredInput folder(int emptyFiles) throws IOException {
+    private InputKey folder(int emptyFiles) throws IOException {
         Path made = Files.createDirectory(folder.resolve("made"));
         Files.write(made.resolve("data"), content);
         for (int i = 0; i < emptyFiles; i++) {
@@ -112,10 +112,10 @@ class InputDownloadsTest {
         }
         var archive = new ByteArrayOutputStream();
         FolderArchiver.write(made, archive);
-        return StoredInput.of(new InputKey("maps", true, store(archive.toByteArray())));
+        return new InputKey("maps", true, store(archive.toByteArray()));
     }
 
-    private Path get(InputDownloads worker, StoredInput input) throws Exception {
+    private Path get(InputDownloads worker, InputKey input) throws Exception {
         InputLoan loan = worker.borrow(List.of(input), job, client).get(0);
         try {
             return loan.path().get();
@@ -151,9 +151,9 @@ class InputDownloadsTest {
             return new BlobDownload(client.pieces());
         }
 
-        void deliver(StoredInput input, int... chunks) throws IOException {
+        void deliver(InputKey input, int... chunks) throws IOException {
             for (int index : chunks) {
-                hosts().read(input.blob(), in -> {
+                hosts().read(input.content(), in -> {
                     in.skipNBytes((long) index * CHUNK);
                     files.join().write(0, index, in.readNBytes(CHUNK));
                 });
@@ -163,7 +163,7 @@ class InputDownloadsTest {
 
     @Test
     void borrow_chunksInAnyOrder_areServedAtOnceButLentOnlyWhenComplete() throws Exception {
-        StoredInput input = file("data", content);
+        InputKey input = file("data", content);
         var network = new Scripted();
         InputLoan loan =
                 disk.cache(threads).borrow(List.of(input), job, network).get(0);
@@ -182,7 +182,7 @@ class InputDownloadsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void borrow_afterALostConnection_fetchesOnlyWhatIsMissing(boolean isFolder) throws Exception {
-        StoredInput input = isFolder ? folder(0) : file("data", content);
+        InputKey input = isFolder ? folder(0) : file("data", content);
         InputDownloads worker = worker(disk);
         var network = new Scripted();
         InputLoan loan = worker.cache().borrow(List.of(input), job, network).get(0);
@@ -200,7 +200,7 @@ class InputDownloadsTest {
 
     @Test
     void borrow_afterTheWorkerWasKilled_keepsOnlyTheChunksWithTheRightHash() throws Exception {
-        StoredInput input = file("data", content);
+        InputKey input = file("data", content);
         var network = new Scripted();
         disk.cache(threads).borrow(List.of(input), job, network);
         network.deliver(input, 0, 2, 5, 6);
@@ -218,7 +218,7 @@ class InputDownloadsTest {
 
     @Test
     void borrow_needsTheRoomOfAnUnfinishedDownload_evictsIt() throws Exception {
-        StoredInput input = file("data", content);
+        InputKey input = file("data", content);
         InputDownloads worker = worker(disk);
         disk.freeBytes = 3L * SIZE;
         var network = new Scripted();
@@ -233,7 +233,7 @@ class InputDownloadsTest {
 
     @Test
     void borrow_thatNoTaskWaitsFor_stopsAndKeepsItsChunks() throws Exception {
-        StoredInput input = file("data", content);
+        InputKey input = file("data", content);
         var network = new Scripted();
         InputLoan loan =
                 disk.cache(threads).borrow(List.of(input), job, network).get(0);
@@ -249,7 +249,7 @@ class InputDownloadsTest {
 
     @Test
     void borrow_cacheDeletedDuringTheDownload_isAFaultOfTheWorker() throws Exception {
-        StoredInput input = file("data", content);
+        InputKey input = file("data", content);
         var network = new Scripted();
         InputDownloads worker = worker(disk);
         InputLoan loan = worker.cache().borrow(List.of(input), job, network).get(0);
@@ -264,7 +264,7 @@ class InputDownloadsTest {
 
     @Test
     void borrow_folder_keepsItsArchiveForOtherWorkersUntilTheJobEnds() throws Exception {
-        StoredInput input = folder(0);
+        InputKey input = folder(0);
         InputDownloads first = worker(disk);
         InputDownloads second = worker(disk("second"));
         Path unpacked = get(first, input);
@@ -305,10 +305,8 @@ class InputDownloadsTest {
     @Test
     void borrow_listWithAMissingBlob_failsOnlyThatInput() throws Exception {
         var missing = new BlobReference(10, ChunkHash.of(new byte[10]));
-        List<StoredInput> list = List.of(
-                file("a.jar", content),
-                StoredInput.of(new InputKey("b.jar", false, missing)),
-                file("c.jar", new byte[0]));
+        List<InputKey> list =
+                List.of(file("a.jar", content), new InputKey("b.jar", false, missing), file("c.jar", new byte[0]));
 
         List<InputLoan> loans = worker(disk).borrow(list, job, client);
 
@@ -322,9 +320,9 @@ class InputDownloadsTest {
     @Test
     void borrow_listWithACachedBlobThatTheHostsHaveDropped_fetchesTheRest() throws Exception {
         InputDownloads worker = worker(disk);
-        StoredInput cached = file("own.jar", random(2, 2 * CHUNK));
+        InputKey cached = file("own.jar", random(2, 2 * CHUNK));
         get(worker, cached);
-        client.pieces().drop(cached.blob());
+        client.pieces().drop(cached.content());
 
         List<InputLoan> loans = worker.borrow(List.of(cached, file("library.jar", content)), job, client);
 
@@ -335,8 +333,8 @@ class InputDownloadsTest {
     @Test
     void borrow_listOfWhichMostIsCached_fetchesOnlyTheRest() throws Exception {
         InputDownloads worker = worker(disk);
-        StoredInput library = file("library.jar", content);
-        StoredInput own = file("own.jar", random(2, 100));
+        InputKey library = file("library.jar", content);
+        InputKey own = file("own.jar", random(2, 100));
         get(worker, library);
 
         for (InputLoan loan : worker.borrow(List.of(own, library, own), UUID.randomUUID(), client)) {
@@ -348,7 +346,7 @@ class InputDownloadsTest {
 
     @Test
     void borrow_inputThatAnEarlierWorkerHasCached_isServed() throws Exception {
-        StoredInput input = file("data", content);
+        InputKey input = file("data", content);
         InputDownloads earlier = worker(disk);
         get(earlier, input);
         earlier.close();
@@ -366,7 +364,7 @@ class InputDownloadsTest {
 
     @Test
     void suspendUploads_whileServing_leavesOthersToTheHosts() throws Exception {
-        StoredInput input = file("data", content);
+        InputKey input = file("data", content);
         InputDownloads resting = worker(disk);
         get(resting, input);
 
@@ -379,14 +377,13 @@ class InputDownloadsTest {
     @Test
     void sharedFile_ofADecryptedOrLocalFile_doesNotExist() throws Exception {
         InputCache cache = disk.cache(threads);
-        InputKey key = file("secret.jar", content).key();
+        InputKey key = file("secret.jar", content);
 
         cache.borrow(key, job, (wanted, file, quota) -> Files.write(file, content))
                 .path()
                 .get();
 
-        assertThat(BlobFileList.ofCached(cache.store(), List.of(StoredInput.of(key)))
-                        .read(0, 0))
+        assertThat(BlobFileList.ofCached(cache.store(), List.of(key)).read(0, 0))
                 .isNull();
     }
 }

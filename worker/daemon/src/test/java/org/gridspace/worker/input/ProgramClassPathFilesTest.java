@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URISyntaxException;
@@ -11,18 +12,22 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.piece.BlobOutputStream;
 import org.gridspace.client.piece.BlobReference;
 import org.gridspace.disk.PathFingerprint;
+import org.gridspace.grid.upload.SplitJar;
 import org.gridspace.job.ContentKey;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.OwnerSecret;
@@ -31,12 +36,14 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.travel.ClassPathEntry;
 import org.gridspace.travel.ClassPathListCodec;
+import org.gridspace.vocabulary.ChunkHash;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the class paths of programs from the worker's own user and from untrusted users. */
@@ -202,6 +209,65 @@ class ProgramClassPathFilesTest {
         ClassPathEntry sealed = encrypted(archive(9, new byte[16 << 20], "zeros"));
 
         assertThatThrownBy(() -> borrow(owner, open, sealed)).hasMessageContaining("declared size");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classes/", "app.jar"})
+    void borrow_splitEntryOnTheNextWorker_fetchesOnlyTheEncryptedPartAgain(String name) throws Exception {
+        var disk = new FakeInputDisk(folder.resolve("cache"));
+        disk.index = new InputIndex(folder.resolve("index"), false);
+        ClassPathEntry open = stored(name, archive(0, new byte[100_000], "data/", "data/words.txt"));
+        ClassPathEntry sealed = encrypted(archive(0, new byte[] {2}, "data/", "data/db.yml"));
+        downloads = disk.downloads(threads);
+        borrow(owner, open, sealed).close();
+        assertThat(disk.index.read(disk.folder()))
+                .extracting(kept -> kept.key().content().toString())
+                .containsExactly(open.blob());
+
+        downloads = disk.downloads(threads);
+        try (ProgramClassPathFiles files = borrow(owner, open, sealed)) {
+            assertThat(filesIn(files.paths().get(0))).containsExactly("db.yml", "words.txt");
+            assertThat(downloads.stats())
+                    .isEqualTo(new TransferStats(
+                            0, BlobReference.parse(sealed.blob()).length(), 0));
+        }
+    }
+
+    /** Returns some libraries of this test, or the jars of the class path in {@code -Djars}. */
+    static Stream<String> libraries() {
+        String own = System.getProperty("java.class.path");
+        return Stream.of(System.getProperty("jars", own).split(File.pathSeparator))
+                .filter(jar -> System.getProperty("jars") != null || jar.matches(".*(log4j-core|spring-boot).*\\.jar"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("libraries")
+    void borrow_libraryThatAMasterHasSplit_hasAllItsFiles(String library) throws Exception {
+        Path jar = Files.copy(Path.of(library), folder.resolve("app.jar"));
+        try (FileSystem files = FileSystems.newFileSystem(jar)) {
+            Files.writeString(files.getPath("application.properties"), "password=mock");
+        }
+        SplitJar split = SplitJar.of(jar);
+        Map<String, ChunkHash> sent = hashesIn(jar);
+        sent.keySet().removeIf(name -> split.unsent().stream().anyMatch(name::startsWith));
+        ClassPathEntry open = stored("app.jar", split.open());
+
+        try (ProgramClassPathFiles trusted = borrow(owner, open, encrypted(split.trusted()));
+                ProgramClassPathFiles untrusted = borrow(null, open)) {
+            assertThat(hashesIn(trusted.paths().get(0))).isEqualTo(sent).containsKey("application.properties");
+            assertThat(hashesIn(untrusted.paths().get(0))).doesNotContainKey("application.properties");
+        }
+    }
+
+    private static Map<String, ChunkHash> hashesIn(Path jar) throws IOException {
+        Map<String, ChunkHash> hashes = new HashMap<>();
+        try (var zip = new ZipFile(jar.toFile())) {
+            for (ZipEntry file :
+                    zip.stream().filter(each -> !each.isDirectory()).toList()) {
+                hashes.put(file.getName(), ChunkHash.of(zip.getInputStream(file).readAllBytes()));
+            }
+        }
+        return hashes;
     }
 
     @Test
