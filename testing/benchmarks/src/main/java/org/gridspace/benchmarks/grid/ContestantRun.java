@@ -1,5 +1,6 @@
 package org.gridspace.benchmarks.grid;
 
+import com.example.benchmark.TaskWorkloads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -11,7 +12,6 @@ import java.util.function.Consumer;
 import org.gridspace.benchmarks.order.MeasuredQuantity;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.process.ChildProcess;
-import org.gridspace.benchmarks.program.TaskWorkloads;
 import org.gridspace.benchmarks.report.BenchmarkResults;
 import org.gridspace.benchmarks.report.MedianAndRange;
 import org.jspecify.annotations.Nullable;

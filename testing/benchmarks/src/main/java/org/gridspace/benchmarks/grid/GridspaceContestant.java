@@ -1,5 +1,6 @@
 package org.gridspace.benchmarks.grid;
 
+import com.example.benchmark.GridspaceSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -11,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.gridspace.benchmarks.process.ChildProcess;
 import org.gridspace.benchmarks.process.JavaCommand;
-import org.gridspace.benchmarks.program.GridspaceSystem;
 import org.gridspace.keys.CredentialsDirectory;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.ProcessCredentials;

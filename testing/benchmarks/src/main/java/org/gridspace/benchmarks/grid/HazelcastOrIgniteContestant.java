@@ -1,5 +1,6 @@
 package org.gridspace.benchmarks.grid;
 
+import com.example.benchmark.TaskProgram;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import org.gridspace.benchmarks.process.ChildProcess;
 import org.gridspace.benchmarks.process.FreePorts;
 import org.gridspace.benchmarks.process.JavaCommand;
 import org.gridspace.benchmarks.process.TemporaryFolder;
-import org.gridspace.benchmarks.program.TaskProgram;
 
 /**
  * Starts two Hazelcast or Ignite servers, and the programs that submit tasks to them, for the task benchmarks.

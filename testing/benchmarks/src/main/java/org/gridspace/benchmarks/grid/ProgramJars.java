@@ -1,5 +1,6 @@
 package org.gridspace.benchmarks.grid;
 
+import com.example.benchmark.TaskProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
@@ -13,9 +14,8 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.benchmarks.process.JavaCommand;
-import org.gridspace.benchmarks.program.TaskProgram;
 
-/** Packs the classes of the package {@code benchmarks.program} into jars. Stateless. */
+/** Packs the classes of the package {@code com.example.benchmark} into jars. Stateless. */
 final class ProgramJars {
     /** The directory of the program package in a jar. */
     static final String PACKAGE = TaskProgram.class.getPackageName().replace('.', '/');

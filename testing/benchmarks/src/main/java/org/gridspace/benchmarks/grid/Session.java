@@ -1,5 +1,6 @@
 package org.gridspace.benchmarks.grid;
 
+import com.example.benchmark.TaskProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.gridspace.benchmarks.process.ChildProcess;
 import org.gridspace.benchmarks.process.CpuTimeSample;
 import org.gridspace.benchmarks.process.TemporaryFolder;
-import org.gridspace.benchmarks.program.TaskProgram;
 
 /** Owns the processes and the temporary files of one grid that a task benchmark has started. Confined to one thread. */
 final class Session implements AutoCloseable {

@@ -1,8 +1,8 @@
 package org.gridspace.benchmarks.grid;
 
+import com.example.benchmark.ThreadPoolSystem;
 import java.io.IOException;
 import java.util.List;
-import org.gridspace.benchmarks.program.ThreadPoolSystem;
 
 /** Starts programs that run their tasks in a JDK thread pool. */
 final class ThreadPoolContestant implements Contestant {

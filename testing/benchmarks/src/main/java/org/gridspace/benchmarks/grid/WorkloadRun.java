@@ -1,5 +1,6 @@
 package org.gridspace.benchmarks.grid;
 
+import com.example.benchmark.TaskProgram;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gridspace.benchmarks.process.ChildProcess;
 import org.gridspace.benchmarks.process.CpuTimeSample;
-import org.gridspace.benchmarks.program.TaskProgram;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package org.gridspace.benchmarks.program;
+package com.example.benchmark;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;

@@ -1,4 +1,4 @@
-package org.gridspace.benchmarks.program;
+package com.example.benchmark;
 
 import com.hazelcast.client.HazelcastClient;
 import com.hazelcast.client.config.ClientConfig;

@@ -1,4 +1,4 @@
-package org.gridspace.benchmarks.program;
+package com.example.benchmark;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,5 +1,6 @@
-package org.gridspace.benchmarks.program;
+package com.example.benchmark;
 
+import com.example.benchmark.TaskSystem.Task;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayDeque;
@@ -17,7 +18,6 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.LongStream;
-import org.gridspace.benchmarks.program.TaskSystem.Task;
 
 /**
  * Runs the workloads of the task benchmarks and checks every result. Measures the time from the first submission to the

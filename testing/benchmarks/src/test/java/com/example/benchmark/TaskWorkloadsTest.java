@@ -1,4 +1,4 @@
-package org.gridspace.benchmarks.program;
+package com.example.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
