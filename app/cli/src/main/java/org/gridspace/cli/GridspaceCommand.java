@@ -101,6 +101,11 @@ public final class GridspaceCommand implements Runnable {
     /** The system property that holds the name under which spaces and inspection tools show this process. */
     private static final String CLIENT_NAME = "gridspace.name";
 
+    /** The commands that adapt Log4j, or pass its settings on. All others configure it when they first log. */
+    private static final List<String> LOGGING_AT_ONCE =
+            List.of("node", "tracker", "space", "worker", "console", "demo", "bench", "verify");
+
+    private static final String VERSION = "--version";
     private static final String RUN = "run";
     private static final String JUL_MANAGER = "java.util.logging.manager";
 
@@ -115,7 +120,7 @@ public final class GridspaceCommand implements Runnable {
 
     /** Runs the command given by {@code args} and exits the process with the command's exit code. */
     public static void main(String[] args) {
-        if (args.length > 0 && args[0].equals(RUN)) {
+        if (args.length == 0 || !LOGGING_AT_ONCE.contains(args[0])) {
             DeferredLog4j.install();
         }
         configureLibraries();
@@ -163,8 +168,10 @@ public final class GridspaceCommand implements Runnable {
         if (plain != null) {
             return call(plain, err);
         }
-        return commandLine(args.length == 0 ? "" : args[0])
-                .setOut(out)
+        CommandLine root = List.of(args).equals(List.of(VERSION))
+                ? new CommandLine(new GridspaceCommand())
+                : commandLine(args.length == 0 ? "" : args[0]);
+        return root.setOut(out)
                 .setErr(err)
                 .setUsageHelpWidth(80)
                 .setCaseInsensitiveEnumValuesAllowed(true)

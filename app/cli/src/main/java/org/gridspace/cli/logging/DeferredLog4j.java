@@ -17,7 +17,7 @@ import org.apache.logging.log4j.LogManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays loading and configuring Log4j until the first warning, because it takes a third of the start of a program that
+ * Delays loading and configuring Log4j until the first warning, because it takes a third of the start of a command or program that
  * logs nothing. The output is the same. Thread-safe.
  */
 public final class DeferredLog4j {
@@ -28,6 +28,7 @@ public final class DeferredLog4j {
             "org.gridspace.worker.job.TaskAdmissionPolicy",
             "org.gridspace.lending");
 
+    private static final List<String> QUIET_LEVELS = List.of("WARN", "ERROR", "OFF");
     private static final String SHUTDOWN_HOOK = "log4j2.shutdownHookEnabled";
     private static java.util.logging.@Nullable LogManager started; // guarded by the class
 
@@ -72,7 +73,7 @@ public final class DeferredLog4j {
 
         @Override
         public Logger getLogger(String name) {
-            boolean isVerbose = System.getProperty("gridspace.log.level") != null
+            boolean isVerbose = !QUIET_LEVELS.contains(System.getProperty("gridspace.log.level", "WARN"))
                     || VERBOSE.stream().anyMatch(name::startsWith);
             return isVerbose ? start().getLogger(name) : deferred.computeIfAbsent(name, WarningLogger::new);
         }

@@ -1,10 +1,12 @@
 package org.gridspace.cli.system.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -94,6 +96,38 @@ class ProgramStartIT {
 
         assertThat(gridspace("run", "own.jar")).isEmpty();
         assertThat(loadedClasses()).anyMatch(line -> line.contains(".XmlConfiguration "));
+    }
+
+    @Test
+    void smallCommand_thatLogsNothing_loadsNeitherLog4jNorOtherCommands() throws Exception {
+        try (Launched tracker = Launched.gridspace("tracker", "--port", "0", "--http", "0")) {
+            String address = tracker.awaitReady().get(3).substring("jini://".length());
+
+            assertThat(gridspace("peers", "--tracker", address)).isEmpty();
+            assertThat(loadedClasses())
+                    .noneMatch(line -> line.contains(" org.apache.logging.log4j.LogManager "))
+                    .noneMatch(line -> line.contains(" org.gridspace.benchmarks."));
+        }
+    }
+
+    @Test
+    void smallCommand_withAWarning_logsIt() throws Exception {
+        try (Launched tracker = Launched.gridspace("tracker", "--port", "0", "--http", "0")) {
+            String address = "--tracker=" + tracker.awaitReady().get(3).substring("jini://".length());
+            try (Launched space = Launched.gridspace("space", "shop", address)) {
+                space.awaitReady();
+                gridspace("write", "shop", "shop.Order", "id=int:1", address);
+                try (Launched consume = Launched.gridspace("consume", "shop", "shop.Order", address, "--", "false")) {
+                    await().atMost(Duration.ofMinutes(1))
+                            .untilAsserted(() -> assertThat(consume.err()).anyMatch(line -> line.contains(" WARN  ")));
+                }
+            }
+        }
+    }
+
+    @Test
+    void smallCommand_verbose_logsDetails() throws Exception {
+        assertThat(gridspace("each", "--verbose", "true", ":::", "1")).anyMatch(line -> line.contains(" INFO  "));
     }
 
     private void program(String body) throws Exception {
