@@ -2,7 +2,8 @@
 # share-classes.sh DIST [OUT]: creates a class data sharing (CDS) archive of the classes that Gridspace commands load. Processes started
 # by the launcher map the archive, start faster and share its pages. The archive is valid only for the jar paths that it was
 # created with, so it must be created in place. Gridspace also works without it. The archive is stored in OUT (default: DIST). In
-# DIST, the script also stores the archive for the worker process of Grid.local.
+# DIST, the script also stores the archive for the worker process of Grid.local, and classes.key, by which the launcher
+# notices that the folder has moved or that Java has changed.
 set -u
 dist=$1 out=${2:-$1}
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java
@@ -13,13 +14,17 @@ trap 'rm -rf "$stage"' EXIT
 set -- --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED
 "$java" -XX:-UsePerfData --illegal-native-access=warn -version 2> /dev/null || set --
 
-rm -rf "$out/classes.jsa" "$out/class-archives"
+rm -rf "$out/classes.jsa" "$out/classes.key" "$out/class-archives"
 # The training run creates its own grid, so it must not use the credentials or settings of this machine. The archive is dynamic
 # because a static archive would include River's Java 5 classes, and Java 17 crashes when it links them from an archive.
 if XDG_CACHE_HOME=$stage/cache "$java" -XX:+UseSerialGC -XX:-UsePerfData -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m -Xlog:disable "$@" \
   "-XX:ErrorFile=$stage/crash" "-XX:ArchiveClassesAtExit=$stage/classes.jsa" \
   "-Dgridspace.home=$stage" "-Dgridspace.keys=$stage/keys" "-Dgridspace.sandbox.image=$dist/runtime-image" \
   -cp "$dist/lib/*" org.gridspace.cli.ClassArchiveTraining "$stage/data" > "$stage/log" 2>&1 && [ -f "$stage/classes.jsa" ]; then
+  if [ "$out" = "$dist" ]; then
+    home=$("$java" -XX:-UsePerfData -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java.home = //p')
+    (CDPATH='' cd -P "$dist" && pwd && cat "$home/release" 2> /dev/null) > "$dist/classes.key"
+  fi
   mv "$stage/classes.jsa" "$out/classes.part" && mv "$out/classes.part" "$out/classes.jsa" # only the second move is atomic
   [ "$out" != "$dist" ] || [ ! -d "$stage/cache/gridspace/class-archives" ] || mv "$stage/cache/gridspace/class-archives" "$dist/"
   grep '^The class archive' "$stage/log" >&2

@@ -1,6 +1,7 @@
 package org.gridspace.cli.system.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -223,6 +224,48 @@ class LauncherTest {
 
         assertThat(ours.getParent()).doesNotExist();
         assertThat(users).exists();
+    }
+
+    /** Makes {@link #launcher} that of a checkout, whose archive the real script has created with Java 17. */
+    private Path builtCheckout() throws Exception {
+        Path checkout = folder.toRealPath().resolve("checkout");
+        Path dist = Files.createDirectories(checkout.resolve("app/cli/target/dist"));
+        Files.createFile(dist.resolve(".stamp"));
+        launcher = Files.move(launcher, checkout.resolve("gridspace"));
+        script(checkout.resolve("packaging/share-classes.sh"), "touch \"$2/classes.jsa\"");
+        Path home = java(17);
+        script(home.resolve("bin/java"), """
+                for word; do case $word in -XX:ArchiveClassesAtExit=*) touch "${word#*=}" ;; esac; done
+                echo "    java.home = $JAVA_HOME\"""");
+        var share = new ProcessBuilder(
+                "sh", SourceCheckout.file("packaging/share-classes.sh").toString(), dist.toString());
+        share.environment().put("JAVA_HOME", home.toString());
+        assertThat(share.start().waitFor()).isZero();
+        return checkout;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"moved", "copied", "another Java", "updated Java"})
+    void classArchive_ofACheckout_isUsedWhileItFitsAndThenRebuilt(String change) throws Exception {
+        Path checkout = builtCheckout();
+        Path home = java(17);
+        Map<String, String> cache = Map.of("XDG_CACHE_HOME", folder + "/cache");
+        assertThat(launch("run", home, cache)).contains("SharedArchiveFile=" + checkout + "/app/");
+        assertThat(folder.resolve("cache")).doesNotExist();
+
+        if (change.equals("updated Java")) {
+            Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.2\"\n");
+        } else if (!change.equals("another Java")) {
+            String command = change.equals("moved") ? "mv" : "cp -a";
+            var shell = new ProcessBuilder("sh", "-c", command + " checkout elsewhere");
+            assertThat(shell.directory(folder.toFile()).start().waitFor()).isZero();
+            launcher = folder.resolve("elsewhere/gridspace");
+        }
+        Path chosen = change.equals("another Java") ? java(25) : home;
+
+        assertThat(launch("run", chosen, cache)).startsWith("Java ").doesNotContain("SharedArchiveFile");
+        await().untilAsserted(() ->
+                assertThat(launch("ls", chosen, cache)).contains("SharedArchiveFile=" + folder + "/cache/"));
     }
 
     private Path oldArchive(String directory) throws IOException {

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gridspace.cli.system.Launched;
+import org.gridspace.cli.system.Unpacked;
 import org.gridspace.cli.system.release.NewestJdkIT;
 import org.gridspace.sandbox.runtime.image.Jdk;
 import org.gridspace.testkit.SourceCheckout;
@@ -103,7 +104,10 @@ class RunSourceIT {
                     }
                 }
                 """);
-        try (Launched run = Launched.byLauncher(SourceCheckout.file("gridspace"), jdk, folder, "run", "Compact.java")) {
+        // The launcher of the checkout would go on to create a class archive for this Java.
+        Path launcher =
+                Unpacked.into(Files.createDirectory(folder.resolve("release"))).launcher();
+        try (Launched run = Launched.byLauncher(launcher, jdk, folder, "run", "Compact.java")) {
             assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
             assertThat(run.out()).containsExactly("42");
             assertThat(run.err()).anyMatch(line -> line.contains("//JAVA")).noneMatch(line -> line.contains("Unsafe"));
