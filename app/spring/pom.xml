@@ -14,8 +14,16 @@
   <properties><maven.deploy.skip>false</maven.deploy.skip></properties>
 
   <dependencies>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-space</artifactId></dependency>
-    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-local</artifactId></dependency>
+    <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
+    <dependency>
+      <groupId>org.gridspace</groupId><artifactId>gridspace-local</artifactId>
+      <!-- Spring Boot reacts to Jackson, and only the tracker's HTTP pages need it. -->
+      <exclusions><exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- A space on disk needs Ratis. Other artifacts exclude it from gridspace-space, and their order would decide. -->
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
+    <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <!-- The application provides Spring Boot, in its own version. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${spring-boot.version}</version><scope>provided</scope></dependency>

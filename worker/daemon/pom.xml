@@ -15,6 +15,7 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <test.compiler>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/testing/build/optimize-hashes.json"</test.compiler>
     <test.properties>"-Dgridspace.sandbox.jvm-options=-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5"</test.properties>
+    <maven.jar.forceCreation>true</maven.jar.forceCreation> <!-- or a second build would shade the shaded jar -->
   </properties>
   <dependencies>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-client</artifactId></dependency>
@@ -22,8 +23,9 @@
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-sandbox-runtime</artifactId></dependency>
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${error-prone.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId></dependency>
-    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
+    <!-- These two are shaded into the jar, so other projects do not get them. -->
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-pool2</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-space</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.gridspace</groupId><artifactId>gridspace-tracker</artifactId><scope>test</scope></dependency>
@@ -41,6 +43,40 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions><execution><id>expand-jar</id><phase>package</phase></execution></executions>
+      </plugin>
+      <plugin>
+        <!-- Frameworks react to these libraries: with them, Spring Boot would pool connections to Redis, and choose another cache. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>private-libraries</id>
+            <phase>package</phase>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>org.apache.commons:commons-pool2</include>
+                  <include>com.github.ben-manes.caffeine:caffeine</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation><pattern>org.apache.commons.pool2</pattern><shadedPattern>org.gridspace.shaded.pool2</shadedPattern></relocation>
+                <relocation><pattern>com.github.benmanes.caffeine</pattern><shadedPattern>org.gridspace.shaded.caffeine</shadedPattern></relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>org.apache.commons:commons-pool2</artifact>
+                  <includes><include>org/apache/**</include><include>META-INF/*.txt</include></includes>
+                </filter>
+                <filter>
+                  <artifact>com.github.ben-manes.caffeine:caffeine</artifact>
+                  <includes><include>com/github/**</include></includes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- An older SLF4J version for tests, because tasks may come from applications that use it. -->
@@ -64,4 +100,12 @@
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId></plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- This profile deletes the jar itself when the jar is out of date. -->
+      <id>incremental</id>
+      <properties><maven.jar.forceCreation>false</maven.jar.forceCreation></properties>
+    </profile>
+  </profiles>
 </project>

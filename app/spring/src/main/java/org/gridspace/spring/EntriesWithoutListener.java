@@ -14,7 +14,6 @@ import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.Texts;
 import org.gridspace.failure.GridException;
 import org.gridspace.grid.LockToken;
-import org.gridspace.local.EmbeddedGrid;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
@@ -28,6 +27,9 @@ final class EntriesWithoutListener implements SmartLifecycle {
     private static final long FIRST_LOOK_SECONDS = 2;
     private static final long PERIOD_SECONDS = 10;
     private static final int MAX_NAME_CHARS = 300;
+
+    /** An application with a remote space may lack this class. */
+    private static final String EMBEDDED_GRID = "org.gridspace.local.EmbeddedGrid";
 
     private final GridConnection connection;
     private final @Nullable ClassLoader classes;
@@ -52,7 +54,7 @@ final class EntriesWithoutListener implements SmartLifecycle {
         GridConnection.Link link = connection.link();
         if (link == null) {
             return;
-        } else if (!(link.grid() instanceof EmbeddedGrid)) {
+        } else if (!link.grid().getClass().getName().equals(EMBEDDED_GRID)) {
             stop();
             return;
         }

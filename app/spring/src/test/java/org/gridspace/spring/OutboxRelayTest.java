@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.gridspace.bookkeeping.OutboxReceipt;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClients;
@@ -18,6 +19,7 @@ import org.gridspace.client.TypedSpace;
 import org.gridspace.client.Write;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.failure.RequestDenied;
 import org.gridspace.grid.Grid;
 import org.gridspace.junit.GridClock;
 import org.gridspace.junit.GridTest;
@@ -25,6 +27,7 @@ import org.gridspace.spring.ObservedDatabase.Point;
 import org.gridspace.spring.OutboxRelay.Times;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -298,6 +301,29 @@ class OutboxRelayTest {
                         reason -> assertThat(reason).contains("checksum"),
                         reason -> assertThat(reason).contains("BAD_REQUEST"),
                         reason -> assertThat(reason).contains("checksum"));
+    }
+
+    @GridTest
+    void row_refusedByAFullSpace_keepsItsPlace(GridClock clock) throws Exception {
+        var one = new Instance(database, PATIENT);
+        var table = new OutboxTable(database, "gridspace_outbox");
+        table.insertAlone(SpaceClients.storeWrite(Write.of(new Mail("ada")), 0));
+        table.insertAlone(SpaceClients.storeRemoval(MAILS));
+        table.insertAlone(SpaceClients.storeWrite(Write.of(new Mail("bob")), 0));
+        var full = new ProxyFactory(TypedSpace.class, (MethodInterceptor) call -> {
+            if (call.getMethod().getName().equals("writeAll")) {
+                throw new RequestDenied("the space is full", null);
+            }
+            return call.proceed();
+        });
+        full.setTarget(space);
+
+        assertThatThrownBy(() -> new OutboxRound(table, (TypedSpace) full.getProxy()).relayUpTo(3))
+                .hasMessageContainingAll("seq 1", "full");
+        assertThat(states()).containsExactly("waiting", "waiting", "waiting");
+        one.relay.start();
+        clock.awaitIdle();
+        assertThat(mails()).containsExactly("bob");
     }
 
     @GridTest

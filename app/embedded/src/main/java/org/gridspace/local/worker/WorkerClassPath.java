@@ -26,13 +26,11 @@ public final class WorkerClassPath {
         "org.gridspace.sandbox.runtime.ChildMain",
         "org.gridspace.policy.PolicyProblem",
         "net.jini.core.entry.Entry",
-        "org.apache.commons.pool2.ObjectPool",
-        "com.github.benmanes.caffeine.cache.AsyncCache",
     };
 
     /**
-     * One class from each module or library that is bundled in the client jar. They are separate class path entries
-     * only when the client runs from class directories.
+     * One class from each module or library that is bundled in the client's or the worker's jar. They are separate class path
+     * entries only when Gridspace runs from class directories.
      */
     private static final String[] OPTIONAL_CLASSES = {
         "org.gridspace.wire.Request",
@@ -48,6 +46,8 @@ public final class WorkerClassPath {
         "org.objectweb.asm.ClassReader",
         "org.objectweb.asm.tree.ClassNode",
         "org.objectweb.asm.tree.analysis.Frame",
+        "org.apache.commons.pool2.ObjectPool",
+        "com.github.benmanes.caffeine.cache.AsyncCache",
     };
 
     private WorkerClassPath() {}

@@ -174,7 +174,7 @@ class EmbeddedGridIT {
     @Test
     void classPath_ofAWorker_hasNothingOfTheUser() throws Exception {
         String path = WorkerClassPath.find(new TemporaryJarCopies()).toString();
-        assertThat(path).contains("gridspace-worker", "gridspace-client", "gridspace-river", "commons-pool2");
+        assertThat(path).contains("gridspace-worker", "gridspace-client", "gridspace-river");
         assertThat(path).doesNotContain("junit", "assertj", "test-classes");
     }
 
