@@ -20,6 +20,7 @@ import org.gridspace.cli.command.ConsumeCommand;
 import org.gridspace.cli.command.CountCommand;
 import org.gridspace.cli.command.DeadCommand;
 import org.gridspace.cli.command.DemoCommand;
+import org.gridspace.cli.command.DestroyCommand;
 import org.gridspace.cli.command.DoctorCommand;
 import org.gridspace.cli.command.EachCommand;
 import org.gridspace.cli.command.ExampleRunningCommand;
@@ -272,6 +273,7 @@ public final class GridspaceCommand implements Runnable {
         commands.put("doctor", DoctorCommand::new);
         commands.put("replicas", ReplicasCommand::new);
         commands.put("backup", BackupCommand::new);
+        commands.put("destroy", DestroyCommand::new);
         commands.put("ls", LsCommand::new);
         commands.put("read", ReadCommand::new);
         commands.put("take", TakeCommand::new);

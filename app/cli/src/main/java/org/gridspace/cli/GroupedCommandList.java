@@ -28,7 +28,8 @@ final class GroupedCommandList {
                             "doctor",
                             "shares",
                             "replicas",
-                            "backup")),
+                            "backup",
+                            "destroy")),
             new Group("Securing a grid", List.of("keys", "join", "access", "policy")),
             new Group(
                     "Reading and writing entries",

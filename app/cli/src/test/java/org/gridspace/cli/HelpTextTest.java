@@ -30,6 +30,7 @@ class HelpTextTest {
                 "doctor",
                 "replicas",
                 "backup",
+                "destroy",
                 "ls",
                 "read",
                 "take",

@@ -3,6 +3,7 @@ package org.gridspace.cli;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayInputStream;
@@ -28,17 +29,24 @@ import net.jini.core.transaction.Transaction;
 import net.jini.core.transaction.TransactionFactory;
 import net.jini.export.Exporter;
 import net.jini.lookup.entry.Name;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.outcome.FailureReport;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceControl;
 import org.gridspace.client.SpaceTransactions;
+import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.HostProxy;
 import org.gridspace.discovery.JeriExport;
+import org.gridspace.discovery.JeriReference;
 import org.gridspace.discovery.TrackerChoice;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.grid.Grid;
+import org.gridspace.jeri.SilenceLimit;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
+import org.gridspace.server.host.BackupDownloader;
 import org.gridspace.task.sync.GridAtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -120,6 +128,25 @@ class SeveralMembersTest {
             out.writeObject(space);
         }
         return (RemoteSpace) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+    }
+
+    @Test
+    void destroy_withoutTheRightToAdminister_isDenied() throws Exception {
+        Identity user = Identity.load(lab.issue("uma", Role.USER));
+        RemoteSpace space = lab.host("precious");
+        try (GridDiscovery discovery = GridDiscovery.open(lab.network(user))) {
+            discovery.awaitTracker(TIMEOUT);
+            String leader = BackupDownloader.among(
+                            discovery.members(), space.address().spaceId())
+                    .orElseThrow();
+
+            Throwable failure = catchThrowable(
+                    JeriReference.to(leader, SpaceControl.class, user, SilenceLimit.SLOW_CALLS)::destroy);
+
+            assertThat(FailureReport.of(failure).exitCode()).isEqualTo(ExitCode.DENIED);
+            assertThat(FailureReport.of(failure).line()).contains("uma", "administer");
+        }
+        assertThat(space.readIfExists(null, null, 0)).isNull();
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.gridspace.vocabulary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gridspace.wire.ClaimRequest;
+import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.LeaseKind;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,12 @@ class NumbersTest {
                         ClaimRequest.EndDelay.Kind.RETRY,
                         ClaimRequest.EndDelay.Kind.ADVANCE,
                         ClaimRequest.EndDelay.Kind.GIVE_UP);
+    }
+
+    @Test
+    void closeReasonOfADestroyedSpace_forAnOlderClient_isOneThatItKnows() {
+        assertThat(CloseReason.DESTROYED.forVersion(7)).isEqualTo(CloseReason.SESSIONS_END);
+        assertThat(CloseReason.DESTROYED.forVersion(8).ordinal()).isEqualTo(7);
     }
 
     @Test

@@ -86,6 +86,11 @@ public final class Onlooker {
         ClientName.introduceAs(client.session(), program);
     }
 
+    /** Returns whether the space has been destroyed while this client was connected to it. Does not block. */
+    public boolean isDestroyed() {
+        return client.isSpaceDestroyed();
+    }
+
     /** Returns the host and port to which requests are currently sent. */
     public String place() {
         Endpoint place = client.session().place();

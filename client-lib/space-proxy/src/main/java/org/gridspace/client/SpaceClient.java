@@ -513,6 +513,10 @@ public final class SpaceClient implements AutoCloseable {
         return present;
     }
 
+    boolean isSpaceDestroyed() {
+        return session.isSpaceDestroyed();
+    }
+
     /** Returns the lease duration of this client's sessions, in milliseconds. */
     long sessionLeaseMillis() {
         return access.config().leaseMillis();

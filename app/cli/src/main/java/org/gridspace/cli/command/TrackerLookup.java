@@ -3,6 +3,7 @@ package org.gridspace.cli.command;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
@@ -92,14 +93,18 @@ final class TrackerLookup implements GridLookup {
 
     @Override
     public SpaceControl host(String name, SilenceLimit silence) throws InterruptedException {
-        UUID id = awaitSpace(name).address().spaceId();
-        return BackupDownloader.among(members(), id)
-                .map(text ->
-                        JeriReference.to(text, SpaceControl.class, network().identity(), silence))
+        return host(awaitSpace(name).address().spaceId(), silence)
                 .orElseThrow(() -> new CommandFailedException(
                         ExitCode.FAILED,
                         "the host of '" + name + "' runs a release that does not support backups; stop the"
                                 + " host and copy its --data directory instead"));
+    }
+
+    /** Returns the administrative interface of a space's leader, if the trackers list one. */
+    Optional<SpaceControl> host(UUID space, SilenceLimit silence) throws InterruptedException {
+        return BackupDownloader.among(members(), space)
+                .map(text ->
+                        JeriReference.to(text, SpaceControl.class, network().identity(), silence));
     }
 
     @Override

@@ -73,14 +73,11 @@ public final class TransactionsCommand extends OneSpaceCommand {
     }
 
     private boolean confirmAbort(TransactionSummary chosen) {
-        if (System.console() == null) {
-            throw UsageErrors.of("--abort cannot ask for confirmation without a terminal; add --yes");
-        }
-        err().println(chosen.holder().description() + " (" + chosen.holder().life() + ") " + chosen.does()
-                + " in this transaction. Aborting returns the entries that it has taken"
-                + " and discards the entries that it has written.");
-        String answer = System.console().readLine("Abort it? [y/N] ");
-        return answer != null && answer.strip().toLowerCase().startsWith("y");
+        String consequences =
+                chosen.holder().description() + " (" + chosen.holder().life() + ") " + chosen.does()
+                        + " in this transaction. Aborting returns the entries that it has taken"
+                        + " and discards the entries that it has written.";
+        return Confirmation.ask("--abort", err(), consequences, "Abort it?");
     }
 
     private void printAborted(TransactionSummary chosen) {

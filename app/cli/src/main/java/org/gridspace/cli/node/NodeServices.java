@@ -75,7 +75,8 @@ final class NodeServices implements AutoCloseable {
     private final SupervisedService<TrackerServer> tracker =
             new SupervisedService<>("tracker", TrackerServer::hasEnded);
     private final SupervisedService<Relay> relay = new SupervisedService<>("relay");
-    private final SupervisedService<SpaceHost> space = new SupervisedService<>("space", SpaceHost::isStopping);
+    private final SupervisedService<SpaceHost> space =
+            new SupervisedService<>("space", SpaceHost::isStopping, this::whyNotRecreated);
     private final SupervisedService<RelayClient> relayConnection = new SupervisedService<>("relay connection");
     private final SupervisedService<RemoteCheckServer> check = new SupervisedService<>("check service");
     private final SupervisedService<WorkerNode> worker = new SupervisedService<>("worker");
@@ -310,6 +311,16 @@ final class NodeServices implements AutoCloseable {
             started.awaitReplicas();
             return started;
         });
+    }
+
+    /** An empty successor would take the name that a restore needs, and programs would write to it. */
+    private Optional<String> whyNotRecreated(SpaceHost ended) {
+        String space = ended.address().name();
+        return ended.isDestroyed() && !space.equals(name())
+                ? Optional.of(
+                        "an administrator has destroyed " + space + ", and this node's other replicas are offline;"
+                                + " restore a backup, remove the setting 'space', or restart the node to get an empty space")
+                : Optional.empty();
     }
 
     /** Returns the member name or, without credentials, the machine name followed by a hash of the node's directory. */

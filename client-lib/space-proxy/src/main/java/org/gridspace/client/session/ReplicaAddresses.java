@@ -37,6 +37,8 @@ final class ReplicaAddresses {
     @GuardedBy("this")
     private long foundAtNanos;
 
+    private volatile boolean isDestroyed;
+
     ReplicaAddresses(List<Endpoint> initial) {
         this.initial = initial.stream().distinct().toList();
         this.places = this.initial;
@@ -46,6 +48,15 @@ final class ReplicaAddresses {
         if (!all.contains(place)) {
             all.add(place);
         }
+    }
+
+    /** Records that the space has been destroyed, and so will never be found at any address again. */
+    void markDestroyed() {
+        isDestroyed = true;
+    }
+
+    boolean isDestroyed() {
+        return isDestroyed;
     }
 
     /** Updates the addresses from a list of replicas. Returns whether the list names a leader. */

@@ -11,6 +11,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,9 @@ final class ReplyDispatcher {
                 long sequence = reply.sequence();
                 PendingRequest request = requests.get(sequence);
                 if (reply instanceof Reply.Farewell farewell) {
+                    if (farewell.reason() == CloseReason.DESTROYED) {
+                        session.addresses().markDestroyed();
+                    }
                     return SessionLoop.farewell(farewell);
                 } else if (reply instanceof Reply.Places places) {
                     session.addresses().learn(places.places());

@@ -269,6 +269,11 @@ public final class Session {
         }
     }
 
+    /** Returns whether the space has told this session or an earlier one of the same client that it was destroyed. */
+    public boolean isSpaceDestroyed() {
+        return addresses.isDestroyed();
+    }
+
     /** Returns whether this session rejects new requests. */
     public boolean isClosed() {
         return refusing;

@@ -281,7 +281,7 @@ final class SessionLoop implements Runnable {
      */
     static IOException farewell(Reply.Farewell farewell) {
         String text = "the space closed the connection (" + farewell.reason() + "): " + farewell.detail();
-        if (farewell.reason() == CloseReason.SESSIONS_END) {
+        if (farewell.reason() == CloseReason.SESSIONS_END || farewell.reason() == CloseReason.DESTROYED) {
             return new SpaceShutdownException(text);
         }
         return farewell.reason() == CloseReason.PROTOCOL

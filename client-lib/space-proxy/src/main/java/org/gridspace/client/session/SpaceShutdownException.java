@@ -2,7 +2,10 @@ package org.gridspace.client.session;
 
 import org.gridspace.common.StackTraces;
 
-/** Signals that an in-memory space has shut down in an orderly way, as a temporary space does when its program ends. */
+/**
+ * Signals that a space has been destroyed, or that an in-memory space has shut down in an orderly way, as a temporary space does
+ * when its program ends.
+ */
 public final class SpaceShutdownException extends SessionEndedException {
     private static final long serialVersionUID = 1L;
 

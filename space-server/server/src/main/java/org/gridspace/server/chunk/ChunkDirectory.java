@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,7 @@ public final class ChunkDirectory implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ChunkDirectory.class.getName());
     private static final String PREFIX = "gridspace-pieces-";
     private static final String LOCK = "lock";
+    private static final String CONTENTS = LOCK + "|[0-9a-f]{2}/|\\d+\\.new";
 
     /** The temporary directories of this process that have not been deleted. */
     private static final Set<Path> TEMPORARY = ConcurrentHashMap.newKeySet();
@@ -63,6 +65,13 @@ public final class ChunkDirectory implements AutoCloseable {
         }
     }
 
+    /** Deletes a persistent directory that no space needs any more, unless it is a link or has other files than chunks. */
+    public static void deleteKept(Path folder) throws IOException {
+        if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS) && OwnFolders.holdsOnly(folder, CONTENTS)) {
+            TreeDeleter.delete(folder);
+        }
+    }
+
     Path path() {
         return path;
     }
@@ -83,9 +92,7 @@ public final class ChunkDirectory implements AutoCloseable {
     private static void sweep(Path folder) {
         Path lock = folder.resolve(LOCK);
         try {
-            if (Files.exists(lock)
-                    && OwnFolders.holdsOnly(folder, LOCK + "|[0-9a-f]{2}/|\\d+\\.new")
-                    && !ExclusiveFileLock.isLocked(lock)) {
+            if (Files.exists(lock) && OwnFolders.holdsOnly(folder, CONTENTS) && !ExclusiveFileLock.isLocked(lock)) {
                 delete(folder);
             }
         } catch (IOException e) {

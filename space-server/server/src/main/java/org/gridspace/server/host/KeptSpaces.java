@@ -228,12 +228,18 @@ final class KeptSpaces {
     /** Returns the names of all stored spaces by ID, starting with the host's own space if there is one. */
     synchronized Map<UUID, String> names() throws IOException {
         Map<UUID, String> names = new LinkedHashMap<>();
-        String own = known.getProperty(OWN_ID);
+        UUID own = storedOwnId();
         if (own != null) {
-            names.put(id(own), ownName());
+            names.put(own, ownName());
         }
         names.putAll(guests());
         return names;
+    }
+
+    /** Returns the ID of the host's own space, or null if there is none yet. */
+    synchronized @Nullable UUID storedOwnId() throws IOException {
+        String own = known.getProperty(OWN_ID);
+        return own == null ? null : id(own);
     }
 
     private UUID id(String text) throws IOException {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,7 @@ import org.gridspace.discovery.Marks;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.backup.RestoredSpaceState;
+import org.gridspace.server.chunk.ChunkDirectory;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.net.ConnectionLimits;
@@ -122,7 +124,16 @@ final class ReplicaHost implements AutoCloseable {
 
     /** Starts restoring the host's own space. Its log must be created with {@link #restoredLog}. */
     KeptSpaces.OwnSpace begin(String name) throws IOException {
+        askIfOwnSpaceIsDestroyed();
         return kept.begin(name, raft::isDestroyed);
+    }
+
+    /** Deletes the replica of the host's own space if that space was destroyed while the host was down. */
+    void askIfOwnSpaceIsDestroyed() throws IOException {
+        UUID own = kept.storedOwnId();
+        if (own != null) {
+            raft.askIfDestroyed(own);
+        }
     }
 
     /** Returns the log factory for the host's own space when it is restored from the given state. */
@@ -284,13 +295,14 @@ final class ReplicaHost implements AutoCloseable {
     /**
      * Destroys a space that is stored here, on all of its hosts.
      *
+     * @param server the server of the host's own space
      * @return whether the destruction has been recorded on disk
      */
-    boolean destroy(UUID space) {
+    boolean destroy(UUID space, SpaceServer server) {
         boolean own = space.equals(ownId);
         ending.compareAndSet(false, own); // the caller stops the host after all other hosts have been notified
         try {
-            raft.destroy(space);
+            raft.destroy(space, () -> server.announceDestruction(space));
             return true;
         } catch (IOException e) {
             ending.compareAndSet(own, false);
@@ -354,7 +366,11 @@ final class ReplicaHost implements AutoCloseable {
                 name,
                 attributes(),
                 marks(id),
-                () -> destroy(id),
+                () -> {
+                    if (destroy(id, own)) {
+                        dropGuest(id);
+                    }
+                },
                 registration -> own.startOnSamePort(config, maker, registration));
         guest.watchNameConflicts();
         return guest;
@@ -406,8 +422,21 @@ final class ReplicaHost implements AutoCloseable {
         if (closed.getAndSet(true)) {
             return;
         }
+        deleteChunksIfNoSpaceRemains();
         raft.close();
         guests.values().forEach(HostedSpace::close);
         guests.clear();
+    }
+
+    /** The spaces of a host share their chunks, which otherwise expire only while it runs. */
+    private void deleteChunksIfNoSpaceRemains() {
+        try {
+            Set<UUID> spaces = kept.names().keySet();
+            if (!spaces.isEmpty() && spaces.stream().allMatch(raft::isDestroyed)) {
+                ChunkDirectory.deleteKept(storage.directory().resolve(SpaceHost.CHUNK_DIRECTORY));
+            }
+        } catch (IOException e) {
+            LOG.log(Level.WARNING, "cannot delete the chunks of the destroyed space in " + storage.directory(), e);
+        }
     }
 }

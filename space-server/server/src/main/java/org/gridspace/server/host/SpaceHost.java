@@ -78,6 +78,7 @@ public final class SpaceHost implements AutoCloseable {
     private volatile @Nullable Exception failure;
     private volatile @Nullable ReplicaReconciler reconciler;
     private volatile boolean isStopping;
+    private volatile boolean isDestroyed;
 
     /** One step of the shutdown. */
     private interface CloseStep {
@@ -129,12 +130,7 @@ public final class SpaceHost implements AutoCloseable {
 
             boolean trackerUp = tracker.get();
             if (trackerUp) {
-                StartupNameCheck.requireFree(discovery, config.name(), own.id());
-                if (replicas != null) {
-                    replicas.raft()
-                            .requireNoDuplicate(KnownHosts.withIds(
-                                    discovery, List.of(replicas.raft().id())));
-                }
+                requireNoRival(discovery, config.name(), own.id(), replicas);
             }
             if (replicas != null) {
                 replicas.rename(config.name());
@@ -161,6 +157,24 @@ public final class SpaceHost implements AutoCloseable {
             close(closeSteps);
             Thread.currentThread().interrupt();
             throw new IOException("Interrupted while starting the host", e);
+        }
+    }
+
+    /** Checks that no other space has the name, and that no other process has this host's identity. */
+    private static void requireNoRival(GridDiscovery discovery, String name, UUID id, @Nullable ReplicaHost replicas)
+            throws IOException, SpaceNameTakenException {
+        try {
+            StartupNameCheck.requireFree(discovery, name, id);
+        } catch (SpaceNameTakenException e) {
+            if (replicas != null) { // the other space may be the successor of this one
+                replicas.askIfOwnSpaceIsDestroyed();
+            }
+            throw e;
+        }
+        if (replicas != null) {
+            replicas.raft()
+                    .requireNoDuplicate(KnownHosts.withIds(
+                            discovery, List.of(replicas.raft().id())));
         }
     }
 
@@ -273,7 +287,7 @@ public final class SpaceHost implements AutoCloseable {
                 config.name(),
                 attributes,
                 replicas == null ? Marks.none() : replicas.marks(id),
-                () -> destroy(started.join(), replicas),
+                () -> started.join().destroy(),
                 server);
         closeSteps.push(space::close);
         LOG.log(Level.INFO, "Space " + config.name() + " (" + id + ") at " + space.address());
@@ -287,10 +301,18 @@ public final class SpaceHost implements AutoCloseable {
     }
 
     /** Destroys the space, deleting its data on all hosts, and stops this host. */
-    private static void destroy(SpaceHost host, @Nullable ReplicaHost replicas) {
-        if (replicas == null || replicas.destroy(host.address.spaceId())) {
-            host.close();
+    private void destroy() {
+        if (replicas == null) {
+            space.server().announceDestruction(address.spaceId());
+        } else if (!replicas.destroy(address.spaceId(), space.server())) {
+            return;
         }
+        closeAsDestroyed();
+    }
+
+    private void closeAsDestroyed() {
+        isDestroyed = true;
+        close();
     }
 
     private static @Nullable URI downloads(SpaceHostConfig config, Deque<CloseStep> closeSteps) throws IOException {
@@ -358,7 +380,7 @@ public final class SpaceHost implements AutoCloseable {
     /** Starts accepting replicas of other hosts' spaces, and finding hosts for the replicas of this host's space. */
     private static void startReplication(
             SpaceHostConfig config, ReplicaHost replicas, GridDiscovery discovery, SpaceHost host) {
-        replicas.startGuestReplicas(host.space.server(), host::close);
+        replicas.startGuestReplicas(host.space.server(), host::closeAsDestroyed);
         StorageConfig storage = Objects.requireNonNull(config.storage());
         var peer = new HostPeer(replicas.raft().id(), replicas.raft().address(), replicas.clients());
         var sign = new HostAdvertisement(discovery, config.name(), peer, storage.directory());
@@ -471,6 +493,11 @@ public final class SpaceHost implements AutoCloseable {
     /** Returns the replica of this host's space, and those that the host stores for other hosts. */
     public List<LocalReplica> localReplicas() {
         return space.server().replicas();
+    }
+
+    /** Returns whether the host stops because its space has been destroyed. */
+    public boolean isDestroyed() {
+        return isDestroyed;
     }
 
     /** Returns whether the host has stopped or is stopping. */

@@ -453,7 +453,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
         if (ended) {
             return;
         }
-        send(new Reply.Farewell(0, reason, detail));
+        send(new Reply.Farewell(0, reason.forVersion(newestVersion()), detail));
         ended = true;
         write();
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);

@@ -328,6 +328,13 @@ final class SpaceEventLoop implements LocalReplica {
         return places;
     }
 
+    /** Disconnects all clients, and tells them that the space has been destroyed. May be called on any thread. */
+    void announceDestruction() {
+        execute(() -> List.copyOf(connections)
+                .forEach(connection ->
+                        connection.end(CloseReason.DESTROYED, "an administrator has destroyed the space")));
+    }
+
     /** Disconnects all clients with a farewell message and closes the service. */
     void close() {
         CloseReason reason = service.isDurable() ? CloseReason.CLOSING : CloseReason.SESSIONS_END;

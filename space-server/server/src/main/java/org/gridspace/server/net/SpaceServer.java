@@ -272,6 +272,14 @@ public final class SpaceServer implements AutoCloseable {
         return spaceLoop == null ? null : spaceLoop.service().permits();
     }
 
+    /** Tells the clients of a space at this server's port that it has been destroyed. The caller must then close the space. */
+    public void announceDestruction(UUID space) {
+        SpaceEventLoop spaceLoop = loop.registry().find(space);
+        if (spaceLoop != null) {
+            spaceLoop.announceDestruction();
+        }
+    }
+
     /** Returns the replicas that are served at this server's port, including its own. */
     public List<LocalReplica> replicas() {
         return loop.registry().replicas();

@@ -23,6 +23,7 @@ import org.gridspace.server.replication.peers.ExtensionFields.ExtensionField;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.replication.peers.HostRpc;
 import org.gridspace.server.replication.peers.HostStatusMessage;
+import org.gridspace.server.replication.peers.ReplicaStatus;
 
 /**
  * Detects that another process runs with this host's identity, or that the data directory was restored from a backup
@@ -62,7 +63,7 @@ final class HostIdentityCheck {
                 .filter(member -> !isThisHost(member))
                 .map(HostPeer::address)
                 .toList();
-        probe(others, own, threads)
+        probe(others, Map.of(), own, threads)
                 .flatMap(answer -> answer.others().stream())
                 .filter(this::isThisHost)
                 .map(HostPeer::address)
@@ -79,7 +80,7 @@ final class HostIdentityCheck {
         List<String> elsewhere = addresses.stream()
                 .filter(place -> !place.isEmpty() && !place.equals(own))
                 .toList();
-        Optional<HostPeer> duplicate = probe(elsewhere, own, threads)
+        Optional<HostPeer> duplicate = probe(elsewhere, Map.of(), own, threads)
                 .map(HostStatusMessage::from)
                 .filter(this::isThisHost)
                 .findFirst();
@@ -93,13 +94,27 @@ final class HostIdentityCheck {
         return host.id().equals(directory.id());
     }
 
+    /** Returns whether another member of a space reports that it has been destroyed. Changes nothing on those hosts. */
+    boolean isReportedDestroyed(UUID space, String own, Executor threads) throws IOException {
+        List<HostPeer> others = directory.members(space).stream()
+                .filter(host -> !isThisHost(host))
+                .toList();
+        List<String> ids = others.stream().map(HostPeer::id).toList();
+        var question = Map.of(space, ReplicaStatus.of(ReplicaStatus.State.NOTHING));
+        return probe(others.stream().map(HostPeer::address).toList(), question, own, threads)
+                .filter(answer -> ids.contains(answer.from().id()))
+                .map(answer -> answer.spaces().get(space))
+                .anyMatch(status -> status != null && status.state() == ReplicaStatus.State.DESTROYED);
+    }
+
     /**
      * Sends status requests under a random ID. With its real ID, this process would make the peers record its address
      * for a host that may be running elsewhere.
      */
-    private Stream<HostStatusMessage> probe(Collection<String> addresses, String own, Executor threads) {
+    private Stream<HostStatusMessage> probe(
+            Collection<String> addresses, Map<UUID, ReplicaStatus> spaces, String own, Executor threads) {
         var anonymous = new HostPeer(UUID.randomUUID().toString(), own, own);
-        var question = new HostStatusMessage(anonymous, List.of(), Map.of(), ExtensionFields.NONE);
+        var question = new HostStatusMessage(anonymous, List.of(), spaces, ExtensionFields.NONE);
         Function<String, CompletableFuture<List<HostStatusMessage>>> asking = place -> CompletableFuture.supplyAsync(
                 () -> {
                     try {

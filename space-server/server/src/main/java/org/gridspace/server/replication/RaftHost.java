@@ -239,15 +239,25 @@ public final class RaftHost implements AutoCloseable, HostServices {
         return directory.isDestroyed(space);
     }
 
+    /** Asks the other members about a space whose replica is not open, and deletes that replica if it was destroyed. */
+    public void askIfDestroyed(UUID space) throws IOException {
+        if (!isDestroyed(space) && identityCheck.isReportedDestroyed(space, address(), threads.background())) {
+            directory.destroyed(space);
+            discarder.discardIfGone(space);
+        }
+    }
+
     /**
      * Destroys a space permanently and notifies its members; unreachable members find out when they return. The owner
      * must then close the local log, which deletes the stored data.
      *
+     * @param onRecorded runs when the destruction is final, while this replica is still the leader
      * @throws IOException if the destruction cannot be recorded on disk; nothing has changed in that case
      */
-    public void destroy(UUID space) throws IOException {
+    public void destroy(UUID space, Runnable onRecorded) throws IOException {
         List<HostPeer> others = group(space).others();
         directory.destroyed(space);
+        onRecorded.run();
         peerHosts.announceDestroyed(space, others);
     }
 

@@ -184,7 +184,7 @@ class PeerHostCoordinatorIT {
         three();
         place(0).submitAll(1, 10, 0);
         place(2).close();
-        place(0).host().destroy(space);
+        place(0).host().destroy(space, () -> {});
         for (int i = 0; i < 2; i++) {
             awaitDestroyed(i);
         }
@@ -204,7 +204,7 @@ class PeerHostCoordinatorIT {
         for (int i = 0; i < 20; i++) {
             UUID brief = UUID.randomUUID();
             place(0).begin(brief);
-            place(0).host().destroy(brief);
+            place(0).host().destroy(brief, () -> {});
             place(0).thread().execute(place(0).log()::close);
 
             await().atMost(Place.SOON).until(() -> place(0).host().allGroups().isEmpty());

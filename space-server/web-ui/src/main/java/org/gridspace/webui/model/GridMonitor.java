@@ -185,8 +185,13 @@ public final class GridMonitor implements AutoCloseable {
                 directory.isCurrent());
     }
 
-    /** Returns the listed spaces that are watched, and the known ones. */
+    /** Returns the listed spaces that are watched, and the known ones that have not been destroyed. */
     private List<MonitoredSpace> shown(Listing grid) {
+        spaces.forEach((name, space) -> {
+            if (space.poller().isDestroyed()) {
+                forget(name);
+            }
+        });
         var names = new TreeSet<>(grid.spaces);
         names.removeAll(grid.unwatched);
         names.addAll(known.names());

@@ -94,6 +94,12 @@ public final class SpacePoller implements AutoCloseable {
         return name;
     }
 
+    /** Returns whether the space was destroyed while this poller was connected to it, and has no successor yet. */
+    public boolean isDestroyed() {
+        SpaceClient last = client;
+        return last != null && last.onlooker().isDestroyed();
+    }
+
     /** Returns the result of the last poll, or null if there has been none. */
     public @Nullable SpaceOverview overview() {
         return overview;

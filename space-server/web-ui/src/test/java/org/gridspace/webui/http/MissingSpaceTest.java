@@ -157,6 +157,21 @@ class MissingSpaceTest {
     }
 
     @Test
+    void durableSpace_thatIsDestroyedWhileNobodyLooks_isForgotten() {
+        register("shop", true, true);
+        LiveViewPublisher console = console();
+        await().atMost(PATIENCE).until(() -> console.grid().knownNames().contains("shop"));
+
+        server.announceDestruction(server.address().spaceId());
+        server.close();
+        registered = List.of();
+
+        await().atMost(PATIENCE).until(() -> console.grid().view().spaces().isEmpty());
+        assertThat(console.grid().view().problems()).isEmpty();
+        assertThat(console().grid().knownNames()).isEmpty();
+    }
+
+    @Test
     void durableSpace_afterARestartOfTheConsole_isDownForThoseWhoMayReadIt() throws Exception {
         register("shop", true, true);
         consoleThatLosesTheSpace().close();

@@ -229,15 +229,12 @@ class ProductionIT {
     /** Follows the section to which the page links. */
     private void restore() throws Exception {
         String script = Walkthrough.read("docs/operations/backup.md").blockAfter("## Restore the backup of a node");
-        try (Launched restoring = start("attic", script)) {
+        try (Launched restoring = start("attic", script.replace("destroy shop", "destroy shop --yes"))) {
             restoring.awaitReady();
         }
-        run(
-                "attic",
-                "sed -i 's,^data = .*,data = /var/lib/gridspace/restored,; s,^space = .*,space = shop-2,' " + SETTINGS);
         run("attic", "systemctl start gridspace");
 
-        assertThat(run("attic", "gridspace read shop-2 Shipment --all"))
+        assertThat(run("attic", "gridspace read shop Shipment --all"))
                 .contains("A-5", "A-6")
                 .doesNotContain("A-7");
     }
@@ -246,8 +243,8 @@ class ProductionIT {
     private void replaceFirstMachine() throws Exception {
         String spare = "prometheus";
         eventually(() ->
-                assertThat(replicas("attic", "shop-2").findValuesAsText("role")).isEqualTo(ROLES));
-        String lost = replicas("attic", "shop-2").findValuesAsText("address").stream()
+                assertThat(replicas("attic", "shop").findValuesAsText("role")).isEqualTo(ROLES));
+        String lost = replicas("attic", "shop").findValuesAsText("address").stream()
                 .filter(address -> address.startsWith("10.0.0.1:"))
                 .findFirst()
                 .orElseThrow();
@@ -261,15 +258,15 @@ class ProductionIT {
             append(node, SETTINGS, "\ntracker = 10.0.0.5\n");
         }
         run(spare, "systemctl start gridspace");
-        eventually(() -> assertThat(replicas(spare, "shop-2").findValuesAsText("address"))
-                .contains(lost));
-        run(spare, "gridspace replicas shop-2 --replace " + lost);
+        eventually(() ->
+                assertThat(replicas(spare, "shop").findValuesAsText("address")).contains(lost));
+        run(spare, "gridspace replicas shop --replace " + lost);
         run(spare, page.step(5).commands().get(0).line());
 
-        assertThat(replicas(spare, "shop-2").findValuesAsText("address"))
+        assertThat(replicas(spare, "shop").findValuesAsText("address"))
                 .hasSize(3)
                 .anyMatch(address -> address.startsWith("10.0.0.5:"));
-        assertThat(run(spare, "gridspace read shop-2 Shipment --all")).contains("A-5", "A-6");
+        assertThat(run(spare, "gridspace read shop Shipment --all")).contains("A-5", "A-6");
         eventually(() -> assertThat(run(spare, "gridspace console --link")).contains("https://10.0.0.5:8470"));
     }
 

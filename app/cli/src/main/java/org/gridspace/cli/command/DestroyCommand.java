@@ -1,0 +1,92 @@
+package org.gridspace.cli.command;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.gridspace.cli.outcome.CommandFailedException;
+import org.gridspace.cli.outcome.ExitCode;
+import org.gridspace.cli.output.Json;
+import org.gridspace.client.SpaceControl;
+import org.gridspace.discovery.FoundSpace;
+import org.gridspace.jeri.SilenceLimit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Implements {@code gridspace destroy SPACE}, which ends a space and deletes its data. */
+@Command(
+        name = "destroy",
+        header = "End a space, and delete its data on all its hosts.",
+        description = {
+            "Delete SPACE for good, so that its name is free. A host that is down deletes its replica when it returns."
+                    + " The space must be running, and a secured grid requires the right `administer`.",
+            "The host that has created SPACE stops. Its replicas of other spaces stay on disk, and are offline until it"
+                    + " starts again."
+        })
+public final class DestroyCommand extends BaseCommand {
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final long POLL_MILLIS = 100;
+
+    @Mixin
+    private ConnectionOptions network;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Parameters(paramLabel = "SPACE", description = "Name of the space.")
+    private String space;
+
+    @Option(names = "--yes", description = "Destroy the space without asking for confirmation. Default: off.")
+    private boolean isConfirmed;
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            defaultValue = "1m",
+            description = "Duration to wait until the space has ended, such as 90s. Default: ${DEFAULT-VALUE}.")
+    private Duration timeout;
+
+    @Override
+    public Integer call() throws Exception {
+        try (TrackerLookup grid = network.findTracker(err())) {
+            FoundSpace found = grid.awaitSpace(space);
+            UUID id = found.address().spaceId();
+            String consequences = "This deletes all entries of the space " + space + " (" + id + ") on all its hosts."
+                    + " Only a backup can bring them back.";
+            if (!isConfirmed && !Confirmation.ask("destroy", err(), consequences, "Destroy it?")) {
+                throw new CommandFailedException(ExitCode.FAILED, "the space " + space + " was not destroyed");
+            }
+            SpaceControl leader = grid.host(id, SilenceLimit.SLOW_CALLS)
+                    .orElseThrow(() -> new CommandFailedException(
+                            ExitCode.UNREACHABLE, "the space " + space + " is no longer registered; try again"));
+            leader.destroy();
+            awaitEnd(grid, found);
+            if (output.json()) {
+                Json.print(out(), Json.object("destroyed", space, "id", id.toString()));
+            } else {
+                out().println("the space " + space + " was destroyed");
+                out().flush();
+            }
+        }
+        return ExitCode.DONE.number();
+    }
+
+    /** A leader closes its port after it has told the other hosts. A space that has only changed its leader stays listed. */
+    private void awaitEnd(TrackerLookup grid, FoundSpace found) throws InterruptedException {
+        UUID id = found.address().spaceId();
+        long start = System.nanoTime();
+        while (found.isAlive(PROBE_TIMEOUT)
+                || grid.spaces().stream()
+                        .anyMatch(each -> each.address().spaceId().equals(id))) {
+            if (Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) > 0) {
+                throw new CommandFailedException(
+                        ExitCode.FAILED,
+                        "the space " + space + " has accepted the request, but has not ended yet; see the log of its"
+                                + " leader, and repeat the command if `gridspace ls` still lists the space");
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+        }
+    }
+}
