@@ -88,13 +88,14 @@ final class EstimatedAccount {
                 .max()
                 .orElse(nowMillis);
         long reads = state.queues().stream().mapToLong(QueueFigures::reads).sum();
+        long takes = state.sum(Answer.TypeFigures::taken);
         State ready;
         if (!state.pausedClass().isEmpty()) {
             ready = State.PAUSED;
-        } else if (state.sum(Answer.TypeFigures::taken) == 0 || reads > state.sum(Answer.TypeFigures::taken)) {
-            ready = State.DATA;
+        } else if (!state.consumers().isEmpty() && takes > 0) {
+            ready = State.BUSY;
         } else {
-            ready = state.consumers().isEmpty() ? State.UNWANTED : State.BUSY;
+            ready = takes == 0 || reads > takes ? State.DATA : State.UNWANTED;
         }
         long since = ready == State.BUSY ? sinceMillis : Math.max(sinceMillis, Math.max(taken, termMillis));
         add(

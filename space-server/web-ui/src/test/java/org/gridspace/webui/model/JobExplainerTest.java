@@ -264,6 +264,19 @@ class JobExplainerTest {
     }
 
     @Test
+    void advice_aboutEfficiency_isNoProblemButHidesNone() {
+        JobSummary running = first(List.of(worker()), job("render", "ada", 0, 2, 0));
+        var failing = new JobVerdict(Advice.FAILING_MACHINE, WaitDiagnosis.WARN, "Tasks fail on elm.", "", "");
+
+        assertThat(SpaceAlerts.withJobs(List.of(), List.of(running.withAdvice(List.of(ADVICE)))))
+                .isEmpty();
+        assertThat(SpaceAlerts.withJobs(List.of(), List.of(running.withAdvice(List.of(ADVICE, failing)))))
+                .singleElement()
+                .asString()
+                .contains("Tasks fail on elm");
+    }
+
+    @Test
     void advice_jobHasFailed_comesAfterTheFailure() {
         var status = new JobStatus("render", "", 1, 2, true, 10, 9, 1, 0, 17, 1, null);
         var ended =

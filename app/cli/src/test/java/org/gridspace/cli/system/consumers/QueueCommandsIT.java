@@ -9,6 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gridspace.cli.Ran;
+import org.gridspace.cli.system.Launched;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.Counts;
 import org.gridspace.client.EntryConsumer;
@@ -122,6 +123,22 @@ class QueueCommandsIT extends ShopWithCommands {
 
         assertThat(inShop("queues resume", Unseen.class.getName()).exitCode()).isZero();
         assertThat(inShop("queues").out()).contains("No problem found").doesNotContain("Unseen");
+    }
+
+    @Test
+    void queues_whileASpaceDoesNotRespond_saysSoAndFails() throws Exception {
+        String address = tracker.address().toString();
+        Launched mail = Launched.gridspace("space", "--tracker", address, "mail");
+        all.add(mail);
+        mail.awaitReady();
+        assertThat(Ran.gridspace("queues", "--tracker", address).exitCode()).isZero();
+
+        mail.kill();
+        mail.process().waitFor();
+
+        Ran ran = Ran.gridspace("queues", "--tracker", address);
+        assertThat(ran.out()).contains("mail is not responding").doesNotContain("No problem");
+        assertThat(ran.exitCode()).isEqualTo(4);
     }
 
     @Test

@@ -20,7 +20,7 @@ public final class FlowStatistics {
     /** The number of entries in a sample of failures. */
     public static final int SAMPLE_SIZE = 20;
 
-    /** The time without work after which the consumers count as starting anew. */
+    /** The time without work after which the consumers count as starting again. */
     public static final long GAP_MILLIS = 30_000;
 
     private static final int MAX_SOURCES = 32;

@@ -7,6 +7,7 @@ import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryLockOwner;
 import org.gridspace.server.engine.entries.EntryStore;
+import org.gridspace.server.engine.entries.FlowStatistics;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.insight.ClassConsumers.Consumer;
 import org.gridspace.server.engine.session.Transaction;
@@ -26,11 +27,11 @@ final class StateFinder {
     /** Whether nobody claims the class, and nobody has taken it or programs mostly read it. */
     private final boolean isTable;
 
-    /**
-     * Whether entries that no known query matches are data. That holds if the class's own consumers write such entries as their
-     * results, or if programs only take selected entries.
-     */
+    /** Whether nobody has taken an entry, or programs take only selected ones and claim none. */
     private final boolean hasUnmatchedData;
+
+    /** When a consumer of the class has last written a result of the same class, or -1. */
+    private final long resultMillis;
 
     /**
      * The state of one entry.
@@ -52,12 +53,14 @@ final class StateFinder {
                 .mapToLong(type ->
                         type.statistics().timesRead() + type.statistics().timesListed())
                 .sum();
-        boolean storesResults = types.stream()
+        this.resultMillis = types.stream()
                 .flatMap(type -> type.statistics().flow().types().stream())
-                .anyMatch(source -> types.stream().anyMatch(type -> type.id() == source.id()));
+                .filter(source -> types.stream().anyMatch(type -> type.id() == source.id()))
+                .mapToLong(FlowStatistics.Source::lastMillis)
+                .max()
+                .orElse(-1);
         this.isTable = !consumers.hasClaims() && (taken == 0 || read > taken);
-        this.hasUnmatchedData =
-                isTable || taken == 0 || storesResults || !consumers.isEmpty() && !consumers.hasClaims();
+        this.hasUnmatchedData = isTable || taken == 0 || !consumers.isEmpty() && !consumers.hasClaims();
     }
 
     Status of(long id) {
@@ -110,12 +113,17 @@ final class StateFinder {
             return new Status(State.PAUSED, 0, Math.max(since, type.statistics().takenMillis()), consumer);
         } else if (!isWanted) {
             long left = consumer == null ? state.context().termSinceMillis() : consumer.leftMillis();
-            boolean isData = consumer == null ? hasUnmatchedData : isTable;
+            boolean isData = consumer == null ? hasUnmatchedData || mayBeResult(id) : isTable;
             return new Status(isData ? State.DATA : State.UNWANTED, 0, Math.max(since, left), consumer);
         } else if (head != null) {
             return new Status(head, ahead, since, consumer);
         }
         return hasFailedRepeatedly(id) ? retrying(id) : new Status(State.BUSY, 0, since, consumer);
+    }
+
+    /** A result that stays in its class, such as an order with the state "done", is data until a query asks for it. */
+    private boolean mayBeResult(long id) {
+        return metadata.entryWritten(id) <= resultMillis;
     }
 
     /** Returns null for an entry that only waits for its turn, as the entries behind it then do. */

@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 public final class EntryMatcher {
     private static final List<MatchKind> READS = List.of(MatchKind.READ, MatchKind.READ_IF_EXISTS);
     private static final List<MatchKind> IF_EXISTS = List.of(MatchKind.READ_IF_EXISTS, MatchKind.TAKE_IF_EXISTS);
+    private static final int MAX_NOTED_QUERIES = 8192;
 
     private final EntryStore store;
     private final BlockedRequestTable waits;
@@ -442,8 +443,15 @@ public final class EntryMatcher {
 
     /** Records that the sessions of the blocked takes and claims still want entries, which changes no outcome. */
     public void noteBlockedTakers(long nowMillis) {
+        int left = MAX_NOTED_QUERIES;
         for (BlockedRequest wait : waits.all()) {
-            for (int i = 0; wait.parameters().takes() && wait.isListed() && i < wait.patternCount(); i++) {
+            boolean counts = wait.parameters().takes()
+                    && wait.isListed()
+                    && wait.pattern(0).type().hasHistory();
+            for (int i = 0; counts && i < wait.patternCount(); i++) {
+                if (left-- == 0) {
+                    return;
+                }
                 noteQuery(wait.session(), wait.pattern(i), wait.parameters(), nowMillis);
             }
         }

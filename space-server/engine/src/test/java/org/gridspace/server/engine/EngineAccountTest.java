@@ -1,0 +1,87 @@
+package org.gridspace.server.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import org.gridspace.insight.AccountFigures;
+import org.gridspace.insight.AccountFigures.Part;
+import org.gridspace.insight.AccountFigures.State;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
+import org.gridspace.server.engine.command.FeatureLevel;
+import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.vocabulary.RetryPolicy;
+import org.gridspace.wire.ClaimRequest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests what the query for the accounts costs a space. */
+class EngineAccountTest extends EngineScenario {
+    private final MemoryValueStore store = new MemoryValueStore(1 << 10, () -> true);
+
+    EngineAccountTest() {
+        engine.keepValuesIn(store);
+    }
+
+    @BeforeEach
+    void raise() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.NEWEST));
+    }
+
+    private Answer.Accounts accounts() {
+        return (Answer.Accounts)
+                engine.inspect(new Question.Accounts(), InsightsTest.NOTES).immediateAnswer();
+    }
+
+    /** Claims the first entry with groups by the field {@code a}, and rejects it. */
+    private void rejectFirst() {
+        var retry = new RetryPolicy(2, 100, 100);
+        var claimed = (Outcome.Attempted)
+                apply(origin().asks(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, retry, 1, 0, 0, 1)));
+        long claim = claimed.entries().get(0).transaction();
+        apply(origin().asks(n -> new ClaimRequest.Release(n, claim, ClaimRequest.Release.Kind.REJECTED, 0, "bad")));
+    }
+
+    @Test
+    void accounts_ofALargeBacklog_examineASampleAndChangeNothing() throws Exception {
+        for (int i = 0; i < 100_000; i++) {
+            write(base, "tenant " + i % 4, "b");
+        }
+        rejectFirst();
+        byte[] before = Images.of(engine);
+        long indexBytes = new SpaceUsage(engine).indexBytes();
+        long examined = engine.examinedEntries();
+
+        AccountFigures figures = accounts().classes().get(0);
+
+        assertThat(engine.examinedEntries() - examined).isLessThan(2_500);
+        assertThat(new SpaceUsage(engine).indexBytes()).isEqualTo(indexBytes);
+        assertThat(Images.of(engine)).isEqualTo(before);
+        assertThat(figures.parts().stream().mapToLong(Part::count).sum()).isEqualTo(100_000);
+        assertThat(figures.parts())
+                .filteredOn(Part::isBehind)
+                .singleElement()
+                .satisfies(part -> assertThat(part.count()).isBetween(15_000L, 35_000L));
+    }
+
+    @Test
+    void accounts_ofEntriesOnDisk_readNoValueAndCountOnlyTheHeapAsRoom() {
+        for (int i = 0; i < 10; i++) {
+            write(base, "tenant " + i % 2, "x".repeat(100_000));
+            write(sub, "other", "b", "x".repeat(500));
+        }
+        rejectFirst();
+        int reads = store.reads;
+
+        Answer.Accounts accounts = accounts();
+
+        assertThat(store.reads).isEqualTo(reads);
+        assertThat(accounts.largestClass()).isEqualTo("Sub");
+        assertThat(accounts.classes().get(0).bytes()).isGreaterThan(1_000_000);
+        assertThat(accounts.classes().get(0).parts())
+                .extracting(Part::state, Part::isBehind, Part::count)
+                .containsExactlyInAnyOrder(
+                        tuple(State.DEAD, false, 1L), tuple(State.DEAD, true, 4L), tuple(State.BUSY, false, 5L));
+    }
+}
