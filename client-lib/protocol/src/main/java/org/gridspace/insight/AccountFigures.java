@@ -14,6 +14,7 @@ import java.util.List;
  * @param slots the number of handlers that the present ones can run at once; 0 unless all of them have reported it
  * @param pausedClass the name of the class or superclass that is paused, or empty
  * @param limit the lowest limit of the class and its superclasses
+ * @param skippedWrites the conditional writes that were skipped only because of one entry, which is still dead
  */
 public record AccountFigures(
         String className,
@@ -28,7 +29,8 @@ public record AccountFigures(
         String pausedClass,
         Answer.Throttle limit,
         Trend trend,
-        Attempts attempts) {
+        Attempts attempts,
+        long skippedWrites) {
     /** Copies the lists. */
     public AccountFigures {
         parts = List.copyOf(parts);

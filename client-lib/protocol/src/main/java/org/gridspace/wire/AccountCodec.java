@@ -68,6 +68,7 @@ final class AccountCodec {
         FlowCodec.failures(figures.attempts().failures(), out);
         out.number(figures.attempts().inARow());
         out.number(figures.attempts().releaseMillis());
+        out.number(figures.skippedWrites());
     }
 
     private static AccountFigures figures(WireReader in) throws WireFormatException {
@@ -87,7 +88,8 @@ final class AccountCodec {
                 className(in),
                 FlowCodec.throttle(in),
                 new Trend(in.flag(), in.number(), in.number()),
-                new Attempts(FlowCodec.failures(in), count(in), in.number()));
+                new Attempts(FlowCodec.failures(in), count(in), in.number()),
+                in.number());
     }
 
     private static void part(Part part, WireWriter out) {

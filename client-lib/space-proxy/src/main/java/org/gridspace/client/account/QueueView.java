@@ -50,7 +50,8 @@ record QueueView(String space, String name, AccountFigures figures, long nowMill
                         + ".";
             case PLANNED -> due(part);
             case POSTPONED -> (due(part) + " " + reasonOf(part)).strip();
-            case RETRYING, DEAD -> reasonOf(part);
+            case RETRYING -> reasonOf(part);
+            case DEAD -> reasonOf(part) + skippedWrites();
             case PAUSED -> "The class " + Texts.cleaned(figures.pausedClass(), Words.LONG) + " is paused.";
             case LIMITED -> ("The class is limited to " + limit() + ". " + rates()).strip();
             case BUSY -> ("The consumers are busy. " + rates()).strip();
@@ -69,6 +70,14 @@ record QueueView(String space, String name, AccountFigures figures, long nowMill
                 ? "Each second, " + rate(trend.inPerHour() / HOUR_SECONDS) + " arrive and "
                         + rate(trend.outPerHour() / HOUR_SECONDS) + " leave."
                 : "";
+    }
+
+    private String skippedWrites() {
+        return figures.skippedWrites() == 0
+                ? ""
+                : " A dead entry also counts for unless, so " + count(figures.skippedWrites(), "write", "writes")
+                        + " of a program or a schedule " + (figures.skippedWrites() == 1 ? "has" : "have")
+                        + " been skipped.";
     }
 
     private String due(Part part) {

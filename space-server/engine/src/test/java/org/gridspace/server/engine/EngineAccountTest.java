@@ -66,6 +66,20 @@ class EngineAccountTest extends EngineScenario {
     }
 
     @Test
+    void flows_ofALargeBacklogBehindADeadEntry_indexOnlyItsStart() {
+        for (int i = 0; i < 100_000; i++) {
+            write(base, "tenant " + i % 4, "b");
+        }
+        rejectFirst();
+
+        var flows = (Answer.Flows)
+                engine.inspect(new Question.Flows(), InsightsTest.NOTES).immediateAnswer();
+
+        assertThat(flows.types().get(0).blocked().count()).isOne();
+        assertThat(new SpaceUsage(engine).indexBytes()).isLessThan(400_000);
+    }
+
+    @Test
     void accounts_ofEntriesOnDisk_readNoValueAndCountOnlyTheHeapAsRoom() {
         for (int i = 0; i < 10; i++) {
             write(base, "tenant " + i % 2, "x".repeat(100_000));

@@ -70,7 +70,8 @@ final class EstimatedAccount {
                 state.pausedClass(),
                 state.limit(),
                 Trend.of(state.samples(nowMillis), oldestMillis, 0),
-                new Attempts(latest, 0, 0));
+                new Attempts(latest, 0, 0),
+                0);
     }
 
     private void addReady(long sinceMillis, long termMillis) {

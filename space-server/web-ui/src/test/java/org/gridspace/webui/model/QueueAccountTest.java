@@ -331,6 +331,18 @@ class QueueAccountTest {
     }
 
     @Test
+    void deadEntry_thatMakesWritesSkip_isNamedWithThem() throws Exception {
+        Write nightly = Write.of(new Page("ada", "NEW")).unless(PAGES);
+        assertThat(space.write(nightly)).isTrue();
+        assertThat(space.write(nightly)).isFalse();
+        claim(PAGES).reject("no paper");
+        assertThat(space.write(nightly)).isFalse();
+        assertThat(space.write(nightly)).isFalse();
+
+        assertProblem("dead", "no paper", "2 writes", "skipped");
+    }
+
+    @Test
     void class_thatNobodyHasEverTaken_isData() throws Exception {
         assertThat(space.take(ORDERS.where("id").is(0), Duration.ZERO)).isEmpty();
 

@@ -24,13 +24,31 @@ public final class EntrySelection {
 
     /** Returns whether there is a match in any state. */
     public boolean exists() {
-        return isAnyWaiting() || exists(store.held(), this::isCommitted) || exists(store.dead(), ANY);
+        return isAnyAlive() || firstDead() >= 0;
+    }
+
+    /** Returns whether a match is ready, delayed or held. */
+    public boolean isAnyAlive() {
+        return isAnyWaiting() || exists(store.held(), this::isCommitted);
+    }
+
+    /** Returns a dead match, or -1 if there is none. */
+    public long firstDead() {
+        return first(store.dead(), ANY);
     }
 
     private boolean exists(IndexedEntrySet set, LongPredicate counts) {
+        return first(set, counts) >= 0;
+    }
+
+    private long first(IndexedEntrySet set, LongPredicate counts) {
         return pattern.hasVersions()
-                ? store.inVersions(pattern).stream().anyMatch(each -> set.first(each, counts) >= 0)
-                : set.first(pattern, counts) >= 0;
+                ? store.inVersions(pattern).stream()
+                        .mapToLong(each -> set.first(each, counts))
+                        .filter(id -> id >= 0)
+                        .findFirst()
+                        .orElse(-1)
+                : set.first(pattern, counts);
     }
 
     private boolean isCommitted(long id) {

@@ -10,6 +10,7 @@ import it.unimi.dsi.fastutil.longs.LongSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,8 @@ public final class FlowStatistics {
     private long finished;
     private long failed;
     private long died;
+    private long skippedFor;
+    private long skippedWrites;
 
     /** A type or a client, and the entries that it has written. */
     public static final class Source {
@@ -215,6 +218,17 @@ public final class FlowStatistics {
             }
         }
         return latest;
+    }
+
+    /** Counts a write that was skipped only because its condition has found a dead entry. */
+    public void skipWrite(long deadId) {
+        skippedWrites = deadId == skippedFor ? skippedWrites + 1 : 1;
+        skippedFor = deadId;
+    }
+
+    /** Returns the writes that the latest such entry has prevented in a row, or 0 if it is no longer dead. */
+    public long skippedWrites(LongPredicate isDead) {
+        return isDead.test(skippedFor) ? skippedWrites : 0;
     }
 
     /** Counts a death. */

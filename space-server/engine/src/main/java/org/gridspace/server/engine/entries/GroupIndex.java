@@ -21,6 +21,9 @@ final class GroupIndex {
     private static final int MIN_STEP_ENTRIES = 16;
     private static final int MAX_STEP_ENTRIES = 1024;
 
+    /** The size up to which an inspection extends the index. Covering a million entries would stop the space for a second. */
+    private static final int MAX_INSPECTED_BYTES = 256 << 10;
+
     /** The low bits of a group's number, which tell apart the groups whose hashes are equal in the other bits. */
     private static final long SERIAL_MASK = (1 << 28) - 1;
 
@@ -159,8 +162,8 @@ final class GroupIndex {
     }
 
     /**
-     * Returns the ready entries in the group of an unfinished entry, or null if there are none. If memory is short, only the
-     * entries that claims have passed over are counted.
+     * Returns the ready entries in the group of an unfinished entry, or null if there are none. If memory is short or the
+     * backlog is large, only its start and the entries that claims have passed over are counted.
      */
     GroupTable.@Nullable Waiting waitingBehind(long id) {
         byte[] key = query.limit() == 1 && matches(id) ? keyOf(id) : null;
@@ -169,7 +172,11 @@ final class GroupIndex {
         }
         boolean mayHaveMore = true;
         while (mayHaveMore) {
-            mayHaveMore = isKept && coveredUpTo < store.lastId() && budget.mayBuild(stepBytes()) && extend();
+            mayHaveMore = isKept
+                    && countedBytes < MAX_INSPECTED_BYTES
+                    && coveredUpTo < store.lastId()
+                    && budget.mayBuild(stepBytes())
+                    && extend();
         }
         long group = groupOf(key);
         return members.seek(group, NONE) && members.key() == group ? waitingFrom(members.value(), group, id) : null;

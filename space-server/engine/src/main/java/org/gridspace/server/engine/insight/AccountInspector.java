@@ -140,7 +140,8 @@ final class AccountInspector {
                 Answer.Throttle.pausedClass(throttlesOf(types)),
                 limit,
                 trend,
-                attempts(types, consumers, isRetrying));
+                attempts(types, consumers, isRetrying),
+                sum(types, type -> type.statistics().flow().skippedWrites(store.dead()::contains)));
     }
 
     /** A class without groups borrows the field by which another class is grouped, because a flood passes through all stages. */

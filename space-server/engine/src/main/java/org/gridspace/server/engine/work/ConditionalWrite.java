@@ -69,11 +69,19 @@ final class ConditionalWrite {
                 store.addToSet(ready.getLong(shown++));
             }
             EntrySelection matches = select(unless.template());
-            if (unless.onlyWaiting() ? matches.isAnyWaiting() : matches.exists()) {
+            if (unless.onlyWaiting() ? matches.isAnyWaiting() : matches.isAnyAlive() || isSkippedForDead(matches)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean isSkippedForDead(EntrySelection matches) {
+        long dead = matches.firstDead();
+        if (dead >= 0) {
+            store.typeOf(dead).statistics().flow().skipWrite(dead);
+        }
+        return dead >= 0;
     }
 
     private EntrySelection select(Template template) {
