@@ -305,6 +305,15 @@ public sealed interface Answer {
             long held)
             implements Answer {}
 
+    /**
+     * The entries on disk that a request would move into the heap, because it compares their large values.
+     *
+     * @param fields names the compared fields with their class; empty if there are no such entries
+     * @param bytes the size of those entries
+     * @param isRefused whether the space would now refuse the request, because they do not fit
+     */
+    record Load(String fields, long bytes, boolean isRefused) implements Answer {}
+
     /** The current time of the space's clock. */
     record Time(long nowMillis) implements Answer {}
 

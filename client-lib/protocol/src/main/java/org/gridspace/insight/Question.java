@@ -41,6 +41,12 @@ public sealed interface Question {
     /** Asks why a hypothetical take or read would block. Result: {@link Answer.Explanation}. */
     record Foresee(Filter filter, boolean takes) implements Question {}
 
+    /** Asks which entries on disk a hypothetical take or read would move into the heap. Result: {@link Answer.Load}. */
+    record Load(Filter filter, boolean takes) implements Question {
+        /** The first protocol version with this query. */
+        public static final int SINCE_VERSION = 8;
+    }
+
     /** Lists the client sessions that follow the given one. Result: {@link Answer.Clients}. */
     record Clients(long after) implements Question {}
 

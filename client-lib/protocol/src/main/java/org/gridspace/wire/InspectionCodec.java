@@ -50,6 +50,8 @@ final class InspectionCodec {
             return Question.Flows.SINCE_VERSION;
         } else if (question instanceof Question.Accounts) {
             return Question.Accounts.SINCE_VERSION;
+        } else if (question instanceof Question.Load) {
+            return Question.Load.SINCE_VERSION;
         } else if (question instanceof Question.TimeOfDay) {
             return Question.TimeOfDay.SINCE_VERSION;
         }
@@ -104,6 +106,10 @@ final class InspectionCodec {
             out.u8(12);
         } else if (question instanceof Question.TimeOfDay) {
             out.u8(14);
+        } else if (question instanceof Question.Load load) {
+            out.u8(15);
+            filter(load.filter(), out);
+            flag(load.takes(), out);
         } else {
             QueueCodec.write(question, out);
         }
@@ -136,6 +142,7 @@ final class InspectionCodec {
             case 12 -> new Question.Time();
             case 13 -> new Question.History(filter(in), in.number(), in.number(), flag(in));
             case 14 -> new Question.TimeOfDay();
+            case 15 -> new Question.Load(filter(in), flag(in));
             default ->
                 throw new WireFormatException("malformed request to inspect the space: unknown query kind " + kind);
         };
@@ -188,6 +195,11 @@ final class InspectionCodec {
         } else if (answer instanceof Answer.Time time) {
             out.u8(encoding + 11);
             out.number(time.nowMillis());
+        } else if (answer instanceof Answer.Load load) {
+            out.u8(encoding + 13);
+            out.string(load.fields());
+            out.number(load.bytes());
+            flag(load.isRefused(), out);
         } else {
             QueueCodec.write(answer, encoding, out);
         }
@@ -219,6 +231,7 @@ final class InspectionCodec {
             case 10 -> new Answer.Heaps(count(in), in.number(), list(in, InspectionCodec::heap));
             case 11 -> new Answer.Time(in.number());
             case 12 -> StoryCodec.read(in);
+            case 13 -> new Answer.Load(name(in), in.number(), flag(in));
             default ->
                 throw new WireFormatException(
                         "malformed reply to an inspection of the space: unknown query result kind " + kind);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.IdCounters;
@@ -50,7 +49,7 @@ final class InspectionScheduler implements InspectionMetadata {
     private long appliedBefore;
     private boolean isScheduled;
     private @Nullable CommandLog log;
-    private Supplier<Answer.Shortage> shortage = () -> Answer.Shortage.NONE;
+    private @Nullable MemoryAdmissionControl admission;
 
     /** A query that has not been answered yet. */
     private static final class PendingQuery {
@@ -80,9 +79,9 @@ final class InspectionScheduler implements InspectionMetadata {
     }
 
     /** Sets the log whose disk usage is reported, and the source of the refusals. */
-    void reportOn(CommandLog where, Supplier<Answer.Shortage> refusals) {
+    void reportOn(CommandLog where, MemoryAdmissionControl refusals) {
         log = where;
-        shortage = refusals;
+        admission = refusals;
     }
 
     /** Restarts the ID timeline and the history of entries from the engine's current state. */
@@ -271,7 +270,12 @@ final class InspectionScheduler implements InspectionMetadata {
 
     @Override
     public Answer.Shortage shortage() {
-        return shortage.get();
+        return admission == null ? Answer.Shortage.NONE : admission.shortage();
+    }
+
+    @Override
+    public boolean hasRoomToLoad(long bytes, boolean takes) {
+        return admission == null || admission.hasRoomToLoad(bytes, takes);
     }
 
     @Override

@@ -62,7 +62,7 @@ final class MemoryAdmissionControl {
         }
         SpaceUsage space = memory.usage();
         ValueLoad load = space.loadFor(request);
-        if (load.bytes() > 0 && !hasRoomToLoad(request, load.bytes())) {
+        if (load.bytes() > 0 && !hasRoomToLoad(load.bytes(), takes(request))) {
             return "the space is too full for a query on " + load.field() + ": it compares large values, so "
                     + mebibytes(load.bytes()) + " MB of entries would have to move from the disk into the heap. The"
                     + " request had no effect. Leave this field out of the query and select by a small field, or retry"
@@ -112,12 +112,15 @@ final class MemoryAdmissionControl {
     }
 
     /** A request that drains the space may load entries while the space is full, as it may build an index. */
-    private boolean hasRoomToLoad(Command.OfSession command, long bytes) {
+    boolean hasRoomToLoad(long bytes, boolean takes) {
+        return takes ? memory.hasWorkingMemory(bytes) : memory.hasCapacity(bytes, false);
+    }
+
+    private static boolean takes(Command.OfSession command) {
         Request asked = command.request().asked();
-        boolean takes = asked instanceof Claim
+        return asked instanceof Claim
                 || asked instanceof Request.TakeBatch
                 || asked instanceof Request.Match match && match.kind().takes();
-        return takes ? memory.hasWorkingMemory(bytes) : memory.hasCapacity(bytes, false);
     }
 
     /** Returns a claim or a batch take for as many of its entries as there is memory to lock, and any other command unchanged. */

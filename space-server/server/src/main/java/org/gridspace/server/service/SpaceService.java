@@ -139,7 +139,7 @@ public final class SpaceService {
         this.admission = new MemoryAdmissionControl(permits.space(), room, memory, this.log::room, this::nowMillis);
         this.valueReader = new ValueReader(this.log, () -> engine.values());
         this.clockReplication = new ClockReplication(permits.space(), clock, hostClock, this.log);
-        inspections.reportOn(this.log, admission::shortage);
+        inspections.reportOn(this.log, admission);
         inspections.begin(engine);
     }
 

@@ -15,6 +15,9 @@ import java.util.Queue;
 import java.util.function.Supplier;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
+import org.gridspace.insight.Question;
 import org.gridspace.server.access.SpaceAccessControl;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
@@ -31,6 +34,8 @@ import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that entries on disk do not come back into a heap that has no room for them. */
 class BacklogServiceTest {
@@ -202,6 +207,19 @@ class BacklogServiceTest {
         fill(type, 100);
 
         assertThat(ask(byValue(MatchKind.TAKE, type, 7))).asString().contains("LIMIT", "demo.Document.text");
+        assertThat(disk.reads).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, LESS, 1, true", "100, IS, 2000, true", "100, IS, 1, false", "3, LESS, 1, false"})
+    void load_ofAHypotheticalQuery_saysWhetherItWouldBeRefusedAndReadsNothing(
+            int entries, Filter.Comparison comparison, int valueBytes, boolean isRefused) throws Exception {
+        fill(type, entries);
+        var filter = new Filter("demo.Document", List.of(new Filter.Test("text", comparison, new byte[valueBytes])));
+
+        var told = (Reply.Told) ask(new Request.Ask(++sequence, new Question.Load(filter, true)));
+
+        assertThat(((Answer.Load) told.answer()).isRefused()).isEqualTo(isRefused);
         assertThat(disk.reads).isZero();
     }
 

@@ -1,6 +1,8 @@
 package org.gridspace.webui.diagnosis;
 
 import java.util.List;
+import org.gridspace.common.QuantityFormat;
+import org.gridspace.insight.Answer;
 
 /**
  * Explains why a request is blocked or would block, with supporting evidence. The browser, the command line and the API
@@ -42,6 +44,18 @@ public record WaitDiagnosis(
         fields = List.copyOf(fields);
         nearest = List.copyOf(nearest);
         checks = List.copyOf(checks);
+    }
+
+    /** Returns this diagnosis, or one with the same evidence that says why the space would refuse the request. */
+    public WaitDiagnosis given(Answer.Load load) {
+        if (!load.isRefused()) {
+            return this;
+        }
+        String refusal = "The space would refuse this query, because it compares large values of " + load.fields()
+                + ". " + QuantityFormat.bytes(load.bytes())
+                + " of entries would have to move from the disk into the heap, and do not fit.";
+        String remedy = "Leave that field out of the query, and select by a small field such as an ID.";
+        return new WaitDiagnosis(BAD, refusal, remedy, wanted, arguments, fields, nearest, checks);
     }
 
     /**

@@ -492,9 +492,14 @@ public final class SpacePoller implements AutoCloseable {
     /** Explains why a take or read with the given filter would block. */
     public CompletableFuture<WaitDiagnosis> diagnose(Filter filter, boolean takes) throws IOException {
         SpaceClient space = space();
-        return space.onlooker()
+        CompletableFuture<WaitDiagnosis> ifAccepted = space.onlooker()
                 .look(new Question.Foresee(filter, takes), Answer.Explanation.class)
                 .thenCompose(explanation -> verdict(space, explanation, filter.className()));
+        return space.version() < Question.Load.SINCE_VERSION
+                ? ifAccepted
+                : ifAccepted.thenCombine(
+                        space.onlooker().look(new Question.Load(filter, takes), Answer.Load.class),
+                        WaitDiagnosis::given);
     }
 
     /** Turns the space's analysis of a request into a diagnosis. */

@@ -181,6 +181,19 @@ class BacklogIT {
     }
 
     @Test
+    void destroy_ofASpaceWithABacklog_freesTheDisk() throws Exception {
+        Launched host = host("documents");
+        fill(space("documents"), 400);
+
+        try (Launched destroy = Launched.gridspace("destroy", "documents", "--yes", "--tracker", grid.tracker())) {
+            assertThat(destroy.awaitExit(PATIENCE)).as("%s", destroy.err()).isZero();
+        }
+
+        assertThat(bytesWithoutBallast(grid.data("documents").toFile())).isLessThan(BYTES);
+        assertThat(host.awaitExit(PATIENCE)).isZero();
+    }
+
+    @Test
     void program_haltedWithABacklog_deliversEveryByte() throws Exception {
         for (String step : List.of("fill", "drain")) {
             String count = Integer.toString(Math.min(COUNT, 20_000));

@@ -54,6 +54,11 @@ public interface InspectionMetadata {
         return Answer.Shortage.NONE;
     }
 
+    /** Returns whether a take or a read may now move entries of the given size from the disk into the heap. */
+    default boolean hasRoomToLoad(long bytes, boolean takes) {
+        return true;
+    }
+
     /**
      * The memory and disk capacity for entries, in bytes.
      *

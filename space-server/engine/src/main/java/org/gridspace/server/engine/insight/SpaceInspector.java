@@ -57,6 +57,8 @@ public final class SpaceInspector {
             return InspectionTask.thorough(() -> InspectionTask.answered(DeadEntryPage.byCause(state, deaths)));
         } else if (question instanceof Question.Foresee foresee) {
             return InspectionTask.thorough(() -> explainer(metadata).explainHypothetical(foresee, rowFactory));
+        } else if (question instanceof Question.Load load) {
+            return InspectionTask.thorough(() -> InspectionTask.answered(LoadInspector.of(load, state, metadata)));
         }
         return InspectionTask.answered(answer(question, rowFactory, metadata));
     }
