@@ -310,6 +310,11 @@ public final class EmbeddedGrid extends ForwardingGrid {
         return worker.members().stream().findFirst();
     }
 
+    /** Returns why the space cannot be stored at present, or null if it is open. */
+    public @Nullable Exception storageFailure() {
+        return host.failure();
+    }
+
     /** Returns the descriptions of all running workers. */
     public List<MemberInfo> members() {
         return worker.members();

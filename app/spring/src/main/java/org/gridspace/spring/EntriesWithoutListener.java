@@ -9,18 +9,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.Texts;
+import org.gridspace.entry.EntryType;
 import org.gridspace.failure.GridException;
 import org.gridspace.grid.LockToken;
+import org.gridspace.insight.Answer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /**
  * Logs each class once that has due entries and no listener in the application's own space, where no other program is expected
- * to take them. It keeps looking, because a delayed entry may fall due long after the start. Thread-safe.
+ * to take them. It keeps looking, because a delayed entry may fall due long after the start. Its first look also reports the stored
+ * limits, pauses and schedules that the application has not declared. Thread-safe.
  */
 final class EntriesWithoutListener implements SmartLifecycle {
     private static final Logger LOG = System.getLogger(SpaceListener.class.getName());
@@ -28,17 +33,17 @@ final class EntriesWithoutListener implements SmartLifecycle {
     private static final long PERIOD_SECONDS = 10;
     private static final int MAX_NAME_CHARS = 300;
 
-    /** An application with a remote space may lack this class. */
-    private static final String EMBEDDED_GRID = "org.gridspace.local.EmbeddedGrid";
-
     private final GridConnection connection;
+    private final Declarations declarations;
     private final @Nullable ClassLoader classes;
+    private final AtomicBoolean hasSeenSettings = new AtomicBoolean();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ScheduledExecutorService thread;
 
     /** @param classes the loader of the application's classes */
-    EntriesWithoutListener(GridConnection connection, @Nullable ClassLoader classes) {
+    EntriesWithoutListener(GridConnection connection, Declarations declarations, @Nullable ClassLoader classes) {
         this.connection = connection;
+        this.declarations = declarations;
         this.classes = classes;
     }
 
@@ -54,14 +59,16 @@ final class EntriesWithoutListener implements SmartLifecycle {
         GridConnection.Link link = connection.link();
         if (link == null) {
             return;
-        } else if (!link.grid().getClass().getName().equals(EMBEDDED_GRID)) {
+        } else if (!link.isEmbedded()) {
             stop();
             return;
         }
         try {
-            SpaceClients.dueWithoutConsumer(link.space().standard().client())
-                    .join()
-                    .forEach(this::report);
+            SpaceClient client = link.space().standard().client();
+            SpaceClients.dueWithoutConsumer(client).join().forEach(this::report);
+            if (!declarations.areOpen() && !hasSeenSettings.getAndSet(true)) {
+                reportUndeclared(SpaceReport.read(client));
+            }
         } catch (RemoteException | GridException | CompletionException e) {
             LOG.log(Level.DEBUG, "Cannot look for entries without a listener", e);
         }
@@ -82,6 +89,29 @@ final class EntriesWithoutListener implements SmartLifecycle {
                     fact + ", a class that this application lacks. If the class was renamed, keep the old one with a"
                             + " listener that returns the new one;"
                             + " see docs/guides/entry-classes.md#rename-or-move-a-class");
+        }
+    }
+
+    private void reportUndeclared(SpaceReport stored) {
+        for (Answer.Throttle each : stored.throttles()) {
+            if (each.claims() > 0) {
+                warnUnlessDeclared("limit", each.className(), "a limit for ", "unlimit");
+            }
+            if (each.isPaused()) {
+                warnUnlessDeclared("pause", each.className(), "a pause for ", "resume");
+            }
+        }
+        stored.schedules().forEach(each -> warnUnlessDeclared("schedule", each.name(), "the schedule ", "unschedule"));
+    }
+
+    private void warnUnlessDeclared(String call, String subject, String setting, String remedy) {
+        String name = call + "(" + (call.equals("schedule") ? subject : EntryType.simpleName(subject)) + ")";
+        if (declarations.all().stream().noneMatch(each -> each.name().equals(name))) {
+            LOG.log(
+                    Level.WARNING,
+                    "The space has " + setting + Texts.cleaned(subject, MAX_NAME_CHARS)
+                            + ", which this application has not declared at its start. It stays until a call of "
+                            + remedy);
         }
     }
 

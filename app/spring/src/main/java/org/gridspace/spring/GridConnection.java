@@ -4,18 +4,21 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.rmi.RemoteException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceReachability;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.grid.Grid;
+import org.gridspace.local.EmbeddedGrid;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +44,11 @@ final class GridConnection implements AutoCloseable {
     record Link(Grid grid, TypedSpace space) {
         Link(Grid grid) {
             this(grid, grid.typedSpace());
+        }
+
+        /** Compares the name, because an application with a remote space may lack the class. */
+        boolean isEmbedded() {
+            return grid.getClass().getName().equals("org.gridspace.local.EmbeddedGrid");
         }
     }
 
@@ -139,9 +147,32 @@ final class GridConnection implements AutoCloseable {
         return link;
     }
 
+    /** A blocking call of the space. */
+    @FunctionalInterface
+    interface Call<T> {
+        T make(SpaceClient client) throws RemoteException;
+    }
+
+    /** Makes a call on a new thread, so that the caller can stop waiting for it. The connection must have a grid. */
+    <T> CompletableFuture<T> call(Call<T> call) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return call.make(Objects.requireNonNull(link())
+                                .space()
+                                .standard()
+                                .client());
+                    } catch (RemoteException e) {
+                        throw unavailable();
+                    }
+                },
+                task -> DaemonThreads.start("gridspace-call", task));
+    }
+
     /** Returns the exception that says why the space cannot be reached. */
     GridUnavailable unavailable() {
-        RuntimeException cause = problem;
+        Link link = link();
+        Exception cause = link != null && link.isEmbedded() ? ((EmbeddedGrid) link.grid).storageFailure() : problem;
         String reason = closed.getCount() == 0
                 ? "the application has stopped"
                 : cause == null ? "it does not answer" : cause.getMessage();

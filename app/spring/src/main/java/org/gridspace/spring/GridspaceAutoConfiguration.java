@@ -10,13 +10,16 @@ import org.gridspace.grid.Grid;
 import org.gridspace.grid.LocalOptions;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
@@ -25,9 +28,11 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 
 /** Defines the beans of the starter. An application that has a {@link Grid} bean of its own uses that grid. */
 @AutoConfiguration
+@ConditionalOnProperty(name = "gridspace.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(GridspaceProperties.class)
 public class GridspaceAutoConfiguration {
     private static final System.Logger LOG = System.getLogger(GridspaceAutoConfiguration.class.getName());
@@ -70,10 +75,9 @@ public class GridspaceAutoConfiguration {
     }
 
     @Bean
-    @DependsOn("gridspaceDeclarations") // starts after the listeners
     EntriesWithoutListener gridspaceEntriesWithoutListener(
-            GridConnection connection, ConfigurableListableBeanFactory beans) {
-        return new EntriesWithoutListener(connection, beans.getBeanClassLoader());
+            GridConnection connection, Declarations declarations, ConfigurableListableBeanFactory beans) {
+        return new EntriesWithoutListener(connection, declarations, beans.getBeanClassLoader());
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -153,6 +157,21 @@ public class GridspaceAutoConfiguration {
         @Bean
         SpaceMetrics gridspaceMetrics(GridConnection connection, ObjectProvider<MeterRegistry> registry) {
             return new SpaceMetrics(connection, registry);
+        }
+    }
+
+    /** Spring Boot applies its rules for exposure and access to each bean that is an endpoint. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(WebEndpoint.class)
+    static class Actuator {
+        @Bean
+        GridspaceEndpoint gridspaceEndpoint(
+                GridConnection connection, GridspaceProperties properties, Environment environment) {
+            return new GridspaceEndpoint(
+                    connection,
+                    properties.writeTimeout(),
+                    Binder.get(environment)
+                            .bindOrCreate("management.endpoint.gridspace", GridspaceEndpoint.Settings.class));
         }
     }
 

@@ -13,6 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("gridspace")
 record GridspaceProperties(
+        @DefaultValue("true") boolean enabled,
         @DefaultValue("") String data,
         @DefaultValue("0s") Duration openTimeout,
         @DefaultValue("") String uri,

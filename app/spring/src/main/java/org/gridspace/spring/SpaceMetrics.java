@@ -4,26 +4,39 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.gridspace.client.Counts;
 import org.gridspace.client.Query;
-import org.gridspace.common.DaemonThreads;
+import org.gridspace.client.SpaceClients;
+import org.gridspace.client.account.QueueAccount;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** Registers the gauges of the connection and of the listeners' queues. They cost nothing between scrapes. Thread-safe. */
+/** Registers the gauges of the connection, the queues and the schedules. They cost nothing between scrapes. Thread-safe. */
 final class SpaceMetrics implements Listeners.Observer {
     private static final Map<String, ToLongFunction<Counts>> STATES =
             Map.of("ready", Counts::ready, "held", Counts::held, "delayed", Counts::delayed, "dead", Counts::dead);
 
-    /** The time for which a scrape waits for a count, and for which the gauges of a class then share it. */
-    private static final long COUNT_MILLIS = 1_000;
+    /** The states of the account in which an entry is due, and waits for its turn. */
+    private static final Set<String> WAITING = Set.of("behind", "paused", "limited", "busy", "unwanted");
+
+    /** The time for which a scrape waits for an answer, and for which gauges then share it. */
+    private static final long ANSWER_MILLIS = 1_000;
+
+    /** The names of classes and schedules come from whoever writes to the space, so their number has a limit. */
+    private static final int MAX_NAMES = 1_000;
 
     private final GridConnection connection;
     private final ObjectProvider<MeterRegistry> registry;
+    private final Reading<SpaceReport> report = new Reading<>(this::readReport);
+    private final Set<List<String>> named = ConcurrentHashMap.newKeySet();
 
     SpaceMetrics(GridConnection connection, ObjectProvider<MeterRegistry> registry) {
         this.connection = connection;
@@ -36,42 +49,118 @@ final class SpaceMetrics implements Listeners.Observer {
             Gauge.builder("gridspace.connected", () -> connection.isConnected() ? 1 : 0)
                     .description("Whether the space can be reached")
                     .register(meters);
+            Gauge.builder(
+                            "gridspace.problems",
+                            () -> report.value(all -> all.account().problems().size()))
+                    .description("Problems in the account of the queues")
+                    .register(meters);
             for (Class<?> type : entryClasses) {
-                var counter = new Counter(Query.of(type));
-                STATES.forEach((state, part) -> Gauge.builder("gridspace.entries", () -> counter.value(part))
-                        .description("Entries in the space of a class that has a listener")
-                        .tags("class", type.getName(), "state", state)
-                        .register(meters));
+                var counts = new Reading<>(() ->
+                        connection.call(client -> SpaceClients.typed(client).count(Query.of(type))));
+                STATES.forEach(
+                        (state, part) -> Gauge.builder("gridspace.entries", () -> counts.value(part::applyAsLong))
+                                .description("Entries in the space of a class that has a listener")
+                                .tags("class", type.getName(), "state", state)
+                                .register(meters));
+                addQueue(meters, type.getName());
+            }
+            if (connection.isConnected()) {
+                var unused = readReport(); // so that the first scrape has the gauges of what is already in the space
             }
         });
     }
 
-    private final class Counter {
-        private final Query<?> query;
-        private CompletableFuture<?> request = CompletableFuture.completedFuture(null);
-        private @Nullable Counts counts;
-        private long countedNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(COUNT_MILLIS);
+    /** Adds the gauges of new classes and schedules on another thread, because a scrape may be waiting for the report. */
+    private CompletableFuture<SpaceReport> readReport() {
+        CompletableFuture<SpaceReport> answer = connection.call(SpaceReport::read);
+        var unused = answer.thenAcceptAsync(found -> registry.ifUnique(meters -> {
+            found.account().queues().forEach(queue -> addQueue(meters, queue.className()));
+            found.schedules().forEach(schedule -> addSchedule(meters, schedule.name()));
+        }));
+        return answer;
+    }
 
-        Counter(Query<?> query) {
-            this.query = query;
+    private boolean isNew(String tag, String name) {
+        return named.size() < MAX_NAMES && named.add(List.of(tag, name));
+    }
+
+    private void addQueue(MeterRegistry meters, String className) {
+        if (isNew("class", className)) {
+            Gauge.builder("gridspace.oldest", () -> ofQueue(className, SpaceMetrics::longestWaitMillis) / 1_000)
+                    .description("Time for which the oldest due entry of a class has been waiting")
+                    .baseUnit("seconds")
+                    .tag("class", className)
+                    .register(meters);
+            Gauge.builder("gridspace.unconsumed", () -> ofQueue(className, SpaceMetrics::withoutConsumer))
+                    .description("Entries of a class for which no listener or other consumer is running")
+                    .tag("class", className)
+                    .register(meters);
+        }
+    }
+
+    private double ofQueue(String className, ToLongFunction<QueueAccount> figure) {
+        return report.value(all -> all.account().queues().stream()
+                .filter(queue -> queue.className().equals(className))
+                .mapToLong(figure)
+                .sum());
+    }
+
+    private static long longestWaitMillis(QueueAccount queue) {
+        return shares(queue, WAITING).mapToLong(QueueAccount.Share::forMillis).reduce(0, Math::max);
+    }
+
+    /** Without any consumer, entries that are due later count too, so that a renamed class shows at once. */
+    private static long withoutConsumer(QueueAccount queue) {
+        return queue.consumers().stream().noneMatch(QueueAccount.Consumer::present)
+                ? queue.entries()
+                : shares(queue, Set.of("unwanted", "data"))
+                        .mapToLong(QueueAccount.Share::count)
+                        .sum();
+    }
+
+    private static Stream<QueueAccount.Share> shares(QueueAccount queue, Set<String> states) {
+        return queue.states().stream().filter(share -> states.contains(share.state()));
+    }
+
+    private void addSchedule(MeterRegistry meters, String name) {
+        if (isNew("schedule", name)) {
+            ToDoubleFunction<SpaceReport> lateMillis = all -> all.schedules().stream()
+                    .filter(schedule -> schedule.name().equals(name))
+                    .mapToLong(SpaceReport.Due::lateMillis)
+                    .sum();
+            Gauge.builder("gridspace.schedule.late", () -> report.value(lateMillis) / 1_000)
+                    .description("Time for which a schedule has been due without writing its entry")
+                    .baseUnit("seconds")
+                    .tag("schedule", name)
+                    .register(meters);
+        }
+    }
+
+    /** An answer of the space that several gauges share. */
+    private final class Reading<T> {
+        private final Supplier<CompletableFuture<T>> question;
+        private CompletableFuture<?> request = CompletableFuture.completedFuture(null);
+        private @Nullable T answer;
+        private long readNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(ANSWER_MILLIS);
+
+        Reading(Supplier<CompletableFuture<T>> question) {
+            this.question = question;
         }
 
         /** Returns NaN while the space does not answer. */
-        synchronized double value(ToLongFunction<Counts> part) {
-            if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - countedNanos) >= COUNT_MILLIS) {
-                counts = request.isDone() && connection.isConnected() ? count() : null;
-                countedNanos = System.nanoTime();
+        synchronized double value(ToDoubleFunction<T> part) {
+            if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - readNanos) >= ANSWER_MILLIS) {
+                answer = request.isDone() && connection.isConnected() ? ask() : null;
+                readNanos = System.nanoTime();
             }
-            return counts == null ? Double.NaN : part.applyAsLong(counts);
+            return answer == null ? Double.NaN : part.applyAsDouble(answer);
         }
 
-        private @Nullable Counts count() {
-            CompletableFuture<Counts> answer = CompletableFuture.supplyAsync(
-                    () -> Objects.requireNonNull(connection.link()).space().count(query),
-                    task -> DaemonThreads.start("gridspace-count", task));
-            request = answer;
-            return answer.exceptionally(failure -> null)
-                    .completeOnTimeout(null, COUNT_MILLIS, TimeUnit.MILLISECONDS)
+        private @Nullable T ask() {
+            CompletableFuture<T> asked = question.get();
+            request = asked;
+            return asked.exceptionally(failure -> null)
+                    .completeOnTimeout(null, ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                     .join();
         }
     }

@@ -18,7 +18,7 @@ class SpringCronTest {
     private static final Pattern SUGGESTION = Pattern.compile("in Spring is '(.+)'");
     private static final String DAYS = "* ? 13 1-7 */2 2/10 1/1 1-31 L 1,L";
     private static final String WEEKDAYS =
-            "* ? 0 7 MON-FRI SAT,SUN FRI-SUN */2 */1 0/2 SUN/2 TUE/3 7-2 SUN-SUN 7-7 0-SUN SUN-SAT/2 MON-SUN 1,*/3";
+            "* ? 0 7 MON-FRI SAT,SUN FRI-SUN */2 */1 0/2 SUN/2 TUE/3 7-2 0-SUN SUN-SAT/2 MON-SUN 1,*/3";
 
     @ParameterizedTest
     @ValueSource(strings = {"0 0 9 %s * %s", "00 5/30 */12 %s */5 %s", "0 59 23 %s FEB-MAR %s"})

@@ -10,9 +10,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
+import io.micrometer.core.instrument.search.MeterNotFoundException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.io.Serializable;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +30,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.Grid;
+import org.gridspace.grid.LocalOptions;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
@@ -163,6 +167,76 @@ class StarterTest {
     }
 
     @Test
+    void enabled_false_definesNoBeans() {
+        try (var context =
+                Applications.of().properties("gridspace.enabled=false").run()) {
+            assertThat(context.getBeanDefinitionNames()).noneMatch(name -> name.startsWith("gridspace"));
+        }
+    }
+
+    @Test
+    void storedSettings_thatTheApplicationNoLongerDeclares_areLoggedOnce() {
+        try (Grid earlier = Grid.local(LocalOptions.builder().data(folder).build())) {
+            TypedSpace space = earlier.typedSpace();
+            space.limit(Order.class, 5, LONG);
+            space.limit(Shipment.class, 5, LONG);
+            space.pause(Tick.class);
+            space.schedule("old", Schedule.every(Duration.ofDays(1)), due -> new Tick());
+        }
+        try (var context = Applications.of(Shop.class, Warnings.class)
+                .properties("gridspace.data=" + folder)
+                .run()) {
+            context.getBean(EntriesWithoutListener.class).look();
+            context.getBean(EntriesWithoutListener.class).look();
+
+            await().atMost(LONG)
+                    .untilAsserted(() -> assertThat(context.getBean(Warnings.class).records)
+                            .extracting(each -> each.getMessage().replaceAll("The space has (.*?),.*", "$1"))
+                            .containsExactlyInAnyOrder(
+                                    "a limit for " + Shipment.class.getName(),
+                                    "a pause for " + Tick.class.getName(),
+                                    "the schedule old"));
+        }
+    }
+
+    @Test
+    void metrics_entriesAndAScheduleThatNobodyHandles_showThem() {
+        try (var context = Applications.inMemory(Shop.class, "gridspace.listeners-enabled=false")) {
+            TypedSpace space = context.getBean(TypedSpace.class);
+            space.schedule("old", Schedule.every(Duration.ofSeconds(1)), due -> new Tick())
+                    .close();
+            space.write(Write.of(new Shipment(1)).after(Duration.ofDays(14)));
+            space.pause(Order.class);
+            space.write(new Order(1), FOREVER);
+
+            await().atMost(LONG).ignoreException(MeterNotFoundException.class).untilAsserted(() -> {
+                assertThat(gauge(context, "gridspace.problems")).isZero();
+                assertThat(gauge(context, "gridspace.unconsumed", "class", Shipment.class.getName()))
+                        .isOne();
+                assertThat(gauge(context, "gridspace.oldest", "class", Shipment.class.getName()))
+                        .isZero();
+                assertThat(gauge(context, "gridspace.oldest", "class", Order.class.getName()))
+                        .isBetween(1.0, 60.0);
+                assertThat(gauge(context, "gridspace.schedule.late", "schedule", "old"))
+                        .isBetween(1.0, 60.0);
+                assertThat(gauge(context, "gridspace.schedule.late", "schedule", "tick"))
+                        .isLessThan(1.0);
+            });
+        }
+    }
+
+    @Test
+    void health_ownSpaceHasLostItsFolder_namesTheCause() throws Exception {
+        try (var context =
+                Applications.of().properties("gridspace.data=" + folder).run()) {
+            Files.writeString(folder.resolve("lock"), "4711"); // as if another process had taken it over
+
+            await().atMost(LONG).until(() -> health(context).getStatus().equals(Status.DOWN));
+            assertThat(health(context).getDetails().get("error")).asString().contains("another process");
+        }
+    }
+
+    @Test
     void start_withoutASpace_namesBothPropertiesInSpringsReport() {
         Throwable failure = catchThrowable(() -> Applications.of().run());
 
@@ -189,6 +263,10 @@ class StarterTest {
             assertThat(health(context).getStatus()).isEqualTo(Status.DOWN);
             assertThat(health(context).getDetails().toString()).contains("cannot reach", "ship(Order)=WAITING");
             assertThat(gauge(context, "gridspace.connected")).isZero();
+            assertThat(context.getBean(GridspaceEndpoint.class)
+                            .queues(SecurityContext.NONE)
+                            .getStatus())
+                    .isEqualTo(503);
             assertThat(gauge(context, "gridspace.entries", "state", "ready")).isNaN();
             assertThatThrownBy(() -> space.write(new Order(1), FOREVER)).isInstanceOf(GridUnavailable.class);
             assertThat(space.writeAsync(new Order(1), FOREVER)).isCompletedExceptionally();
@@ -256,6 +334,9 @@ class StarterTest {
                     .until(() ->
                             gauge(context, "gridspace.entries", "class", Order.class.getName(), "state", "dead") == 1);
             assertThat(gauge(context, "gridspace.connected")).isOne();
+            await().atMost(LONG).until(() -> gauge(context, "gridspace.problems") == 1);
+            assertThat(gauge(context, "gridspace.unconsumed", "class", Order.class.getName()))
+                    .isZero();
             for (String error : List.of("none", "Reject")) {
                 assertThat(context.getBean(MeterRegistry.class)
                                 .get("gridspace.listener")
@@ -275,6 +356,7 @@ class StarterTest {
                 .get("properties");
 
         assertThat(properties.findValuesAsText("name"))
+                .filteredOn(name -> name.startsWith("gridspace."))
                 .containsExactlyElementsOf(
                         IgnoredProperties.names(ConfigurationPropertyName.of("gridspace"), GridspaceProperties.class)
                                 .map(Object::toString)

@@ -65,6 +65,7 @@ class ScheduleTest {
             0 0 9 * * */2       | is '0 9 * * 1/2'
             0 0 9 1/1 * MON     | is '0 9 * * MON'
             0 0 0 13 * FRI      | both kinds of day
+            0 0 9 * * SUN-7     | versions of Spring disagree
             30 0 9 * * *        | only at full minutes
             0 0 9 ? * 5L        | because the day of the week '5L' is a form of Quartz
             0 0 9 * * ? 2027    | seconds or years

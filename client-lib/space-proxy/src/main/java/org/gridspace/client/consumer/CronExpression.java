@@ -90,6 +90,8 @@ public final class CronExpression {
         String none = "No expression here is equal to this one in Spring, because ";
         if (!fields[0].matches("0+")) {
             return none + "a cron schedule is due only at full minutes; see Schedule.every";
+        } else if (Pattern.compile("(SUN|7)-(SUN|7)").matcher(fields[5]).find()) {
+            return none + "the versions of Spring disagree on a range from Sunday to Sunday";
         }
         String time = fields[1] + " " + fields[2] + " ";
         String month = " " + fields[4] + " ";
@@ -98,7 +100,7 @@ public final class CronExpression {
                 .replace("*/", "1/")
                 .replace("SUN/", "7/")
                 .replace("7-", "SUN-")
-                .replaceAll("(SUN|0)-SUN", "0-7");
+                .replace("0-SUN", "0-7");
         try {
             var cron = new CronExpression(time + fields[3] + month + weekday);
             if (!cron.needsBothDays) {

@@ -41,6 +41,7 @@ public final class PrivateHost implements AutoCloseable {
     private final @Nullable Path folder;
     private volatile @Nullable HostAdminService admin;
     private volatile @Nullable SpaceServer server;
+    private volatile @Nullable Exception failure;
     private @Nullable ReplicaHost replicas; // guarded by this, as is the next field
     private boolean isClosed;
 
@@ -108,6 +109,7 @@ public final class PrivateHost implements AutoCloseable {
             stop();
             throw e;
         }
+        failure = null;
         stored.onFailure(cause -> recover(data, cause));
     }
 
@@ -161,6 +163,7 @@ public final class PrivateHost implements AutoCloseable {
     }
 
     private synchronized void recover(Path data, Exception cause) {
+        failure = cause;
         if (isClosed) {
             return;
         } else if (cause instanceof StorageDamagedException) {
@@ -214,6 +217,11 @@ public final class PrivateHost implements AutoCloseable {
     /** Returns the current server. Its address never changes. */
     public SpaceServer server() {
         return Objects.requireNonNull(server);
+    }
+
+    /** Returns why the space cannot be stored at present, or null if it is open. */
+    public @Nullable Exception failure() {
+        return failure;
     }
 
     /** Returns whether the space is on disk. */

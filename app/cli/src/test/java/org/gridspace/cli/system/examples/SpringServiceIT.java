@@ -19,7 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.gridspace.cli.system.Launched;
+import org.gridspace.client.Query;
+import org.gridspace.client.Retry;
+import org.gridspace.client.Write;
 import org.gridspace.disk.Os;
+import org.gridspace.grid.Grid;
+import org.gridspace.grid.LocalOptions;
 import org.gridspace.testkit.PortReservations;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.AfterEach;
@@ -147,7 +152,10 @@ class SpringServiceIT {
         copyExample("billing", boot);
         assertThat(maven(0, "-f billing package")).contains("Tests run: 11, Failures: 0, Errors: 0, Skipped: 0");
 
-        Launched service = startJar("billing/target/billing.jar", "");
+        storeADeadEntry();
+        Launched service = startJar(
+                "billing/target/billing.jar",
+                "--management.endpoints.web.exposure.include=metrics,gridspace --management.endpoint.gridspace.access=unrestricted");
         assertThat(call("/accounts/ada", "{}").statusCode()).isEqualTo(200);
         assertThat(call("/accounts/ada/upgrade?card=stolen", "{}").statusCode()).isEqualTo(402);
 
@@ -155,6 +163,32 @@ class SpringServiceIT {
         assertThat(call("/accounts/ada", "").body()).contains("TRIAL");
         assertThat(call("/actuator/metrics/gridspace.outbox", "").body()).contains("waiting", "failed");
         assertThat(service.out()).noneMatch(line -> line.matches(".*( WARN | ERROR ).*gridspace.*"));
+        listAndRetryTheDeadEntry();
+    }
+
+    record Refund(String card) {}
+
+    private void storeADeadEntry() throws InterruptedException {
+        try (Grid grid =
+                Grid.local(LocalOptions.builder().data(folder.resolve("queue")).build())) {
+            grid.typedSpace().write(Write.of(new Refund("Visa")));
+            grid.typedSpace()
+                    .claim(Query.of(Refund.class), Retry.DEFAULT, PATIENCE)
+                    .orElseThrow()
+                    .reject("Visa has expired");
+        }
+    }
+
+    private void listAndRetryTheDeadEntry() throws IOException {
+        assertThat(call("/actuator/gridspace", "").body())
+                .contains("\"cause\":\"dead\"")
+                .doesNotContain("Visa");
+        String dead = call("/actuator/gridspace/dead", "").body();
+        assertThat(dead).contains(Refund.class.getName()).doesNotContain("Visa");
+
+        String entry = "{\"entry\": " + new ObjectMapper().readTree(dead).at("/entries/0/entry") + "}";
+        assertThat(call("/actuator/gridspace/retry", entry).body()).isEqualTo("{\"changed\":1}");
+        assertThat(call("/actuator/gridspace/dead", "").body()).isEqualTo("{\"entries\":[]}");
     }
 
     @ParameterizedTest
@@ -166,6 +200,7 @@ class SpringServiceIT {
 
         Launched service = placeOrdersThroughKills();
         assertThat(call("/actuator/health", "").body()).contains("shipping.ship(Order)", "RUNNING");
+        assertThat(call("/actuator/gridspace", "").statusCode()).isEqualTo(404);
         assertThat(call("/actuator/metrics/gridspace.entries", "").body()).contains("com.example.shop.Order");
         await().atMost(PATIENCE)
                 .until(() -> call("/orders/" + ORDERS + "/shipment", "").statusCode() == 200);

@@ -1,0 +1,86 @@
+package org.gridspace.spring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.gridspace.bookkeeping.ScheduledTime;
+import org.gridspace.client.Onlooker;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.account.SpaceAccount;
+import org.gridspace.codec.FieldValueTextConverter;
+import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
+import org.gridspace.failure.RequestDenied;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Cell;
+import org.gridspace.insight.Filter;
+import org.gridspace.insight.Question;
+import org.gridspace.insight.Row;
+
+/**
+ * The state of a space at one moment, as the endpoint, the gauges and the log show it. Immutable.
+ *
+ * @param schedules up to 256 schedules
+ * @param throttles the limits and pauses
+ */
+record SpaceReport(SpaceAccount account, List<Due> schedules, List<Answer.Throttle> throttles) {
+    /** @param lateMillis the time for which the schedule has been due without writing its entry, or 0 */
+    record Due(String name, String times, long dueMillis, long lateMillis) {}
+
+    /**
+     * Asks the space, and blocks until it has answered.
+     *
+     * @throws RequestDenied if a host of the space is too old
+     */
+    static SpaceReport read(SpaceClient client) {
+        SpaceAccount account = SpaceAccount.read(client)
+                .join()
+                .orElseThrow(() -> new RequestDenied(
+                        "a host of the space runs a release that cannot account for its queues; upgrade all its hosts first",
+                        null));
+        Onlooker space = client.onlooker();
+        return new SpaceReport(
+                account,
+                schedules(space),
+                space.look(new Question.Flows(), Answer.Flows.class).join().throttles());
+    }
+
+    private static List<Due> schedules(Onlooker space) {
+        var all = new Filter(ScheduledTime.class.getName(), List.of());
+        List<Row> rows = space.look(new Question.Browse(all, 0, false, Question.MOST_LINES), Answer.Page.class)
+                .join()
+                .rows();
+        // A schedule can follow its program's clock, so it is not late by the host's clock alone.
+        long ownMillis = System.currentTimeMillis();
+        long nowMillis = Math.min(ownMillis, space.timeOfDayMillis(ownMillis).join());
+        List<Due> schedules = new ArrayList<>();
+        for (Row row : rows) {
+            Map<String, ?> fields = fieldsOf(space, row);
+            if (fields.get("name") instanceof String name && fields.get("dueMillis") instanceof Long due) {
+                schedules.add(new Due(name, String.valueOf(fields.get("schedule")), due, Math.max(0, nowMillis - due)));
+            }
+        }
+        return schedules;
+    }
+
+    /** A list cuts long values off, so such an entry is read again. */
+    private static Map<String, ?> fieldsOf(Onlooker space, Row listed) {
+        Row row = listed.cells().stream().allMatch(Cell::isWhole)
+                ? listed
+                : inspect(space, listed.entry()).orElse(listed);
+        byte[] values = PackedFields.pack(row.cells().stream().map(Cell::shown).toArray(byte[][]::new));
+        return FieldValueTextConverter.describe(new PackedEntry(typeOf(space, row.type()), values));
+    }
+
+    /** Returns the entry with a number, if it exists. */
+    static Optional<Row> inspect(Onlooker space, long entry) {
+        return space.look(new Question.Inspect(entry), Answer.Page.class).join().rows().stream()
+                .findFirst();
+    }
+
+    static EntryType typeOf(Onlooker space, int type) {
+        return space.typesOf(List.of(type)).join().getOrDefault(type, EntryType.ANY);
+    }
+}
