@@ -26,7 +26,7 @@ public final class QuantityFormat {
         return count(number) + " " + (number == 1 ? one : more);
     }
 
-    /** Formats a size with decimal units, as used for disks, such as {@code 446 MB}. */
+    /** Formats a size such as {@code 446 MB}. Units are powers of 1,024, as in settings and error messages. */
     public static String bytes(long bytes) {
         if (bytes < 1000) {
             return bytes + " bytes";
@@ -34,11 +34,11 @@ public final class QuantityFormat {
         double size = bytes;
         int unit = 0;
         while (size >= 999.5) {
-            size /= 1000;
+            size /= 1024;
             unit++;
         }
         String digits = size < 9.95 ? "%.1f " : "%.0f ";
-        return String.format(Locale.ROOT, digits, size) + "kMGTPE".charAt(unit - 1) + "B";
+        return String.format(Locale.ROOT, digits, size) + "KMGTPE".charAt(unit - 1) + "B";
     }
 
     /** Formats a rate or a factor. Below ten it has two significant digits, so that a low rate does not appear as zero. */

@@ -46,6 +46,14 @@ public sealed interface Answer {
     }
 
     /**
+     * The use of a space's heap and disk, in bytes.
+     *
+     * @param stored the heap that the space's data takes by its own estimate, without the values that are on disk
+     * @param diskReserve the free space on the fullest replica's disk below which writes are refused; 0 without a disk
+     */
+    record Room(long stored, long diskReserve) implements Answer {}
+
+    /**
      * Statistics of one entry type, excluding its subtypes.
      *
      * @param type the type ID

@@ -104,6 +104,12 @@ public sealed interface Question {
         public static final int MOST_STORIES = 25;
     }
 
+    /** Requests the figures from which to tell when the space will be full. Result: {@link Answer.Room}. */
+    record Room() implements Question {
+        /** The first protocol version with this query. */
+        public static final int SINCE_VERSION = 8;
+    }
+
     /** Requests the time of the space's clock. This query needs no right. Result: {@link Answer.Time}. */
     record Time() implements Question {
         /** The first protocol version with this query. */

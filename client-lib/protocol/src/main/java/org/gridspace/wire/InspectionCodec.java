@@ -54,6 +54,8 @@ final class InspectionCodec {
             return Question.Load.SINCE_VERSION;
         } else if (question instanceof Question.TimeOfDay) {
             return Question.TimeOfDay.SINCE_VERSION;
+        } else if (question instanceof Question.Room) {
+            return Question.Room.SINCE_VERSION;
         }
         return question instanceof Question.Time ? Question.Time.SINCE_VERSION : 2;
     }
@@ -110,6 +112,8 @@ final class InspectionCodec {
             out.u8(15);
             filter(load.filter(), out);
             flag(load.takes(), out);
+        } else if (question instanceof Question.Room) {
+            out.u8(16);
         } else {
             QueueCodec.write(question, out);
         }
@@ -143,6 +147,7 @@ final class InspectionCodec {
             case 13 -> new Question.History(filter(in), in.number(), in.number(), flag(in));
             case 14 -> new Question.TimeOfDay();
             case 15 -> new Question.Load(filter(in), flag(in));
+            case 16 -> new Question.Room();
             default ->
                 throw new WireFormatException("malformed request to inspect the space: unknown query kind " + kind);
         };
@@ -200,6 +205,10 @@ final class InspectionCodec {
             out.string(load.fields());
             out.number(load.bytes());
             flag(load.isRefused(), out);
+        } else if (answer instanceof Answer.Room room) {
+            out.u8(encoding + 16);
+            out.number(room.stored());
+            out.number(room.diskReserve());
         } else {
             QueueCodec.write(answer, encoding, out);
         }
@@ -232,6 +241,7 @@ final class InspectionCodec {
             case 11 -> new Answer.Time(in.number());
             case 12 -> StoryCodec.read(in);
             case 13 -> new Answer.Load(name(in), in.number(), flag(in));
+            case 16 -> new Answer.Room(in.number(), in.number());
             default ->
                 throw new WireFormatException(
                         "malformed reply to an inspection of the space: unknown query result kind " + kind);

@@ -27,10 +27,10 @@ class QuantityFormatTest {
     @CsvSource({
         "0, 0 bytes",
         "999, 999 bytes",
-        "1000, 1.0 kB",
-        "999999, 1.0 MB",
-        "446000000, 446 MB",
-        "3200000000, 3.2 GB"
+        "1000, 1.0 KB",
+        "1048000, 1.0 MB",
+        "167772160, 160 MB",
+        "3221225472, 3.0 GB"
     })
     void bytes_haveThreeDigitsAtMost(long bytes, String said) {
         assertThat(QuantityFormat.bytes(bytes)).isEqualTo(said);

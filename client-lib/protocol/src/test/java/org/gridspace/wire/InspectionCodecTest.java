@@ -61,7 +61,8 @@ class InspectionCodecTest {
                 new Question.Accounts(),
                 new Question.Deaths(2, 77),
                 new Question.Time(),
-                new Question.TimeOfDay());
+                new Question.Room(),
+ new Question.TimeOfDay());
     }
 
     private static Answer accounts() {
@@ -111,6 +112,7 @@ class InspectionCodecTest {
 
     static List<Answer> answers() {
         return List.of(
+                new Answer.Room(1 << 20, 1 << 28),
                 new Answer.Figures(90_000, 1, 77, 1 << 20, 1 << 30, 5, 10, 3, 2, 1, 4, List.of(TYPE)),
                 new Answer.Page(List.of(ROW, ROW), 77, false),
                 new Answer.FieldChunk(new byte[] {1, 2}),

@@ -255,7 +255,7 @@ class JobPagesIT {
         browser.await(".nav", "Workers").click();
         browser.await(".worker", "tool" + MARKUP);
         assertThat(browser.await(".worker", "35 %").getText())
-                .contains("8 cores", "5.2 GB", "16 GB")
+                .contains("8 cores", "4.8 GB", "15 GB")
                 .doesNotContain(":17");
         assertThat(browser.driver().findElements(By.tagName("img"))).isEmpty();
     }

@@ -36,6 +36,9 @@ public final class JvmHeapBudget {
      */
     private static final int GC_INTERVAL_FACTOR = 100;
 
+    /** The part of the limit for writes from which the console and the alert rules report a space as almost full. */
+    private static final double ALARMING_RATIO = 0.9;
+
     private final HeapProbe heap;
     private final long capacity;
     private final long step;
@@ -168,9 +171,25 @@ public final class JvmHeapBudget {
         return (long) Math.min(capacity * WRITE_THRESHOLD, capacity * GROWTH_THRESHOLD - growth);
     }
 
-    /** Returns an upper bound of the live bytes in the heap, without measuring it again. */
-    public long maxLiveBytes() {
-        return Math.min(live, heap.used());
+    /**
+     * Returns the live bytes in the heap. A low figure may include garbage. One that would alarm an operator is confirmed
+     * by a collection, as seldom as for writes. The parameters are those of {@link #hasCapacity}.
+     */
+    public long estimateLiveBytes(long kept, long growth, LongSupplier tables) {
+        long bound = bound(growth);
+        long estimate = projected(kept);
+        boolean mayBeWrong = !exact
+                || Math.abs(kept - storedAtMeasurement) > step
+                || estimate >= bound && heap.nanoTime() - collectedNanos > pauseNanos;
+        if (estimate >= bound * ALARMING_RATIO && mayBeWrong) {
+            collect(kept, growth, tables);
+            trusted = trustedUpTo(bound);
+        }
+        return projected(kept);
+    }
+
+    private long projected(long kept) {
+        return Math.max(0, Math.min(live + kept - storedAtMeasurement, heap.used()));
     }
 
     /** Returns the live bytes in the heap at the last measurement. */

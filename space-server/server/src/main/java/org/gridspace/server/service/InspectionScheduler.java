@@ -13,7 +13,6 @@ import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.command.InspectionTask;
 import org.gridspace.server.log.CommandLog;
-import org.gridspace.server.memory.JvmHeapBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +35,7 @@ final class InspectionScheduler implements InspectionMetadata {
     private final TimerScheduler timer;
     private final LongSupplier clock;
     private final LongSupplier timeOfDay;
-    private final JvmHeapBudget heap;
+    private final SpaceMemory memory;
     private final IdTimeline timeline = new IdTimeline();
     private final HistoryBudget history = HistoryBudget.ofThisProcess();
     private final ClientMetadataTracker clients = new ClientMetadataTracker();
@@ -71,11 +70,11 @@ final class InspectionScheduler implements InspectionMetadata {
      * @param clock supplies space time in milliseconds
      * @param timeOfDay supplies the milliseconds since the epoch
      */
-    InspectionScheduler(TimerScheduler timer, LongSupplier clock, LongSupplier timeOfDay, JvmHeapBudget heap) {
+    InspectionScheduler(TimerScheduler timer, LongSupplier clock, LongSupplier timeOfDay, SpaceMemory memory) {
         this.timer = timer;
         this.clock = clock;
         this.timeOfDay = timeOfDay;
-        this.heap = heap;
+        this.memory = memory;
     }
 
     /** Sets the log whose disk usage is reported, and the source of the refusals. */
@@ -281,6 +280,11 @@ final class InspectionScheduler implements InspectionMetadata {
     @Override
     public Capacity capacity() {
         CommandLog.Disk disk = log == null ? CommandLog.Disk.NONE : log.disk();
-        return new Capacity(heap.maxLiveBytes(), heap.currentBoundBytes(), disk.free(), disk.size());
+        return new Capacity(memory.liveBytes(), memory.limitBytes(), disk.free(), disk.size());
+    }
+
+    @Override
+    public Answer.Room room() {
+        return new Answer.Room(memory.keptBytes(), log == null ? 0 : log.room().reserve());
     }
 }

@@ -99,7 +99,18 @@ final class SpaceMemory {
         return heapBudget.hasRoomForConsumers(keptBytes(), growthBytes(), usage()::indexBytes, more);
     }
 
-    private long keptBytes() {
+    /** Returns the live bytes in the heap, for display. */
+    long liveBytes() {
+        return heapBudget.estimateLiveBytes(keptBytes(), growthBytes(), usage()::indexBytes);
+    }
+
+    /** Returns the live bytes above which writes are refused. */
+    long limitBytes() {
+        return heapBudget.currentBoundBytes();
+    }
+
+    /** Returns the estimated size of the space's data in the heap. */
+    long keptBytes() {
         SpaceUsage space = usage();
         return space.fieldBytes()
                 - space.bytesOnDisk()

@@ -120,7 +120,7 @@ public final class SpaceService {
             JvmHeapBudget room) {
         this.permits = permits;
         this.memory = new SpaceMemory(room, this::usage);
-        this.inspections = new InspectionScheduler(timer, this::nowMillis, this::timeOfDayMillis, room);
+        this.inspections = new InspectionScheduler(timer, this::nowMillis, this::timeOfDayMillis, memory);
         this.engineFactory = engineFactory;
         this.engine = engineFactory.empty();
         this.usage = new SpaceUsage(engine);

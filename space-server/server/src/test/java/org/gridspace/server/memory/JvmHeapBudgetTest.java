@@ -79,6 +79,30 @@ class JvmHeapBudgetTest {
     }
 
     @Test
+    void estimate_ofANewLeaderWhoseHeapIsFullOfGarbage_isMeasuredOnce() {
+        heap.live = 9_000;
+        heap.garbage = 50_000;
+        assertThat(room.estimateLiveBytes(8_000, 0, () -> 0)).isEqualTo(9_000);
+
+        heap.garbage = 50_000;
+        assertThat(room.estimateLiveBytes(8_000, 0, () -> 0)).isEqualTo(9_000);
+        assertThat(heap.collections).isOne();
+    }
+
+    @Test
+    void estimate_ofAFullSpaceThatIsDrained_fallsWithoutAWriteOrACollection() {
+        long kept = fill(0, 100);
+        assertThat(room.estimateLiveBytes(kept, 0, () -> 0)).isEqualTo(kept);
+        long collections = heap.collections;
+
+        heap.garbage += kept - 1_000;
+        heap.live = 1_000;
+
+        assertThat(room.estimateLiveBytes(1_000, 0, () -> 0)).isEqualTo(1_000);
+        assertThat(heap.collections).isEqualTo(collections);
+    }
+
+    @Test
     void has_heapIsFilled_untilItsBound_withFewCollections() {
         assertThat(fill(0, 100)).isBetween(BOUND - 200, BOUND);
         assertThat(heap.collections).isBetween(1L, 10L);

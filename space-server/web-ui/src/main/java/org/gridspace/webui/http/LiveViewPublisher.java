@@ -71,8 +71,8 @@ final class LiveViewPublisher implements AutoCloseable {
                     send(ConsoleApi.JSON.writeValueAsString(poller.refreshIfDue()));
                 } else if (ticks - lastViewed > EVICTION_TICKS) {
                     forget(this);
-                } else if (ticks % IDLE_TICKS == 0) {
-                    poller.refreshIfDue();
+                } else if (ticks % IDLE_TICKS == 0 && isRegistered(poller.name())) {
+                    poller.refreshIfDue(); // the search for a missing space would block a thread that serves pages
                 }
             } catch (RuntimeException | JsonProcessingException e) {
                 LOG.log(Level.WARNING, "cannot update the view of the space " + poller.name(), e);
@@ -159,7 +159,7 @@ final class LiveViewPublisher implements AutoCloseable {
             throw new HttpStatusException(
                     HttpResponseStatus.NOT_FOUND, "There is no space with that name. The first page lists the spaces.");
         }
-        if (grid.overview(name).isPresent()) { // from a view of the grid, which may be an hour old
+        if (grid.overview(name).isPresent() && isRegistered(name)) { // that overview may be a minute old
             grid.poller(name).refreshIfDue();
         }
         return seen.computeIfAbsent(name, fresh -> {

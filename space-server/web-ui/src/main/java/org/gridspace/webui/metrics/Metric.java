@@ -31,7 +31,7 @@ public enum Metric {
     SPACE_SESSIONS("Open client sessions.", "space"),
     SPACE_BLOCKED_REQUESTS("Reads and takes that wait for an entry.", "space"),
     SPACE_TRANSACTIONS("Open transactions.", "space"),
-    SPACE_HEAP_USED_BYTES("Upper bound of the live data in the leader's heap.", "space"),
+    SPACE_HEAP_USED_BYTES("Estimate of the live data in the leader's heap.", "space"),
     SPACE_HEAP_LIMIT_BYTES("Live data in the leader's heap above which writes are refused.", "space"),
     SPACE_DISK_FREE_BYTES("Free space on the leader's disk.", "space"),
     SPACE_DISK_SIZE_BYTES("Size of the leader's disk.", "space"),

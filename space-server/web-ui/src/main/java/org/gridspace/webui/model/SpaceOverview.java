@@ -57,7 +57,7 @@ public record SpaceOverview(
 
     /** Returns the overview of a space about which nothing is known. */
     static SpaceOverview empty(String space, List<Alert> alerts, List<Host> hosts, long awayMillis, boolean loading) {
-        var figures = new Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        var figures = new Figures(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         return new SpaceOverview(
                 space,
                 System.currentTimeMillis(),
@@ -188,6 +188,7 @@ public record SpaceOverview(
      * @param heapMost the heap usage above which writes are refused
      * @param diskFree free bytes on the disk that stores the space
      * @param diskSize the size of that disk, or 0 for an in-memory space
+     * @param diskReserve the free bytes below which writes are refused, or 0 if unknown
      * @param clients the number of open sessions
      * @param waits the number of blocked requests
      * @param userWaits how many of them are listed, and are not routine requests of the grid itself
@@ -207,6 +208,7 @@ public record SpaceOverview(
             long heapMost,
             long diskFree,
             long diskSize,
+            long diskReserve,
             int clients,
             int waits,
             int userWaits,

@@ -59,6 +59,7 @@ public final class SpacePoller implements AutoCloseable {
     private final OperationRateMeter rateMeter = new OperationRateMeter();
     private final JobInspector inspector = new JobInspector(names);
     private final QueueMonitor queues = new QueueMonitor(names, counter);
+    private final FillForecast forecast = new FillForecast();
     private long startedNanos;
     private long lookedUpAt;
     private int round;
@@ -357,7 +358,8 @@ public final class SpacePoller implements AutoCloseable {
         boolean hasCounted = rateMeter.update(counter, numbers, nanos, figures.nowMillis());
         Map<Integer, EntryType> types = get(space.onlooker().typesOf(numbers));
         List<SpaceOverview.ClassFigures> classes = classes(figures, types);
-        SpaceOverview.Figures sums = sums(figures, classes);
+        Answer.Room room = get(roomOf(space));
+        SpaceOverview.Figures sums = sums(figures, room, classes);
         if (hasCounted) {
             history.add(figures.nowMillis(), nanos, counter.total(), sums.entries());
         }
@@ -372,6 +374,13 @@ public final class SpacePoller implements AutoCloseable {
         List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values(), timeOfDay);
         // A schedule can follow its program's clock, so it is not late by the host's clock alone.
         problems.addAll(ScheduleSummary.alerts(schedules, Math.min(timeOfDay, System.currentTimeMillis())));
+        forecast.update(name, figures.nowMillis(), room.stored(), sums, classes).ifPresent(notice -> {
+            if (notice instanceof SpaceOverview.Alert alert) {
+                problems.add(alert);
+            } else {
+                doubts.add((SpaceOverview.Doubt) notice);
+            }
+        });
         otherAlerts = SpaceAlerts.withoutForecasts(problems);
         jobs = found;
         List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(
@@ -392,6 +401,13 @@ public final class SpacePoller implements AutoCloseable {
                 transactions,
                 0,
                 false);
+    }
+
+    /** Returns zeros if a host is too old to know the query. */
+    private static CompletableFuture<Answer.Room> roomOf(SpaceClient space) {
+        return space.version() < Question.Room.SINCE_VERSION
+                ? CompletableFuture.completedFuture(new Answer.Room(0, 0))
+                : space.onlooker().look(new Question.Room(), Answer.Room.class);
     }
 
     private List<SpaceOverview.ClassFigures> classes(Answer.Figures figures, Map<Integer, EntryType> types) {
@@ -421,7 +437,7 @@ public final class SpacePoller implements AutoCloseable {
                 !Story.isKeptFor(type));
     }
 
-    private SpaceOverview.Figures sums(Answer.Figures figures, List<SpaceOverview.ClassFigures> classes) {
+    private SpaceOverview.Figures sums(Answer.Figures figures, Answer.Room room, List<SpaceOverview.ClassFigures> classes) {
         OperationRateMeter.Rates rates = rateMeter.all();
         return new SpaceOverview.Figures(
                 classes.stream().mapToLong(SpaceOverview.ClassFigures::entries).sum(),
@@ -434,6 +450,7 @@ public final class SpacePoller implements AutoCloseable {
                 figures.heapMost(),
                 figures.diskFree(),
                 figures.diskSize(),
+                room.diskReserve(),
                 figures.clients(),
                 figures.waits(),
                 waits.count(line -> !BlockedRequestSummary.isRoutine(line)),

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 class AdviceRulesTest {
-    private static final int MB = 1_000_000;
+    private static final int MB = 1 << 20;
 
     private static List<Advice> advice(SimulatedJob job) {
         return AdviceRules.apply(job.facts(), job.timeline());

@@ -59,6 +59,11 @@ public interface InspectionMetadata {
         return true;
     }
 
+    /** Returns the heap that the data takes, and the reserve on the disk. */
+    default Answer.Room room() {
+        return new Answer.Room(0, 0);
+    }
+
     /**
      * The memory and disk capacity for entries, in bytes.
      *

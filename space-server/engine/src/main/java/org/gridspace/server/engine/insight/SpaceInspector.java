@@ -103,6 +103,8 @@ public final class SpaceInspector {
             return heaps();
         } else if (question instanceof Question.Time) {
             return new Answer.Time(metadata.nowMillis());
+        } else if (question instanceof Question.Room) {
+            return metadata.room();
         } else if (question instanceof Question.TimeOfDay) {
             return new Answer.Time(Math.max(0, metadata.timeOfDayMillis()));
         }
