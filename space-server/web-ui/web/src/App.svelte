@@ -14,11 +14,13 @@
   import JobPage from './pages/JobPage.svelte';
   import Jobs from './pages/Jobs.svelte';
   import Overview from './pages/Overview.svelte';
+  import QueuePage from './pages/QueuePage.svelte';
   import Waits from './pages/Waits.svelte';
   import Workers from './pages/Workers.svelte';
   import Away from './parts/Away.svelte';
   import Finder from './parts/Finder.svelte';
   import Icon from './parts/Icon.svelte';
+  import RightsOf from './parts/RightsOf.svelte';
 
   interface Page {
     name: string;
@@ -63,6 +65,19 @@
   );
   /** Includes the selected space even if no tracker currently knows it. */
   let spaces = $derived(space === '' || known.includes(space) ? known : [space, ...known]);
+  /** The spaces for which the page may offer changes. */
+  let editable: string[] = $derived.by((): string[] => {
+    const shown: Grid | null = here.page === '' ? grid.value : null;
+    const active = shown?.spaces.filter((each) => each.missing || each.queues.length + each.schedules.length > 0);
+    return unlocked
+      ? (active?.map((each) => each.name) ?? [here.space || (job.value?.space ?? '')]).filter(Boolean)
+      : [];
+  });
+  let queueName: string = $derived(
+    here.page === 'queue'
+      ? (live.frame?.queues.find((each) => each.className === here.detail)?.name ?? here.detail)
+      : '',
+  );
   let trouble: string = $derived(onGrid ? gridTrouble() : spaceTrouble());
   let updatedAt: number = $derived(onGrid ? poll.at : live.at);
   let dataFrom: number = $derived.by((): number => {
@@ -101,7 +116,8 @@
   let title: string = $derived(pages.find((each) => each.isCurrent)?.name ?? (onGrid ? 'Grid' : 'Overview'));
 
   function page(name: string, icon: string, of: string, to: string, count?: number, hot: boolean = false): Page {
-    const isCurrent: boolean = here.space === of && ({ job: 'jobs', dead: 'entries' }[here.page] ?? here.page) === to;
+    const isCurrent: boolean =
+      here.space === of && ({ job: 'jobs', dead: 'entries', queue: '' }[here.page] ?? here.page) === to;
     return { name, icon, href: address(of, to), isCurrent, count: count === undefined ? '' : short(count), hot };
   }
 
@@ -158,7 +174,7 @@
     }
   });
   $effect((): void => {
-    document.title = [job.value?.name, title, here.space, 'Gridspace'].filter(Boolean).join(' · ');
+    document.title = [job.value?.name, queueName || title, here.space, 'Gridspace'].filter(Boolean).join(' · ');
   });
 
   function flip(): void {
@@ -198,7 +214,11 @@
       <label class="group" for="space">Space</label>
       <div class="pick">
         <i class="dot {worst}"></i>
-        <select id="space" value={space} onchange={(event) => go(event.currentTarget.value, onGrid ? '' : here.page)}>
+        <select
+          id="space"
+          value={space}
+          onchange={(event) => go(event.currentTarget.value, onGrid || queueName ? '' : here.page)}
+        >
           {#each spaces as name (name)}<option value={name}>{name}</option>{/each}
         </select>
       </div>
@@ -224,6 +244,9 @@
       {#if job.value}
         <h1 class="cut"><a class="dim" href={address('', 'jobs')}>Jobs /</a> <bdi>{job.value.name}</bdi></h1>
         <span class="about faint cut wide">{originOf(job.value)}</span>
+      {:else if queueName}
+        <h1 class="cut"><a class="dim" href={address(space)}><bdi>{space}</bdi> /</a> <bdi>{queueName}</bdi></h1>
+        <span class="about faint cut wide">{queueName === here.detail ? '' : here.detail}</span>
       {:else}
         <h1>{title}</h1>
         <span class="about faint cut">
@@ -243,15 +266,19 @@
       {#if !ready}
         <p class="hint">Loading …</p>
       {:else if (here.page === 'entries' || here.page === 'history') && !onGrid}
-        {#key space}<Entries {space} frame={live.frame} {unlocked} away={trouble !== ''} />{/key}
+        {#key space}<Entries {space} frame={live.frame} away={trouble !== ''} />{/key}
       {:else if here.page === 'dead' && live.frame}
-        {#key `${space} ${here.detail}`}<Dead {space} className={here.detail} frame={live.frame} {unlocked} />{/key}
+        {#key `${space} ${here.detail}`}<Dead {space} className={here.detail} frame={live.frame} />{/key}
+      {:else if here.page === 'queue' && live.frame}
+        {#key `${space} ${here.detail}`}
+          <QueuePage {space} className={here.detail} frame={live.frame} current={live.isCurrent} />
+        {/key}
       {:else if here.page === 'waits' && !onGrid}
-        {#key space}<Waits {space} frame={live.frame} {unlocked} />{/key}
+        {#key space}<Waits {space} frame={live.frame} />{/key}
       {:else if !onGrid}
-        {#key space}<Overview {space} frame={live.frame} current={live.isCurrent} {unlocked} />{/key}
+        {#key space}<Overview {space} frame={live.frame} current={live.isCurrent} />{/key}
       {:else if job.value}
-        {#key job.value.job}<JobPage job={job.value} current={job.isCurrent} {unlocked} />{/key}
+        {#key job.value.job}<JobPage job={job.value} current={job.isCurrent} />{/key}
       {:else if jobs.value}
         <Jobs list={jobs.value} />
       {:else if poll.problem && !poll.problem.passes}
@@ -263,7 +290,7 @@
       {:else if here.page === 'workers'}
         <Workers grid={grid.value} />
       {:else}
-        <GridPage grid={grid.value} current={grid.isCurrent} {unlocked} />
+        <GridPage grid={grid.value} current={grid.isCurrent} />
       {/if}
     </main>
   </div>
@@ -273,6 +300,7 @@
     {/each}
   </nav>
 </div>
+{#each editable as name (name)}<RightsOf space={name} />{/each}
 {#if finding}
   <Finder {space} frame={live.frame} grid={grid.value} {pages} close={() => (finding = false)} />
 {/if}
@@ -380,12 +408,6 @@
     flex-direction: column;
     min-width: 0;
     min-height: 0;
-  }
-  main.stale {
-    --text: var(--faint);
-    --dim: var(--faint);
-    color: var(--faint);
-    filter: grayscale(1);
   }
   .top {
     display: flex;

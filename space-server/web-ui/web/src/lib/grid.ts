@@ -83,9 +83,11 @@ export interface GridSpace {
   missing: boolean;
 }
 
+export type Problem = Alert & { space: string };
+
 export interface Grid {
   now: number;
-  problems: (Alert & { space: string })[];
+  problems: Problem[];
   spaces: GridSpace[];
   jobs: Job[];
   moreJobs: number;

@@ -22,12 +22,14 @@ export interface Drawing {
   arrows: (Arrow & Point & { path: string })[];
 }
 
+/** A drawing that would need less than this turns downwards, or scrolls. */
+export const LEAST_ZOOM: number = 0.75;
 const MOST_CLASSES: number = 60;
 const FEW_CLASSES: number = 8;
 const MOST_ARROWS: number = 150;
 const MOST_PROGRAMS: number = 3;
-const CLASS = { width: 132, height: 56 };
-const PROGRAM = { width: 120, height: 26 };
+const CLASS = { width: 134, height: 48 };
+const PROGRAM = { width: 100, height: 26 };
 const LABEL = { width: 46, height: 16 };
 
 /** Returns the arrows in a stable order, and whether any were left out. Of many classes, the first ones are kept. */
@@ -49,6 +51,46 @@ export function arrowsOf(queues: Queue[]): { arrows: Arrow[]; isComplete: boolea
   return { arrows, isComplete: arrows.length === queues.reduce((sum, queue) => sum + queue.sources.length, 0) };
 }
 
+/** Orders the queues as the drawing does: each pipeline from its entrance, the largest first, and unconnected data last. */
+export function inPipelineOrder(queues: Queue[]): Queue[] {
+  const byName: Queue[] = [...queues].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  const named: Map<string, Queue> = new Map(queues.map((queue) => [queue.className, queue]));
+  const writers = (queue: Queue): Queue[] =>
+    queue.sources.flatMap((source) => (source.program ? [] : (named.get(source.name) ?? [])));
+  const pipelines: Map<Queue, Set<Queue>> = new Map(byName.map((queue) => [queue, new Set([queue])]));
+  for (const queue of byName) {
+    const joined: Set<Queue> = new Set([queue, ...writers(queue)].flatMap((each) => [...(pipelines.get(each) ?? [])]));
+    joined.forEach((each) => pipelines.set(each, joined));
+  }
+  const weight = (part: Set<Queue>): number => ([...part].every((queue) => queue.data) ? 0 : part.size);
+  return [...new Set(pipelines.values())]
+    .sort((a, b) => weight(b) - weight(a))
+    .flatMap((part) =>
+      inStages(
+        byName.filter((queue) => part.has(queue)),
+        writers,
+      ),
+    );
+}
+
+/** Puts each queue after those that write it. A cycle begins where entries enter it. */
+function inStages(queues: Queue[], writers: (queue: Queue) => Queue[]): Queue[] {
+  const left: Set<Queue> = new Set(queues);
+  const ordered: Queue[] = [];
+  while (left.size > 0) {
+    const rest: Queue[] = [...left];
+    const free: Queue[] = rest.filter((queue) => writers(queue).every((from) => from === queue || !left.has(from)));
+    const entered: Queue[] = rest.filter(
+      (queue) => queue.sources.length > writers(queue).filter((from) => left.has(from)).length,
+    );
+    for (const queue of free.length > 0 ? free : [...entered, ...rest].slice(0, 1)) {
+      ordered.push(queue);
+      left.delete(queue);
+    }
+  }
+  return ordered;
+}
+
 /** A large drawing leaves out the idle programs of a class that commits write too. */
 function programsOf({ sources }: Queue, isLarge: boolean): Queue['sources'] {
   const needsRate: boolean = isLarge && sources.some((source) => !source.program);
@@ -58,13 +100,20 @@ function programsOf({ sources }: Queue, isLarge: boolean): Queue['sources'] {
 /** Draws from left to right if that fits into the width, and otherwise in the narrower direction. */
 export function draw(arrows: Arrow[], width: number): Drawing {
   const across: Drawing = drawIn('LR', arrows);
-  const down: Drawing = across.width <= width ? across : drawIn('TB', arrows);
+  const down: Drawing = across.width * LEAST_ZOOM <= width ? across : drawIn('TB', arrows);
   return down.width < across.width ? down : across;
 }
 
 function drawIn(rankdir: 'LR' | 'TB', arrows: Arrow[]): Drawing {
   const graph: Graph<GraphLabel, NodeLabel, EdgeLabel> = new Graph();
-  graph.setGraph({ rankdir, nodesep: 24, edgesep: 12, ranksep: rankdir === 'LR' ? 44 : 26, marginx: 2, marginy: 22 });
+  graph.setGraph({
+    rankdir,
+    nodesep: rankdir === 'LR' ? 22 : 14,
+    edgesep: 12,
+    ranksep: rankdir === 'LR' ? 40 : 30,
+    marginx: 2,
+    marginy: 22,
+  });
   const boxes: Map<string, Box> = new Map();
   for (const { from, to } of arrows) {
     for (const box of [from, to]) {
@@ -113,7 +162,7 @@ function sideOf({ x = 0, y = 0, width, height }: NodeLabel, next: Point | undefi
 
 /** Returns the arrow from a class to itself, which fits into the gap above its right half. */
 function loopOn({ x = 0, y = 0, width, height }: NodeLabel): EdgeLabel {
-  const [left, right, top] = [x + 14, x + width / 2 - 4, y - height / 2];
+  const [left, right, top] = [x + 24, x + width / 2 - 4, y - height / 2];
   const points: Point[] = [
     { x: right, y: top },
     { x: right, y: top - 14 },

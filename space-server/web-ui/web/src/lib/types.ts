@@ -7,6 +7,11 @@ export interface Alert {
   says: string;
   more: string;
   to: string;
+  /** A doubt lacks the following members. Cause and class are empty unless the problem is that of a queue. */
+  cause?: string;
+  className?: string;
+  evidence?: string;
+  remedy?: string;
 }
 
 export interface Figures {
@@ -21,6 +26,8 @@ export interface Figures {
   heapMost: number;
   diskFree: number;
   diskSize: number;
+  /** The free bytes below which writes are refused, or 0 if unknown. */
+  diskReserve: number;
   clients: number;
   waits: number;
   userWaits: number;
@@ -58,14 +65,52 @@ export interface Holder {
   connected: boolean;
 }
 
+/** The entries of a queue that are in one state. */
+export interface Share {
+  state: string;
+  /** The state of the entry ahead if the state is "behind", and otherwise empty. */
+  ahead: string;
+  count: number;
+  forMillis: number;
+  /** An example, or 0. */
+  entry: number;
+  evidence: string;
+}
+
+/** Says what each entry of a queue waits for. */
+export interface Account {
+  entries: number;
+  bytes: number;
+  /** False if the counts come from a sample. */
+  exact: boolean;
+  states: Share[];
+  reasons: { state: string; text: string; count: number; entry: number }[];
+  keyField: string;
+  keys: { value: string; count: number }[];
+  consumers: { name: string; process: string; machine: string; query: string; present: boolean; goneMillis: number }[];
+}
+
+/** The past of a queue, by the console's clock. */
+export interface QueuePast {
+  now: number;
+  stepMillis: number;
+  points: {
+    at: number;
+    states: Record<string, number>;
+    in: number;
+    out: number;
+    failures: number;
+  }[];
+  /** Newest first. */
+  problems: { from: number; until: number; level: Level; says: string }[];
+}
+
 /** One of the user's classes as a queue. Unknown numbers are -1. */
 export interface Queue {
   name: string;
   className: string;
   ready: number;
-  held: number;
-  delayed: number;
-  dead: number;
+  account: Account;
   oldestMillis: number;
   oldestAtLeast: boolean;
   in: number;
@@ -73,15 +118,14 @@ export interface Queue {
   failures: number;
   leftMillis: number;
   consumers: Holder[] | null;
-  /** The kind of the class's alert, or empty. */
-  finding: string;
+  /** The cause of the queue's problem, or empty. */
+  cause: string;
   /** Whether nobody has ever taken or asked for an entry of the class. */
   data: boolean;
   /** The class or superclass that is paused, or empty. */
   pausedClass: string;
   limit: string;
   limitedClass: string;
-  blockedGroups: number;
   chart: number[];
   /** The classes whose commits write the entries, and the programs that write them otherwise. */
   sources: { name: string; program: boolean; rate: number }[];
@@ -92,6 +136,7 @@ export interface Schedule {
   times: string;
   dueMillis: number;
   leftMillis: number;
+  failure: string;
 }
 
 export interface Transaction {
@@ -250,7 +295,7 @@ export interface Verdict {
 }
 
 /** The CPU time in milliseconds that one owner has used on all workers. */
-export interface Share {
+export interface OwnerShare {
   owner: string;
   weight: number;
   recentMillis: number;

@@ -17,12 +17,13 @@ export function short(n: number): string {
   return n >= 1_000 ? `${(n / 1e3).toFixed(1)} k` : String(Math.round(n));
 }
 
+/** Formats a size. Units are powers of 1,024, as in settings and error messages. */
 export function bytes(n: number): string {
-  const units: string[] = ['bytes', 'kB', 'MB', 'GB', 'TB'];
+  const units: string[] = ['bytes', 'KB', 'MB', 'GB', 'TB'];
   let size: number = n;
   let unit: number = 0;
   while (size >= 999.5 && unit < units.length - 1) {
-    size /= 1000;
+    size /= 1024;
     unit++;
   }
   return `${unit > 0 && size < 9.95 ? size.toFixed(1) : Math.round(size)} ${units[unit] ?? ''}`;
@@ -89,6 +90,6 @@ export function quotedBlank(value: Shown): string {
 }
 
 /** Returns the process and machine of a client, for display after its name. */
-export function whereabouts(client: Holder): string {
+export function whereabouts(client: Pick<Holder, 'process' | 'machine'>): string {
   return (client.process && `, process ${client.process}`) + (client.machine && ` on ${client.machine}`);
 }

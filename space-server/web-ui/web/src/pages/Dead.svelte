@@ -2,6 +2,7 @@
   import { untrack } from 'svelte';
   import { get, of } from '../lib/api';
   import { command, quoted } from '../lib/commands.svelte';
+  import { may } from '../lib/rights.svelte';
   import type { ClassFigures, Overview } from '../lib/types';
   import { count } from '../lib/words';
   import Copy from '../parts/Copy.svelte';
@@ -13,9 +14,8 @@
     space: string;
     className: string;
     frame: Overview;
-    unlocked: boolean;
   }
-  let { space, className, frame, unlocked }: Props = $props();
+  let { space, className, frame }: Props = $props();
 
   /** Dead entries with one cause, which is empty if they have various causes. */
   interface Group {
@@ -115,7 +115,7 @@
         {#if dead !== all.length}
           <button class="btn quiet" onclick={() => round++}>Count again ({count(dead)} now)</button>
         {/if}
-        {#if all.length > 0 && unlocked}
+        {#if all.length > 0 && may(space, ['take'])}
           <Revive {space} {groups} {className} {spaceId} what="all {described(all.length)}" suffix=" all" {done} />
         {:else if all.length > 0}
           <Copy
@@ -148,9 +148,7 @@
               </button>
             {/if}
           </div>
-          {#if unlocked}
-            <Revive {space} groups={[group]} {className} {spaceId} what={described(group.entries.length)} {done} />
-          {/if}
+          <Revive {space} groups={[group]} {className} {spaceId} what={described(group.entries.length)} {done} />
         </div>
       {/each}
     </section>

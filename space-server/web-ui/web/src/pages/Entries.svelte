@@ -16,10 +16,9 @@
   interface Props {
     space: string;
     frame: Overview | null;
-    unlocked: boolean;
     away: boolean;
   }
-  let { space, frame, unlocked, away }: Props = $props();
+  let { space, frame, away }: Props = $props();
 
   let rows: ClassRow[] = $derived(rowsOf(frame));
   let chosen: number = $derived(place().entry);
@@ -136,7 +135,6 @@
             entry={chosen}
             now={frame?.now ?? Date.now()}
             lag={frame?.lagMillis ?? 0}
-            {unlocked}
             {found}
             written={(entry) => {
               adjust({ entry });

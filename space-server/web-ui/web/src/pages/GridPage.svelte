@@ -1,19 +1,27 @@
 <script lang="ts">
   import { of } from '../lib/api';
-  import { type Grid, type GridSpace, type Statement, presentWorkers, slotsInUse, total } from '../lib/grid';
-  import { address, addressOfAlert } from '../lib/place.svelte';
-  import { count, counted, moment, time } from '../lib/words';
+  import {
+    type Grid,
+    type GridSpace,
+    type Problem,
+    type Statement,
+    presentWorkers,
+    slotsInUse,
+    total,
+  } from '../lib/grid';
+  import { address } from '../lib/place.svelte';
+  import { may } from '../lib/rights.svelte';
+  import { count, counted, time } from '../lib/words';
   import Action from '../parts/Action.svelte';
-  import Alert from '../parts/Alert.svelte';
-  import Headline from '../parts/Headline.svelte';
   import JobTable from '../parts/JobTable.svelte';
+  import Mend from '../parts/Mend.svelte';
+  import Problems from '../parts/Problems.svelte';
   import Queues from '../parts/Queues.svelte';
   import Slots from '../parts/Slots.svelte';
 
   /** The first page. If the data is not current, the page makes no statement about the grid. */
-  let { grid, current, unlocked }: { grid: Grid; current: boolean; unlocked: boolean } = $props();
+  let { grid, current }: { grid: Grid; current: boolean } = $props();
 
-  const MOST_PROBLEMS: number = 8;
   const MOST_JOBS: number = 10;
   const MOST_WORKERS: number = 48;
   let problems = $derived(current ? grid.problems : []);
@@ -22,14 +30,14 @@
   let computes: boolean = $derived(grid.jobs.length + grid.workers.length > 0);
   /** In a grid that runs jobs, classes that nobody takes are their data. */
   let queued: GridSpace[] = $derived(
-    grid.spaces.filter((space) => space.schedules.length > 0 || space.queues.some((each) => !each.data || !computes)),
+    grid.spaces
+      .filter((space) => space.schedules.length > 0 || space.queues.some((each) => !each.data || !computes))
+      .sort((a, b) => Number(a.missing) - Number(b.missing)),
   );
   let hiddenJobs: number = $derived(Math.max(0, grid.jobs.length - MOST_JOBS) + grid.moreJobs);
   let verdict: Statement = $derived.by((): Statement => {
     if (!current) {
       return { level: '', says: 'The current state of the grid is unknown.' };
-    } else if (problems[0]) {
-      return { ...problems[0], evidence: problems[0].more };
     } else if (grid.spaces.length === 0) {
       const evidence: string = 'Start one with “gridspace space render”, and it will appear here.';
       return { level: '', says: 'No space has been found yet.', evidence };
@@ -53,27 +61,39 @@
     return { level: 'ok', says: 'No problem found.', evidence: `The grid has ${has}.${more}` };
   });
 
-  function linkOf(problem: Grid['problems'][number] | undefined): string {
-    return problem?.to || problem?.space ? addressOfAlert(problem.space, problem.to) : '';
+  function problemsOf(space: GridSpace): Problem[] {
+    return grid.problems.filter((each) => each.space === space.name);
   }
 </script>
 
+{#snippet dismiss(space: GridSpace)}
+  {#if space.missing && may(space.name, ['administer'], 0)}
+    <Action label="Dismiss" question="Dismiss the space {space.name}?" path={of(space.name, '/dismiss')} danger>
+      The console forgets the space, and its alerts end for everybody. No data is deleted, and the space appears again
+      if it returns.
+    </Action>
+  {/if}
+{/snippet}
+
 <div class="page">
-  <Headline {verdict} link={linkOf(problems[0])}>
-    {#each problems.slice(1, MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
-    {#if problems.length > MOST_PROBLEMS}
-      <details>
-        <summary class="link">{counted(problems.length - MOST_PROBLEMS, 'more problem')}</summary>
-        {#each problems.slice(MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
-      </details>
-    {/if}
-    {#if current && problems.length === 0}
-      {#each doubts.slice(0, MOST_PROBLEMS) as alert, at (at)}<Alert {alert} link={linkOf(alert)} />{/each}
-    {/if}
-  </Headline>
-  {#each queued as { name, queues, schedules, awayMillis, answeredMillis } (name)}
-    {@const age = awayMillis > 0 ? `, as of ${moment(answeredMillis)}` : ''}
-    <Queues space={name} title="Queues of {name}{age}" {queues} {schedules} {unlocked} />
+  <Problems {problems} doubts={current ? doubts : []} calm={verdict} namesSpace={grid.spaces.length > 1}>
+    {#snippet mend(problem)}
+      {@const space = grid.spaces.find((each) => each.name === problem.space)}
+      {#if space}
+        <Mend space={space.name} queue={space.queues.find((each) => each.className === problem.className)} />
+        {@render dismiss(space)}
+      {/if}
+    {/snippet}
+  </Problems>
+  {#each queued as space (space.name)}
+    <Queues
+      space={space.name}
+      title="Queues of {space.name}"
+      queues={space.queues}
+      schedules={space.schedules}
+      problems={problemsOf(space)}
+      oldMillis={space.awayMillis > 0 ? space.answeredMillis : 0}
+    />
   {/each}
   {#if computes}<section class="card">
       <header>
@@ -130,14 +150,6 @@
                   {#if space.loading}Loading …
                   {:else if space.awayMillis > 0}
                     <span class="tag bad">no response for {time(space.awayMillis)}</span>
-                    {#if space.missing && unlocked}<Action
-                        label="Dismiss"
-                        question="Dismiss the space {space.name}?"
-                        path={of(space.name, '/dismiss')}
-                        danger
-                      >
-                        The console forgets the space, and its alerts end for everybody. No data is deleted.
-                      </Action>{/if}
                   {:else if space.openJobs > 0}{counted(space.openJobs, 'job')}{/if}
                 </td>
                 <td class="right num dim">
@@ -154,11 +166,6 @@
 </div>
 
 <style>
-  summary {
-    padding: 9px 14px;
-    border-top: 1px solid var(--line);
-    cursor: pointer;
-  }
   .two {
     align-items: start;
   }

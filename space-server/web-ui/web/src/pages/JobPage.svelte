@@ -15,7 +15,7 @@
   import TaskStream from '../parts/TaskStream.svelte';
 
   /** The page of one job. If the data is not current, the page makes no statement about a job that was open. */
-  let { job, current, unlocked }: { job: Job; current: boolean; unlocked: boolean } = $props();
+  let { job, current }: { job: Job; current: boolean } = $props();
 
   /** The time after the end of a job during which its last timings may still arrive. */
   const SETTLING_MILLIS: number = 10_000;
@@ -42,7 +42,7 @@
 <div class="page">
   <Headline verdict={isKnown ? job.verdict : UNKNOWN}>
     {#each notes as note, at (at)}
-      <div class="alert finding" data-cause={note.cause}>
+      <div class="finding" data-cause={note.cause}>
         <i class="dot {note.level}"></i>
         <p class="grow"><b>{note.says}</b> <span class="dim">{note.evidence} {note.remedy}</span></p>
       </div>
@@ -51,7 +51,7 @@
   {#if isKnown && job.state === 'open' && timings.value}
     {#key job.job}<Stragglers job={job.job} timings={timings.value} {slowMillis} />{/key}
   {/if}
-  <JobProgress {job} reused={timings.value?.reused ?? 0} {unlocked} />
+  <JobProgress {job} reused={timings.value?.reused ?? 0} />
   <TaskStream bind:this={stream} job={job.job} {pause} {slowMillis} {names} />
   {#if timings.value && timings.value.attempts > 0}
     <div class="halves">
@@ -66,6 +66,14 @@
 </div>
 
 <style>
+  .finding {
+    display: flex;
+    align-items: baseline;
+    gap: 11px;
+    padding: 11px 14px;
+    border-top: 1px solid var(--line);
+    overflow-wrap: anywhere;
+  }
   .halves {
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));

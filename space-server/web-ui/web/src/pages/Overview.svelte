@@ -2,12 +2,13 @@
   import { get, of } from '../lib/api';
   import { rowsOf } from '../lib/classes';
   import { command } from '../lib/commands.svelte';
-  import { address, addressOfAlert } from '../lib/place.svelte';
+  import { address } from '../lib/place.svelte';
   import type { Overview, Point } from '../lib/types';
   import { bytes, count, counted, rate, time } from '../lib/words';
-  import Alert from '../parts/Alert.svelte';
   import Chart from '../parts/Chart.svelte';
+  import Mend from '../parts/Mend.svelte';
   import Previews from '../parts/Previews.svelte';
+  import Problems from '../parts/Problems.svelte';
   import Queues from '../parts/Queues.svelte';
   import Shares from '../parts/Shares.svelte';
   import Transactions from '../parts/Transactions.svelte';
@@ -17,9 +18,8 @@
     frame: Overview | null;
     /** Whether the frame describes the present, so that its alerts or their absence may be shown. */
     current: boolean;
-    unlocked: boolean;
   }
-  let { space, frame, current, unlocked }: Props = $props();
+  let { space, frame, current }: Props = $props();
 
   const HOUR: number = 3_600_000;
   let points: Point[] = $state.raw([]);
@@ -59,23 +59,22 @@
   {#if !frame || !figures}
     <p class="hint">Loading {space} …</p>
   {:else}
-    {#if current}<section class="card" aria-label="Alerts">
-        {#each frame.alerts as alert, i (i)}
-          <Alert {alert} link={alert.to && addressOfAlert(space, alert.to)} />
-        {:else}
-          <div class="alert">
-            <i class="dot"></i>
-            <p>
-              <b>No problem found.</b>
-              {#if frame.doubts.length > 0}<span class="dim">The following may be harmless.</span>{/if}
-            </p>
-          </div>
-        {/each}
-        {#each frame.doubts as alert, i (i)}
-          <Alert {alert} link={alert.to && addressOfAlert(space, alert.to)} />
-        {/each}
-      </section>{/if}
-    <Transactions {space} all={frame.transactions} {unlocked} />
+    {#if current}
+      <Problems
+        problems={frame.alerts.map((each) => ({ ...each, space }))}
+        doubts={frame.doubts.map((each) => ({ ...each, space }))}
+        calm={{
+          level: 'ok',
+          says: 'No problem found.',
+          evidence: frame.doubts[0] ? 'The following may be harmless.' : '',
+        }}
+      >
+        {#snippet mend(problem)}
+          <Mend {space} queue={frame.queues.find((each) => each.className === problem.className)} />
+        {/snippet}
+      </Problems>
+    {/if}
+    <Transactions {space} all={frame.transactions} />
     <div class="four">
       <section class="card figure">
         <h2>Entries</h2>
@@ -98,7 +97,11 @@
         <section class="card figure">
           <h2>Disk</h2>
           <b>{bytes(figures.diskFree)}</b>
-          <span>free of {bytes(figures.diskSize)}</span>
+          <span>
+            free of {bytes(figures.diskSize)}{figures.diskReserve > 0
+              ? `; writes need ${bytes(figures.diskReserve)}`
+              : ''}
+          </span>
         </section>
       {:else}
         <section class="card figure">
@@ -108,7 +111,7 @@
         </section>
       {/if}
     </div>
-    <Queues {space} title="Entries by class" queues={frame.queues} schedules={frame.schedules} {unlocked}>
+    <Queues {space} title="Entries by class" queues={frame.queues} schedules={frame.schedules} problems={frame.alerts}>
       {#if frame.queues.length === 0}
         <p class="empty">
           No entries of your own classes yet.
@@ -125,7 +128,15 @@
     </Queues>
     <section class="card">
       <header><h2>Operations per second</h2></header>
-      <Chart {points} lag={frame.lagMillis} />
+      <Chart
+        label="Operations per second, last hour"
+        times={points.map((point) => point.at + frame.lagMillis)}
+        lines={(['written', 'taken', 'read'] as const).map((name, at) => ({
+          name,
+          color: `c${at + 1}`,
+          values: points.map((point) => point[name]),
+        }))}
+      />
     </section>
     {#if frame.shared.length > 0}
       <section class="card">

@@ -2,6 +2,7 @@
   import { get, of, post } from '../lib/api';
   import { command } from '../lib/commands.svelte';
   import { address, place } from '../lib/place.svelte';
+  import { may } from '../lib/rights.svelte';
   import type { Overview, Verdict, WaitLine } from '../lib/types';
   import { count, time } from '../lib/words';
   import Ask from '../parts/Ask.svelte';
@@ -9,7 +10,7 @@
   import HeldEntry from '../parts/HeldEntry.svelte';
   import VerdictCard from '../parts/VerdictCard.svelte';
 
-  let { space, frame, unlocked }: { space: string; frame: Overview | null; unlocked: boolean } = $props();
+  let { space, frame }: { space: string; frame: Overview | null } = $props();
 
   const names: Record<string, string> = { bad: 'cannot be served', warn: 'held', ok: 'normal', '': 'new' };
   let waits = $state.raw<WaitLine[] | null>(null);
@@ -99,11 +100,13 @@
           <span class="dim">{shown?.who ?? ''}</span>
         </div>
         <VerdictCard {verdict}>
-          {#if held > 0}<HeldEntry {space} entry={held} now={frame?.now ?? Date.now()} {unlocked} />{/if}
+          {#if held > 0}<HeldEntry {space} entry={held} now={frame?.now ?? Date.now()} />{/if}
         </VerdictCard>
         <div class="row">
           <Copy text={command('why', space, verdict.arguments)} label="Copy as command" />
-          {#if unlocked && shown}<button class="btn danger" onclick={() => (asking = true)}>End this wait…</button>{/if}
+          {#if may(space, ['administer']) && shown}<button class="btn danger" onclick={() => (asking = true)}>
+              End this wait…
+            </button>{/if}
         </div>
       {:else if chosen === 0 && waits?.length}
         <p class="hint">Select a request to see why it is waiting.</p>

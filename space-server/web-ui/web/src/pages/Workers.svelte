@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Grid, GridWorker } from '../lib/grid';
   import { bytes, counted, time } from '../lib/words';
-  import Alert from '../parts/Alert.svelte';
+  import Problems from '../parts/Problems.svelte';
   import Shares from '../parts/Shares.svelte';
   import Slots from '../parts/Slots.svelte';
 
@@ -18,9 +18,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the page has no links, and must scroll by keyboard) -->
 <div class="page" role="region" aria-label="Workers" tabindex="0">
   {#if problems.length > 0}
-    <section class="card" aria-label="Problems">
-      {#each problems as alert, at (at)}<Alert {alert} link="" />{/each}
-    </section>
+    <Problems problems={problems.map((each) => ({ ...each, to: '' }))} />
   {/if}
   {#if grid.workers.length === 0}
     <p class="hint">

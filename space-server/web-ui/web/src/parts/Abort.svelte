@@ -1,6 +1,7 @@
 <script lang="ts">
   import { of, post } from '../lib/api';
   import { command } from '../lib/commands.svelte';
+  import { may } from '../lib/rights.svelte';
   import Ask from './Ask.svelte';
   import Copy from './Copy.svelte';
 
@@ -9,10 +10,9 @@
     space: string;
     transaction: string;
     who: string;
-    unlocked: boolean;
     done: () => void;
   }
-  let { space, transaction, who, unlocked, done }: Props = $props();
+  let { space, transaction, who, done }: Props = $props();
 
   let asking: boolean = $state(false);
 
@@ -22,7 +22,7 @@
   }
 </script>
 
-{#if unlocked}
+{#if may(space, ['administer'])}
   <button class="btn danger" onclick={() => (asking = true)}>Abort…</button>
 {:else}
   <Copy text={command('transactions', space, `--abort ${transaction}`)} label="Copy command to abort" />

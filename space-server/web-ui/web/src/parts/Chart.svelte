@@ -1,34 +1,56 @@
+<script lang="ts" module>
+  /** A series of values, in which null is a gap. The color is the name of a theme's variable. */
+  export interface ChartLine {
+    name: string;
+    color: string;
+    values: (number | null)[];
+  }
+</script>
+
 <script lang="ts">
   import { untrack } from 'svelte';
   import uPlot from 'uplot';
   import 'uplot/dist/uPlot.min.css';
   import { color as css, onRestyle } from '../lib/theme';
-  import type { Point } from '../lib/types';
-  import { short } from '../lib/words';
+  import { moment, rate, short } from '../lib/words';
 
-  let { points, lag }: { points: Point[]; lag: number } = $props();
+  /** Draws values over time. The legend shows the values under the pointer. */
+  interface Props {
+    label: string;
+    times: number[];
+    lines: ChartLine[];
+    /** The time that the chart covers even if there are fewer values. */
+    spanMillis?: number;
+    stacked?: boolean;
+    height?: number;
+  }
+  let { label, times, lines, spanMillis = 300_000, stacked = false, height = 190 }: Props = $props();
 
+  const STEPS: number[] = Array.from({ length: 27 }, (_, i) => ([1, 2, 5][i % 3] ?? 1) * 10 ** (Math.floor(i / 3) - 1));
+  const clocks: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
   let holder: HTMLElement | undefined = $state();
   let plot: uPlot | null = null;
-  const HEIGHT: number = 190;
-  const SPAN: number = 300;
-  const STEPS: number[] = Array.from({ length: 24 }, (_, i) => ([1, 2, 5][i % 3] ?? 1) * 10 ** Math.floor(i / 3));
-  const clocks: Intl.DateTimeFormat = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
-  const series: { name: 'written' | 'taken' | 'read'; color: string }[] = [
-    { name: 'written', color: 'c1' },
-    { name: 'taken', color: 'c2' },
-    { name: 'read', color: 'c3' },
-  ];
+  let pointed: number = $state(-1);
+  /** Changes only with the set of lines, so that new values need no new chart. */
+  let colors: string = $derived(lines.map((line) => line.color).join(' '));
 
-  function clock(seconds: number): string {
-    return clocks.format(new Date(seconds * 1000));
+  /** A stack is drawn from its top, so that each area covers a part of the one before it. */
+  function data(): uPlot.AlignedData {
+    const sums = (line: ChartLine, at: number): (number | null)[] =>
+      line.values.map((value, i) =>
+        value === null ? null : lines.slice(at).reduce((sum, below) => sum + (below.values[i] ?? 0), 0),
+      );
+    return [times.map((at) => at / 1000), ...lines.map((line, at) => (stacked ? sums(line, at) : line.values))];
   }
 
-  function data(): uPlot.AlignedData {
-    return [
-      points.map((p) => (p.at + lag) / 1000),
-      ...series.map(({ name }) => points.map((p) => p[name])),
-    ] as uPlot.AlignedData;
+  function seriesOf({ color }: ChartLine, at: number): uPlot.Series {
+    const fill: uPlot.Series = { fill: (): string => css(color) + (stacked ? '' : '1a') };
+    return {
+      stroke: (): string => css(color),
+      width: stacked ? 0 : 1.6,
+      points: { show: false },
+      ...(stacked || at === 0 ? fill : {}),
+    };
   }
 
   function draw(into: HTMLElement): uPlot {
@@ -41,26 +63,35 @@
     return new uPlot(
       {
         width: into.clientWidth,
-        height: HEIGHT,
+        height,
         legend: { show: false },
-        cursor: { y: false, points: { size: 6 } },
+        cursor: { y: false, points: { show: false }, drag: { x: false } },
+        hooks: { setCursor: [(chart): void => void (pointed = chart.cursor.idx ?? -1)] },
         scales: {
-          x: { range: (_u, from, to): [number, number] => [Math.min(from, to - SPAN), to] },
-          y: { range: (_u, _low, high): [number, number] => [0, Math.max(4, high * 1.12)] },
+          x: {
+            range: (): [number, number] => {
+              const last: number = times.at(-1) ?? Date.now();
+              return [Math.min(times[0] ?? last, last - spanMillis) / 1000, last / 1000];
+            },
+          },
+          y: { range: (_u, _low, high): [number, number] => [0, Math.max(stacked ? 4 : 1, high * 1.12)] },
         },
         axes: [
-          { ...axis, grid: { show: false }, space: 70, values: (_u, marks): string[] => marks.map(clock) },
-          { ...axis, size: 46, incrs: STEPS, values: (_u, marks): string[] => marks.map(short) },
+          {
+            ...axis,
+            grid: { show: false },
+            size: 30,
+            space: 70,
+            values: (_u, marks): string[] => marks.map((at) => clocks.format(at * 1000)),
+          },
+          {
+            ...axis,
+            size: 50,
+            incrs: STEPS,
+            values: (_u, marks): string[] => marks.map((mark) => (Number.isInteger(mark) ? short(mark) : rate(mark))),
+          },
         ],
-        series: [
-          {},
-          ...series.map(({ color }, i): uPlot.Series => ({
-            stroke: (): string => css(color),
-            width: 1.6,
-            points: { show: false },
-            ...(i === 0 ? { fill: (): string => `${css(color)}1a` } : {}),
-          })),
-        ],
+        series: [{}, ...lines.map(seriesOf)],
       },
       data(),
       into,
@@ -68,15 +99,14 @@
   }
 
   $effect(() => {
+    void colors;
     if (!holder) {
       return;
     }
     const into: HTMLElement = holder;
-    const made: uPlot = untrack(() => draw(into)); // created once; new points only update its data
+    const made: uPlot = untrack(() => draw(into));
     plot = made;
-    const size: ResizeObserver = new ResizeObserver((): void =>
-      made.setSize({ width: into.clientWidth, height: HEIGHT }),
-    );
+    const size: ResizeObserver = new ResizeObserver((): void => made.setSize({ width: into.clientWidth, height }));
     size.observe(into);
     const stopRestyling: () => void = onRestyle((): void => made.redraw(false, true));
     return (): void => {
@@ -88,17 +118,29 @@
   });
 
   $effect(() => {
-    plot?.setData(data());
+    const values: uPlot.AlignedData = data();
+    plot?.setData(values);
   });
 </script>
 
-<div class="legend">
-  {#each series as each (each.name)}<span style:--color="var(--{each.color})">{each.name}</span>{/each}
+<div class="legend num">
+  {#each lines as { name, color, values } (name)}
+    {@const value = values[pointed] ?? null}
+    <span style:--color="var(--{color})">
+      {name}
+      {#if value !== null}<b>{stacked ? short(value) : rate(value)}</b>{/if}
+    </span>
+  {/each}
+  <time>{times[pointed] ? moment(times[pointed] ?? 0) : ''}</time>
 </div>
-<div bind:this={holder} role="img" aria-label="Operations per second, last hour" data-points={points.length}></div>
+<div bind:this={holder} role="img" aria-label={label} data-points={times.length}></div>
 
 <style>
   .legend {
+    min-height: 23px;
     padding: 0 14px 6px;
+  }
+  time {
+    margin-left: auto;
   }
 </style>

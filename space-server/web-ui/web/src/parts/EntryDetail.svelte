@@ -1,6 +1,7 @@
 <script lang="ts">
   import { get, of, post } from '../lib/api';
   import { closedByEscape } from '../lib/keys';
+  import { may, type Right } from '../lib/rights.svelte';
   import type { Latest } from '../lib/rows.svelte';
   import type { Line, Listing } from '../lib/types';
   import { bytes, moment, quotedBlank, time } from '../lib/words';
@@ -16,14 +17,13 @@
     entry: number;
     now: number;
     lag: number;
-    unlocked: boolean;
     /** Called with the entry whenever it has been loaded. */
     found: (latest: Latest) => void;
     /** Called with the ID of the replacement or copy that the user has written. */
     written: (entry: number) => void;
     close: () => void;
   }
-  let { space, entry, now, lag, unlocked, found, written, close }: Props = $props();
+  let { space, entry, now, lag, found, written, close }: Props = $props();
 
   let listing = $state.raw<Listing | null>(null);
   let problem: string = $state('');
@@ -66,6 +66,11 @@
     return post(of(space, what), { ...body, spaceId }).then((): void => {
       looked++;
     });
+  }
+
+  /** Only an administrator may change the entries of a job. */
+  function mayChange(rights: Right[]): boolean {
+    return may(space, line?.className.startsWith('org.gridspace.job.') ? [...rights, 'administer'] : rights);
   }
 
   function confirm(action: string): void {
@@ -127,7 +132,7 @@
       {#if line.keeping}
         <li>
           <i class="dot {line.keeping === 'dead' ? 'bad' : 'warn'}"></i>
-          <Hold {space} {line} {now} {unlocked} done={() => looked++} />
+          <Hold {space} spaceId={listing.spaceId} {line} {now} done={() => looked++} />
         </li>
       {:else}
         <li>
@@ -144,12 +149,18 @@
         </span>
       </li>
     </ol>
-    {#if unlocked}
+    {#if mayChange(['take']) || mayChange(['write'])}
       <div class="changes">
-        <button class="btn" onclick={() => edit(false)}>Edit…</button>
-        <button class="btn" onclick={() => confirm('renew')}>Renew…</button>
-        <button class="btn" onclick={() => edit(true)}>Copy and write…</button>
-        <button class="btn danger" onclick={() => confirm('take')}>Take…</button>
+        {#if mayChange(['take', 'write']) && ['', 'delayed', 'dead'].includes(line.keeping)}
+          <button class="btn" onclick={() => edit(false)}>Edit…</button>
+        {/if}
+        {#if mayChange(['write'])}
+          <button class="btn" onclick={() => confirm('renew')}>Renew…</button>
+          <button class="btn" onclick={() => edit(true)}>Copy and write…</button>
+        {/if}
+        {#if mayChange(['take']) && ['', 'delayed'].includes(line.keeping)}
+          <button class="btn danger" onclick={() => confirm('take')}>{line.keeping ? 'Remove' : 'Take'}…</button>
+        {/if}
       </div>
     {/if}
   {/if}

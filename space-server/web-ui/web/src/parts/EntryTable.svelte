@@ -174,7 +174,7 @@
     <div class="head" style:min-width={leastWidth} style:grid-template-columns={template} aria-hidden="true">
       <span>Number</span>
       {#each columns as name (name)}<span class="cut">{name}</span>{:else}<span></span>{/each}
-      <span class="right">Lease</span>
+      <span class="right">State, lease</span>
     </div>
     <div class="all" style:min-width={leastWidth} style:height="{rows.lines.length * ROW}px">
       {#each visible as line, i (line.entry)}
@@ -199,6 +199,7 @@
           {:else}<span></span>{/each}
           <span class="right dim">
             {#if line.keeping === 'dead'}<span class="tag bad">dead</span>
+            {:else if line.keeping === 'delayed' && line.attempts > 0}<span class="tag warn">retrying</span>
             {:else if line.keeping === 'delayed'}<span class="tag">delayed</span>
             {:else if line.keeping}<span class="tag warn">{line.keeping === 'token' ? 'lock' : 'held'}</span>
             {:else if line.expires < 0}–{:else}{time(Math.max(0, line.expires - now))}{/if}

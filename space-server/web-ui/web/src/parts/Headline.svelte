@@ -5,10 +5,9 @@
   /** The first sentence of a page, with its evidence and remedy. Further statements follow as children. */
   interface Props {
     verdict: Statement;
-    link?: string;
     children?: Snippet;
   }
-  let { verdict, link = '', children }: Props = $props();
+  let { verdict, children }: Props = $props();
 </script>
 
 <section class="card" aria-label="Summary">
@@ -19,7 +18,6 @@
       {#if verdict.evidence}<p class="evidence dim">{verdict.evidence}</p>{/if}
       {#if verdict.remedy}<p class="remedy"><b>What would help:</b> {verdict.remedy}</p>{/if}
     </div>
-    {#if link}<a class="link" href={link}>See why</a>{/if}
   </div>
   {@render children?.()}
 </section>
@@ -31,9 +29,6 @@
     gap: 10px;
     padding: 15px 14px 15px 13px;
     overflow-wrap: anywhere;
-  }
-  .verdict + :global(.alert) {
-    border-top: 1px solid var(--line);
   }
   .dot {
     width: 9px;

@@ -5,7 +5,7 @@
   import Hold from './Hold.svelte';
 
   /** Shows the holder of an entry that a request is waiting for. */
-  let { space, entry, now, unlocked }: { space: string; entry: number; now: number; unlocked: boolean } = $props();
+  let { space, entry, now }: { space: string; entry: number; now: number } = $props();
 
   let line: Line | null = $state.raw(null);
   let looked: number = $state(0);
@@ -36,7 +36,7 @@
       <h2 class="grow">Held entry</h2>
       <a class="link" href={address(space, 'entries', line.className, { entry })}>{line.name} #{entry}</a>
     </header>
-    <div><Hold {space} {line} {now} {unlocked} done={() => looked++} /></div>
+    <div><Hold {space} {line} {now} done={() => looked++} /></div>
   </section>
 {/if}
 

@@ -1,18 +1,22 @@
 <script lang="ts">
+  import { of } from '../lib/api';
+  import { may } from '../lib/rights.svelte';
   import type { Line } from '../lib/types';
   import { counted, time, whereabouts } from '../lib/words';
   import Abort from './Abort.svelte';
+  import Action from './Action.svelte';
   import Revive from './Revive.svelte';
 
-  /** Shows which client holds an entry and how, with a button to abort its transaction. */
+  /** Shows which client holds an entry and how, with the buttons that end that state. */
   interface Props {
     space: string;
+    /** The ID of the space from which the entry was read. */
+    spaceId?: string;
     line: Line;
     now: number;
-    unlocked: boolean;
     done: () => void;
   }
-  let { space, line, now, unlocked, done }: Props = $props();
+  let { space, spaceId = '', line, now, done }: Props = $props();
 
   const kept: Record<string, string> = {
     written: 'Being written',
@@ -43,19 +47,28 @@
     </span>
   {/if}
   {#if line.keeping === 'dead'}
-    {#if unlocked}
-      {@const groups = [{ reason: line.reason, entries: [line.entry] }]}
-      <Revive {space} {groups} className={line.className} what="{line.name} {line.entry}" {done} />
-    {/if}
+    {@const groups = [{ reason: line.reason, entries: [line.entry] }]}
+    <Revive {space} {groups} className={line.className} what="{line.name} {line.entry}" {done} />
   {:else if line.keeping === 'delayed'}
     <span class="dim">Ready in {time(Math.max(0, line.until - now))}.</span>
+    {#if line.reason && !line.className.startsWith('org.gridspace.bookkeeping.') && may(space, ['take'], 8)}
+      {@const [what, path, body] = [`${line.name} ${line.entry}`, of(space, `/entries/${line.entry}`), { spaceId }]}
+      <span class="buttons">
+        <Action label="Retry now" question="Retry {what} now?" path="{path}/retry" {body} {done}>
+          The entry becomes ready at once, and keeps its number of failed attempts.
+        </Action>
+        <Action label="Give up" question="Give up on {what}?" path="{path}/give-up" {body} {done} danger>
+          The entry becomes dead. No program gets it until you retry it.
+        </Action>
+      </span>
+    {/if}
   {:else if line.until > 0}
     <span class="dim">Released in at most {time(Math.max(0, line.until - now))}, unless renewed.</span>
   {/if}
   {#if line.held}
     <span class="row">
       <span class="dim grow cut" title={line.held}>Transaction {line.held}</span>
-      <Abort {space} transaction={line.held} who={who?.name ?? 'that client'} {unlocked} {done} />
+      <Abort {space} transaction={line.held} who={who?.name ?? 'that client'} {done} />
     </span>
   {/if}
 </span>

@@ -2,13 +2,14 @@
   import { ofJob, post } from '../lib/api';
   import { isConsumer, type Job, progressOf, timeLeftOf, workOf } from '../lib/grid';
   import { address } from '../lib/place.svelte';
+  import { may } from '../lib/rights.svelte';
   import { count, counted } from '../lib/words';
   import Ask from './Ask.svelte';
   import Icon from './Icon.svelte';
   import ProgressBar, { STATES } from './ProgressBar.svelte';
 
   /** Shows how far a job is, and offers its downloads and its cancellation. */
-  let { job, reused, unlocked }: { job: Job; reused: number; unlocked: boolean } = $props();
+  let { job, reused }: { job: Job; reused: number } = $props();
 
   const work: ReturnType<typeof workOf> = $derived(workOf(job, reused));
   let asking: boolean = $state(false);
@@ -44,7 +45,7 @@
       >
         <Icon name="download" />Trace
       </a>
-      {#if unlocked && job.state === 'open'}
+      {#if may(job.space, ['administer']) && job.state === 'open'}
         <button class="btn danger cancel" onclick={() => (asking = true)}>Cancel job…</button>
       {/if}
     </span>

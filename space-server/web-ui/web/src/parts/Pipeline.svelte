@@ -1,21 +1,13 @@
 <script lang="ts">
-  import { type Arrow, arrowsOf, draw, type Drawing } from '../lib/pipeline';
+  import { briefOf, markOf } from '../lib/account';
+  import { type Arrow, arrowsOf, draw, type Drawing, LEAST_ZOOM } from '../lib/pipeline';
   import { address } from '../lib/place.svelte';
-  import type { Queue } from '../lib/types';
-  import { count, rate } from '../lib/words';
+  import type { Alert, Queue } from '../lib/types';
+  import { rate } from '../lib/words';
 
   /** Draws which programs and commits write each class, with rates on the arrows and backlogs on the classes. */
-  let { space, queues }: { space: string; queues: Queue[] } = $props();
+  let { space, queues, problems }: { space: string; queues: Queue[]; problems: Alert[] } = $props();
 
-  const MARKS: Record<string, string> = {
-    growing: 'bottleneck',
-    failing: 'failing',
-    paused: 'paused',
-    stuck: 'not taken',
-    blocked: 'blocked',
-  };
-  /** A drawing that would need less than this scrolls instead. */
-  const LEAST_ZOOM: number = 0.75;
   const id: string = $props.id();
   let width: number = $state(0);
   let shape = $derived(arrowsOf(queues));
@@ -62,14 +54,11 @@
           style:height="{box.height}px"
         >
           {#if queue}
-            {@const mark = MARKS[queue.finding]}
-            {@const level = mark ? (queue.finding === 'failing' ? 'bad' : 'warn') : ''}
-            <a class="class {level}" href={address(space, 'entries', queue.className)} title={queue.className}>
+            {@const mark = markOf(queue, problems)}
+            <a class="class {mark?.level}" href={address(space, 'queue', queue.className)} title={queue.className}>
               <b class="cut">{queue.name}</b>
-              <span class="num cut">{count(queue.ready)} {queue.data ? 'stored' : 'ready'}</span>
-              <span class="mark num cut">
-                {[mark, queue.dead > 0 && `${count(queue.dead)} dead`].filter(Boolean).join(', ')}
-              </span>
+              <span class="num cut">{briefOf(queue)}</span>
+              {#if mark}<span class="mark">{mark.words}</span>{/if}
             </a>
           {:else}
             <span class="program cut dim" title="The program {box.name}">{box.name}</span>
@@ -77,7 +66,7 @@
         </div>
       {/each}
       {#each drawing.arrows as arrow, at (at)}
-        {#if rateOf(arrow) >= 0}
+        {#if rateOf(arrow) > 0}
           <span class="rate num" style:left="{arrow.x}px" style:top="{arrow.y}px">
             <span class="sr">From {arrow.from.name} to {arrow.to.name}:</span>{rate(rateOf(arrow))}/s
           </span>
@@ -90,7 +79,7 @@
 
 <style>
   .pipeline {
-    margin: 0 14px;
+    margin: -8px 14px 0;
     overflow: auto hidden;
   }
   .pipeline > div {
@@ -122,7 +111,7 @@
     grid-template-columns: minmax(0, 1fr);
     align-content: center;
     height: 100%;
-    padding: 0 9px;
+    padding: 0 5px 0 8px;
     border: 1px solid var(--line2);
     border-radius: 7px;
     background: var(--bg);
@@ -130,6 +119,7 @@
   }
   .program {
     display: block;
+    padding: 0 8px;
     border-radius: 13px;
     line-height: 24px;
     text-align: center;
@@ -150,13 +140,20 @@
     border-color: var(--red);
     background: var(--bad-bg);
   }
-  .warn .mark {
-    color: var(--warn);
-    font-weight: 600;
+  .class .mark {
+    position: absolute;
+    top: -9px;
+    left: 6px;
+    padding: 1px 6px;
+    border-radius: 8px;
+    background: var(--warn);
+    color: var(--panel);
+    font-size: 10.5px;
+    font-weight: 620;
+    white-space: nowrap;
   }
   .bad .mark {
-    color: var(--bad);
-    font-weight: 600;
+    background: var(--bad);
   }
   .rate {
     padding: 0 3px;

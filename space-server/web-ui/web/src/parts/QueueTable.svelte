@@ -1,41 +1,26 @@
 <script lang="ts">
+  import { markOf, paintOf, wordsOf } from '../lib/account';
+  import { inPipelineOrder } from '../lib/pipeline';
   import { address } from '../lib/place.svelte';
-  import type { Queue } from '../lib/types';
-  import { count, counted, rate, time, whereabouts } from '../lib/words';
+  import type { Alert, Queue } from '../lib/types';
+  import { bytes, count, rate, time, whereabouts } from '../lib/words';
+  import AccountBar from './AccountBar.svelte';
   import Sparkline from './Sparkline.svelte';
-  import Throttle from './Throttle.svelte';
 
-  /** Shows each of the user's classes as a queue. */
-  let { space, queues, unlocked }: { space: string; queues: Queue[]; unlocked: boolean } = $props();
+  /** Shows each of the user's classes as a queue. A figure that is zero or unknown is left out. */
+  let { space, queues, problems }: { space: string; queues: Queue[]; problems: Alert[] } = $props();
 
-  const COLUMNS: string[] = ['Ready', 'Oldest', 'In/s', 'Out/s', 'Failed/s', 'Empty in', 'Held', 'Delayed', 'Dead'];
   const MOST_CLASSES: number = 12;
-  const MOST_NAMES: number = 3;
+  const MOST_NAMES: number = 2;
   let all: boolean = $state(false);
-  /** Classes with an alert come first and data last. Within these groups the order is stable, so that rows do not jump. */
-  let sorted: Queue[] = $derived(
-    [...queues].sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, 'en', { numeric: true })),
+  let shown: Queue[] = $derived(
+    inPipelineOrder(queues).filter((each, at) => all || at < MOST_CLASSES || markOf(each, problems)),
   );
 
-  function rank(queue: Queue): number {
-    return queue.finding ? 0 : queue.data ? 2 : 1;
-  }
-
-  function known(perSecond: number): string {
-    return perSecond < 0 ? '–' : rate(perSecond);
-  }
-
   function oldest(queue: Queue): string {
-    return queue.ready === 0 || queue.data || queue.oldestMillis < 0
-      ? '–'
-      : `${queue.oldestAtLeast ? 'at least ' : ''}${time(queue.oldestMillis)}`;
-  }
-
-  function left(queue: Queue): string {
-    if (queue.leftMillis > 0) {
-      return time(queue.leftMillis);
-    }
-    return queue.finding === 'growing' ? 'growing' : '–';
+    return queue.ready === 0 || queue.data || queue.oldestMillis < 1000
+      ? ''
+      : `${queue.oldestAtLeast ? 'over ' : ''}${time(queue.oldestMillis)}`;
   }
 
   function consumers(queue: Queue): string {
@@ -45,68 +30,101 @@
       return copies > 1 ? `${name} × ${copies}` : name;
     });
     const more: string = groups.length > MOST_NAMES ? ` and ${groups.length - MOST_NAMES} more` : '';
-    return queue.consumers ? groups.slice(0, MOST_NAMES).join(', ') + more || 'none' : '–';
+    return groups.slice(0, MOST_NAMES).join(', ') + more || (queue.consumers && !queue.data ? 'none' : '');
   }
 </script>
 
+{#snippet figure(label: string, text: string)}
+  <td class="right num" class:blank={text === ''} data-label={label}>{text}</td>
+{/snippet}
+
 <table>
+  <colgroup>
+    {#each [19, 8.5, 27, 8, 8.5, 5, 5, 8.5, 10.5] as width, at (at)}<col style:width="{width}%" />{/each}
+  </colgroup>
   <thead>
     <tr>
-      <th>Class</th>
-      {#each COLUMNS as name (name)}<th class="right">{name}</th>{/each}
+      <th>Queue</th>
+      <th colspan="2">Entries</th>
+      {#each ['Size', 'Oldest', 'In/s', 'Out/s'] as name (name)}<th class="right">{name}</th>{/each}
+      <th class="trend">Last 5 min</th>
       <th>Consumers</th>
-      {#if unlocked}<th><span class="sr">Actions</span></th>{/if}
     </tr>
   </thead>
   <tbody>
-    {#each sorted.slice(0, all ? undefined : MOST_CLASSES) as each (each.className)}
+    {#each shown as each (each.className)}
+      {@const { states, exact } = each.account}
+      {@const mark = markOf(each, problems)}
       <tr>
         <td class="name">
-          <a href={address(space, 'entries', each.className)} title={each.className}><b>{each.name}</b></a>
-          {#if each.pausedClass}<span class="tag warn">paused</span>{/if}
+          <a href={address(space, 'queue', each.className)} title={each.className}><b>{each.name}</b></a>
+          {#if mark}<span class="tag {mark.level}">{mark.words}</span>{/if}
+          {#if each.pausedClass && each.cause !== 'paused'}<span class="tag">paused</span>{/if}
           {#if each.limit}<span class="tag">limit {each.limit}</span>{/if}
-          {#if each.blockedGroups > 0}<span class="tag warn">{counted(each.blockedGroups, 'group')} blocked</span>{/if}
         </td>
-        <td class="right num ready" data-label="Ready">{count(each.ready)} <Sparkline values={each.chart} /></td>
-        <td class="right num" data-label="Oldest">{oldest(each)}</td>
-        <td class="right num" data-label="In/s">{known(each.in)}</td>
-        <td class="right num" data-label="Out/s">{known(each.out)}</td>
-        <td class="right num" class:failed={each.failures > 0} data-label="Failed/s">{known(each.failures)}</td>
-        <td class="right num" data-label="Empty in">{left(each)}</td>
-        <td class="right num" data-label="Held">{count(each.held)}</td>
-        <td class="right num" data-label="Delayed">{count(each.delayed)}</td>
-        <td class="right num" data-label="Dead">
-          {#if each.dead > 0}
-            <a class="tag bad" href={address(space, 'dead', each.className)}>{count(each.dead)}</a>
-          {:else}0{/if}
+        <td class="bar"><AccountBar {states} height={10} /></td>
+        <td class="states">
+          {#each states as share, at (at)}
+            {@const text = `${exact || states.length === 1 || share.state === 'running' ? '' : '≈ '}${count(share.count)} ${wordsOf(share)}`}
+            <span class="num">
+              {#if states.length > 1}<i class="swatch" style:background={paintOf(share)}></i>{/if}
+              {#if share.state === 'dead'}<a class="link" href={address(space, 'dead', each.className)}>{text}</a>
+              {:else}{text}{/if}
+            </span>
+          {:else}<span class="faint">empty</span>{/each}
+          {#if each.leftMillis >= 5000}<span class="faint">empty in {time(each.leftMillis)}</span>{/if}
+        </td>
+        {@render figure('Size', each.account.bytes > 0 ? bytes(each.account.bytes) : '')}
+        {@render figure('Oldest', oldest(each))}
+        {@render figure('In/s', each.in > 0 ? rate(each.in) : '')}
+        {@render figure('Out/s', each.out > 0 ? rate(each.out) : '')}
+        <td class="trend">
+          {#if each.chart.some((ready) => ready > 0)}<Sparkline values={each.chart} />{/if}
         </td>
         <td
           class="who dim"
+          class:blank={consumers(each) === ''}
           data-label="Consumers"
           title={each.consumers?.map((who) => who.name + whereabouts(who)).join('\n')}
         >
           <bdi>{consumers(each)}</bdi>
         </td>
-        {#if unlocked}<td class="name">
-            {#if !each.data}<Throttle {space} queue={each} />{/if}
-          </td>{/if}
       </tr>
     {/each}
   </tbody>
 </table>
-{#if !all && queues.length > MOST_CLASSES}
+{#if shown.length < queues.length}
   <p class="note">
     <button class="link" onclick={() => (all = true)}>Show all {count(queues.length)} classes</button>
   </p>
 {/if}
 
 <style>
+  table {
+    table-layout: fixed;
+  }
   th:not(:first-child),
   td:not(:first-child) {
     padding-left: 0;
   }
-  .failed {
-    color: var(--bad);
+  td {
+    padding-block: 6px;
+  }
+  .name a:hover {
+    color: var(--accent);
+  }
+  .name a {
+    margin-right: 3px;
+  }
+  .swatch {
+    margin-right: 1px;
+  }
+  tr > .trend:not(:first-child) {
+    padding-left: 10px;
+  }
+  .states > span {
+    display: inline-block;
+    margin-right: 10px;
   }
   .who,
   .name {
@@ -115,37 +133,35 @@
   .num {
     white-space: nowrap;
   }
-  @media (max-width: 1200px) {
-    thead {
+  @media (max-width: 1150px) {
+    colgroup,
+    thead,
+    .trend,
+    .blank {
       display: none;
     }
     tr {
-      display: grid;
-      grid-template-columns: repeat(4, minmax(0, 1fr));
-      gap: 6px 10px;
+      display: flex;
+      flex-wrap: wrap;
+      gap: 5px 14px;
       padding: 10px 14px;
       border-top: 1px solid var(--line);
     }
-    td.name {
-      grid-column: 1 / -1;
-    }
-    td.ready,
-    td.who {
-      grid-column: span 2;
-    }
-    td.name,
-    td.who,
-    td.num {
+    td {
       padding: 0;
       border: 0;
-      text-align: left;
-      white-space: normal;
+    }
+    .name,
+    .bar,
+    .states {
+      flex-basis: 100%;
+    }
+    td[data-label] {
+      font-size: 11.5px;
     }
     td[data-label]::before {
-      content: attr(data-label);
-      display: block;
+      content: attr(data-label) ' ';
       color: var(--faint);
-      font-size: 11.5px;
     }
   }
 </style>

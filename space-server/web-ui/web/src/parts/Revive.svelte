@@ -1,5 +1,6 @@
 <script lang="ts">
   import { of, post } from '../lib/api';
+  import { may } from '../lib/rights.svelte';
   import { count } from '../lib/words';
   import Ask from './Ask.svelte';
 
@@ -61,8 +62,8 @@
 </script>
 
 <span class="row">
-  <button class="btn" onclick={() => ask('Retry')}>Retry{suffix}…</button>
-  <button class="btn danger" onclick={() => ask('Remove')}>Remove{suffix}…</button>
+  {#if may(space, ['take', 'write'])}<button class="btn" onclick={() => ask('Retry')}>Retry{suffix}…</button>{/if}
+  {#if may(space, ['take'])}<button class="btn danger" onclick={() => ask('Remove')}>Remove{suffix}…</button>{/if}
 </span>
 {#if asking}
   <Ask title="{asking} {what}?" action={asking} danger={asking === 'Remove'} {act} close={() => (asking = null)}>

@@ -1,19 +1,19 @@
 <script lang="ts">
   import { get } from '../lib/api';
-  import type { Share } from '../lib/types';
+  import type { OwnerShare } from '../lib/types';
   import { time } from '../lib/words';
 
   let { now }: { now: number } = $props();
 
   const EVERY: number = 3_000;
   const MOST: number = 8;
-  let shares: Share[] = $state.raw([]);
+  let shares: OwnerShare[] = $state.raw([]);
   let round: number = $derived(Math.floor(now / EVERY));
 
   $effect((): void => {
     void round;
-    void get<{ shares: Share[] }>('/api/shares').then(
-      (found: { shares: Share[] }): void => {
+    void get<{ shares: OwnerShare[] }>('/api/shares').then(
+      (found: { shares: OwnerShare[] }): void => {
         shares = found.shares;
       },
       (): void => {}, // keep the previous data

@@ -1,5 +1,5 @@
 <script lang="ts">
-  /** A small chart of the ready entries, from zero to the highest value. The current number appears beside it. */
+  /** A small chart of the ready entries, from zero to the highest value. The queue's page has one with scales. */
   let { values }: { values: number[] } = $props();
 
   const [WIDTH, HEIGHT] = [56, 16];
@@ -17,7 +17,6 @@
 
 <style>
   svg {
-    margin-left: 5px;
     overflow: visible;
     vertical-align: middle;
   }

@@ -42,7 +42,7 @@
           {#if piece.entry}<a class="link" href={addressOf(piece.entry)}>{piece.label}</a>{:else}{piece.label}{/if}
         {/each}
         {#if line.times > 1 && line.until - line.at >= 1000}<span class="dim">
-            (until {moment(line.until + lag)})
+            (last at {moment(line.until + lag)})
           </span>{/if}
       </span>
     </li>

@@ -31,11 +31,9 @@
   }
 </script>
 
-<span class="row">
-  {#each [queue.pausedClass ? 'Resume' : 'Pause', 'Limit'] as const as verb, at (at)}
-    <button class="link" aria-label="{verb} {queue.name}" onclick={() => ask(verb)}>{verb}…</button>
-  {/each}
-</span>
+{#each [queue.pausedClass ? 'Resume' : 'Pause', 'Limit'] as const as verb, at (at)}
+  <button class="btn" aria-label="{verb} {queue.name}" onclick={() => ask(verb)}>{verb}…</button>
+{/each}
 {#if asking}
   <Ask title="{asking.verb} {asking.className}?" action={asking.verb} {act} close={() => (asking = null)}>
     <p class="dim">{EFFECTS[asking.verb]}</p>

@@ -5,7 +5,7 @@
   import Abort from './Abort.svelte';
 
   /** Lists the transactions that have held entries for some time. */
-  let { space, all, unlocked }: { space: string; all: Transaction[]; unlocked: boolean } = $props();
+  let { space, all }: { space: string; all: Transaction[] } = $props();
 
   let aborted: string[] = $state.raw([]);
   let open: Transaction[] = $derived(all.filter((each) => !aborted.includes(each.transaction)));
@@ -33,7 +33,6 @@
           {space}
           transaction={each.transaction}
           who={each.holder.name}
-          {unlocked}
           done={() => (aborted = [...aborted, each.transaction])}
         />
       </div>

@@ -62,7 +62,7 @@ class InspectionCodecTest {
                 new Question.Deaths(2, 77),
                 new Question.Time(),
                 new Question.Room(),
- new Question.TimeOfDay());
+                new Question.TimeOfDay());
     }
 
     private static Answer accounts() {

@@ -164,22 +164,19 @@ class BrowserIT {
     @Test
     void overview_saysTheWorstFirst() {
         open("");
-        assertThat(await(".alert", "tench").getText())
-                .startsWith("The replica tench has not responded for 1 min 52 s.")
-                .contains("the space stops if one more host fails");
-        await(".alert", "The disk of the replica carp of shop is almost full: 2.0 GB of 100 GB are free.");
-        await(".alert", "No Order has the state “shiped”.");
-        assertThat(browser.findElements(By.cssSelector(".alert")).get(0).getText())
-                .contains("tench");
+        await(".verdict h2", "The replica tench has not responded for 1 min 52 s.")
+                .click();
+        await(".verdict", "the space stops if one more host fails");
+        await(".problem", "The disk of the replica carp of shop is almost full: 2.0 GB of 100 GB are free.");
+        await(".problem", "No Order has the state “shiped”.");
     }
 
     @Test
     void firstPage_showsTheProblemsOfASpace_andLeadsToTheirCause() {
         chromium.open(console.uri() + "/");
         await(".verdict h2", "tench");
-        await(".alert", "No Order has the state “shiped”.")
-                .findElement(By.tagName("a"))
-                .click();
+        await(".problem summary", "No Order has the state “shiped”.").click();
+        await(".problem a", "See why").click();
         await("main h2", "No Order has the state “shiped”.");
         await(".nav[aria-current]", "Waits");
     }
@@ -211,11 +208,11 @@ class BrowserIT {
                 SpaceClient client = SpaceClient.connect(busy.address());
                 var viewer = ConsoleServer.start("127.0.0.1", 0, new ServedSpace(busy), Identity.ANONYMOUS)) {
             browser.get(viewer.uri() + "/#/busy");
-            assertThat(await(".alert", "No problem found").getText()).doesNotContain("may be harmless");
+            assertThat(await(".verdict", "No problem found").getText()).doesNotContain("may be harmless");
             for (int i = 0; i < 2_100; i++) {
                 client.take(new Invoice(), Long.MAX_VALUE);
             }
-            await(".alert", "waiting requests could not be fully analyzed");
+            await(".problem", "waiting requests could not be fully analyzed");
         }
     }
 
@@ -234,8 +231,8 @@ class BrowserIT {
                         .reject(reason);
             }
             chromium.open(viewer.unlockedUri().toString());
-            assertThat(await("main", "3 dead entries").getText()).doesNotContain("Jobs", "Workers");
-            await(".verdict a", "See why").click();
+            assertThat(await("main", "3 Invoice entries are dead").getText()).doesNotContain("Jobs", "Workers");
+            await(".verdict a", "See the dead entries").click();
             await(".group", "<b>no</b> year").findElement(By.tagName("button")).click();
             assertThat(chromium.violations()).isEmpty();
             await("dialog", "Retry 2 dead Invoice entries");

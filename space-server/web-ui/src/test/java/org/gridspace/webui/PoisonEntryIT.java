@@ -122,11 +122,11 @@ class PoisonEntryIT {
 
     private void diagnose() throws Exception {
         chromium.open(console.unlockedUri().toString());
-        chromium.await(".verdict h2", "Order has 1 dead entry");
+        chromium.await(".verdict h2", "Order #2 is dead");
         chromium.await(".verdict", "negative amount for " + MARKUP);
         assertReadable();
 
-        chromium.await(".verdict a", "See why").click();
+        chromium.await(".verdict a", "See the dead entries").click();
         chromium.await(".group", "negative amount");
         assertReadable();
 

@@ -3,6 +3,7 @@ package org.gridspace.webui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.gridspace.client.EntryConsumer;
@@ -23,6 +25,7 @@ import org.gridspace.client.Reject;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.Retry;
 import org.gridspace.client.Schedule;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.entry.EntryType;
@@ -34,6 +37,8 @@ import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.testkit.Browser;
 import org.gridspace.webui.http.ConsoleServer;
+import org.gridspace.webui.model.GridWorker;
+import org.gridspace.webui.model.SpaceDirectory;
 import org.gridspace.wire.ClaimRequest.Throttle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,7 +139,8 @@ class QueuePagesIT {
         chromium.await(".schedule", "next in");
         await().atMost(LONG).until(() -> orders.get() > 1_000);
 
-        assertThat(chromium.await(".verdict", "The backlog of Paid is growing").getText())
+        assertThat(chromium.await(".verdict", "The consumers of Paid do not keep up")
+                        .getText())
                 .containsPattern("About \\d+ slots or threads would keep up, instead of 1");
         assertThat(chromium.await(".pipeline .class", "bottleneck").getText()).startsWith("Paid");
         assertThat(all(".pipeline .rate")).hasSize(3);
@@ -142,8 +148,15 @@ class QueuePagesIT {
         assertReadable("backlog");
 
         chromium.await(".pipeline .class", "bottleneck").click();
-        chromium.until(
-                "the entries of Paid", () -> chromium.driver().getCurrentUrl().endsWith("Paid"));
+        chromium.await("h1", "shop / Paid");
+        chromium.await("[aria-label=Account]", "queued");
+        chromium.await("[aria-label=Consumers]", "checkout");
+        chromium.await(".period", "do not keep up");
+        assertThat(Integer.parseInt(chromium.await("[data-points]", "").getDomAttribute("data-points")))
+                .isGreaterThan(4);
+        assertReadable("queue");
+        chromium.await("button", "Day").click();
+        chromium.await("h2", "The last day");
     }
 
     @Test
@@ -161,9 +174,10 @@ class QueuePagesIT {
         }
         chromium.open(console.unlockedUri().toString());
 
-        assertThat(chromium.await(".verdict[data-level=bad]", "41 are dead").getText())
+        assertThat(chromium.await(".verdict[data-level=bad]", "41 entries are dead")
+                        .getText())
                 .contains("Order mostly fail", "no tax rate for order 70 of " + MARKUP);
-        assertThat(all(".alert")).as("one alert for the class").isEmpty();
+        assertThat(all(".problem")).as("one line for the class").hasSize(1);
         assertReadable("release");
 
         chromium.await("[aria-label='Limit Order']", "").click();
@@ -175,9 +189,9 @@ class QueuePagesIT {
         chromium.await("td .tag", "limit 5/s");
         chromium.await("[aria-label='Pause Order']", "").click();
         chromium.await("dialog button", "Pause").click();
-        chromium.await(".verdict h2", "Order is paused");
+        chromium.await("td .tag", "paused");
 
-        chromium.await("td a.tag", "41").click();
+        chromium.await("td a", "41 dead").click();
         chromium.await(".group", "IllegalStateException at QueuePagesIT.java:");
         assertThat(chromium.await(".entry", "order 70 of").getText()).contains("#", "died", "id 70", MARKUP);
         assertThat(all("main .group")).hasSize(2);
@@ -199,11 +213,92 @@ class QueuePagesIT {
         SpaceClients.throttle(remote.client(), "shop." + MARKUP.replace('.', ' '), Throttle.Kind.LIMIT, 1, 1_000);
         chromium.open(console.uri().toString());
 
-        assertThat(chromium.await(".verdict", "is blocked: 2 entries wait").getText())
+        assertThat(chromium.await(".verdict", "with 2 more waiting behind").getText())
                 .contains("customer “<img", "Order #1", "the address is empty");
-        chromium.await(".pipeline .class", "blocked, 1 dead");
         chromium.await("td b", "<img");
         assertReadable("blocked");
+
+        chromium.await(".pipeline .class", "2 waiting, 1 dead").click();
+        chromium.await("[aria-label=Account]", "2 behind a dead one");
+        chromium.await("[aria-label=Reasons]", "the address is empty");
+        chromium.await("[aria-label=Keys]", "<img");
+        chromium.await("[aria-label=Consumers]", "one at a time per customer");
+        assertReadable("blocked-queue");
+    }
+
+    @Test
+    void failedEntry_isRetriedGivenUpOnAndRemoved_onlyByButtonsThatApply() throws Exception {
+        order("ada");
+        space.claim(Query.of(Order.class), Retry.DEFAULT, LONG).orElseThrow().retryIn(Duration.ofDays(1), "down");
+        chromium.open(console.unlockedUri() + "&/shop/queue/" + Order.class.getName());
+
+        confirm("Retry all now");
+        space.claim(Query.of(Order.class), Retry.DEFAULT, LONG).orElseThrow().retryIn(Duration.ofDays(1), "down");
+        chromium.await("[aria-label=Reasons] a", "#1").click();
+        confirm("Retry now");
+        var claim = space.claim(Query.of(Order.class), Retry.DEFAULT, LONG).orElseThrow();
+        chromium.await("aside", "Held for a take");
+        assertThat(all("aside button")).map(WebElement::getText).doesNotContain("Take…", "Edit…", "Retry now…");
+        claim.retryIn(Duration.ofDays(1), "down");
+        confirm("Give up");
+        chromium.await("aside .hold b", "Dead");
+        confirm("Remove");
+        chromium.await("aside", "no longer exists");
+    }
+
+    private void confirm(String action) {
+        chromium.await("main button", action + "…").click();
+        chromium.await("dialog button", action).click();
+    }
+
+    @Test
+    void schedule_isRunNow() throws Exception {
+        consumers.add(space.schedule("yearly", Schedule.every(Duration.ofDays(365)), due -> new Paid(7)));
+        chromium.open(console.unlockedUri().toString());
+
+        confirm("Run now");
+
+        assertThat(space.read(Query.of(Paid.class), LONG)).contains(new Paid(7));
+    }
+
+    @Test
+    void spaceThatIsGone_keepsItsQueuesAsOldUntilItIsDismissed() throws Exception {
+        var listed = new AtomicBoolean(true);
+        SpaceDirectory trackers = new SpaceDirectory() {
+            @Override
+            public List<String> names() {
+                return listed.get() ? List.of("shop") : List.of();
+            }
+
+            @Override
+            public List<Registration> registrations() {
+                return List.of(new Registration("shop", server.address().spaceId(), false, true));
+            }
+
+            @Override
+            public SpaceClient connect(String name) throws IOException {
+                return SpaceClient.connect(server.address());
+            }
+
+            @Override
+            public List<GridWorker> workers() {
+                return List.of();
+            }
+        };
+        order("ada");
+        try (var viewer = ConsoleServer.start("127.0.0.1", 0, trackers, Identity.ANONYMOUS)) {
+            chromium.open(viewer.unlockedUri().toString());
+            chromium.await("td", "1 stored");
+            server.close();
+            listed.set(false);
+
+            chromium.await(".verdict h2", "shop is not responding");
+            chromium.await("header .tag", "as of");
+            chromium.await(".stale td", "1 stored");
+            assertThat(chromium.violations()).isEmpty();
+            confirm("Dismiss");
+            chromium.await(".verdict h2", "No space has been found");
+        }
     }
 
     private static PackedEntry stage(int number) {
@@ -211,11 +306,39 @@ class QueuePagesIT {
         return new PackedEntry(type, PackedFields.pack(new byte[0][]));
     }
 
+    private static Query<PackedEntry> queryOf(int stage) {
+        return SpaceClients.query(new PackedTemplate(stage(stage)), PackedEntry.class, same -> same);
+    }
+
     /** Commits an entry of one class with an entry of another. */
     private void link(int from, int to) throws Exception {
         remote.client().writePacked(stage(from), Long.MAX_VALUE).get();
-        Query<PackedEntry> query = SpaceClients.query(new PackedTemplate(stage(from)), PackedEntry.class, same -> same);
-        space.claim(query, Retry.DEFAULT, LONG).orElseThrow().commit(List.of(stage(to)));
+        space.claim(queryOf(from), Retry.DEFAULT, LONG).orElseThrow().commit(List.of(stage(to)));
+    }
+
+    @Test
+    void fiveProblemsAndNineClasses_onALaptop_leaveThePipelineInView() throws Exception {
+        int[][] arrows = {{8, 7}, {7, 7}, {7, 6}, {7, 5}, {5, 4}, {5, 3}, {5, 2}, {1, 0}};
+        for (int[] arrow : arrows) {
+            link(arrow[0], arrow[1]);
+        }
+        for (int stage : List.of(7, 6, 5, 4, 0)) {
+            space.claim(queryOf(stage), Retry.DEFAULT, LONG).orElseThrow().reject("the document is unreadable");
+        }
+        chromium.driver().manage().window().setSize(new Dimension(1_366, 768));
+        chromium.open(console.uri().toString());
+        chromium.until("five marked stages", () -> all(".pipeline .mark").size() == 5);
+
+        assertThat(all(".problem")).hasSize(5);
+        assertThat(all(".pipeline .class")).hasSize(9);
+        assertThat(
+                        chromium.driver()
+                                .executeScript(
+                                        "return document.querySelector('.pipeline').getBoundingClientRect().bottom <= innerHeight"))
+                .isEqualTo(true);
+        assertThat(all("[aria-label^=Queues] td b"))
+                .map(name -> name.getText().replace("Stage", ""))
+                .containsExactly("8", "7", "5", "6", "2", "3", "4", "1", "0");
     }
 
     @Test

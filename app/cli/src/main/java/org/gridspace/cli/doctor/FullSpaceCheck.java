@@ -39,11 +39,12 @@ final class FullSpaceCheck {
                     .look(new Question.Figures(), Answer.Figures.class)
                     .join();
             return SpaceMemory.shortageOf(figures)
-                    .map(memory -> new Finding(
-                            NAME,
-                            memory.isFull() ? Finding.Status.PROBLEM : Finding.Status.WARNING,
-                            "the space " + space.name() + " " + memory,
-                            "take or remove entries, or restart its hosts with a larger -Xmx"));
+                    .map(
+                            memory -> new Finding(
+                                    NAME,
+                                    memory.isFull() ? Finding.Status.PROBLEM : Finding.Status.WARNING,
+                                    "the space " + space.name() + " " + memory,
+                                    "take or remove entries, or restart its hosts with a larger heap (the node setting heap, or -Xmx)"));
         } catch (IOException e) {
             throw new CompletionException(e);
         }

@@ -80,7 +80,7 @@ final class MemoryAdmissionControl {
             return "the space is too full to lock more entries or to start a transaction: transactions hold "
                     + space.lockedEntries() + " entries, and its host uses " + mebibytes(heapBudget.liveBytes())
                     + " MB of heap. The request had no effect and can safely be retried after transactions have ended"
-                    + " or the host has been restarted with a larger -Xmx";
+                    + " or the host has been restarted with a larger heap (the node setting heap, or -Xmx)";
         }
         long bytes = more.entries + more.others + (long) more.lockedWrites * MemoryEstimator.LOCK_BYTES;
         if (bytes == 0) {
@@ -167,7 +167,7 @@ final class MemoryAdmissionControl {
                     Level.WARNING,
                     "the space " + name + " is full, and refuses writes: this host uses "
                             + mebibytes(heapBudget.liveBytes())
-                            + " MB of heap. Take or remove entries, or restart the host with a larger -Xmx");
+                            + " MB of heap. Take or remove entries, or restart the host with a larger heap (the node setting heap, or -Xmx)");
         }
     }
 
@@ -201,7 +201,7 @@ final class MemoryAdmissionControl {
                     Level.WARNING,
                     "the heap of this host (" + mebibytes(Runtime.getRuntime().maxMemory())
                             + " MB) is nearly full of replicated data. If it is smaller than the heaps of the"
-                            + " space's other hosts, restart this host with a larger -Xmx");
+                            + " space's other hosts, restart this host with a larger heap (the node setting heap, or -Xmx)");
         }
     }
 
@@ -212,7 +212,7 @@ final class MemoryAdmissionControl {
     private String full(String how) {
         return "the space is " + how + ": " + state()
                 + ". The request had no effect and can safely be retried after entries have"
-                + " been taken or the host has been restarted with a larger -Xmx";
+                + " been taken or the host has been restarted with a larger heap (the node setting heap, or -Xmx)";
     }
 
     private String state() {

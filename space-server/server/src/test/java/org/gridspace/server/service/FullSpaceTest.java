@@ -245,7 +245,7 @@ class FullSpaceTest {
     void account_ofASpaceWithALowDisk_namesTheDiskAndTheClassUntilThereIsRoom() throws Exception {
         write(0, 5_000);
         spareDisk(-1);
-        assertThat(problems()).singleElement().asString().contains("refuses writes; Blob", "5.0 kB", "disk of host h");
+        assertThat(problems()).singleElement().asString().contains("refuses writes; Blob", "4.9 KB", "disk of host h");
 
         spareDisk(-5 << 20);
         assertThat(problems()).singleElement().asString().contains("refuses writes and results");

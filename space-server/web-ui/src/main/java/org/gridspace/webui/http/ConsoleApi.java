@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import org.gridspace.server.access.Right;
 import org.gridspace.webui.http.JobTimelineApi.Part;
 import org.gridspace.webui.model.OwnerUsageSummary;
+import org.gridspace.webui.model.QueuePast;
 import org.gridspace.webui.model.SpaceEditor;
 import org.gridspace.webui.timeline.JobTimelines;
 import org.gridspace.wire.ClaimRequest.Throttle;
@@ -68,6 +69,8 @@ final class ConsoleApi {
         add(GET, "spaces", NONE, r -> spaces.list());
         add(GET, "spaces/{space}", READ, r -> spaces.poller(r).seen());
         add(GET, "spaces/{space}/history", READ, spaces::history);
+        add(GET, "spaces/{space}/queues/{class}/hour", READ, r -> spaces.past(r, QueuePast.Range.HOUR));
+        add(GET, "spaces/{space}/queues/{class}/day", READ, r -> spaces.past(r, QueuePast.Range.DAY));
         add(GET, "spaces/{space}/rights", READ, spaces::rights);
         add(POST, "spaces/{space}/dismiss", ADMINISTER, spaces::dismiss);
         add(GET, "spaces/{space}/clients", READ, spaces::clients);

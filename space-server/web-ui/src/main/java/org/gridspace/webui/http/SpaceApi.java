@@ -18,6 +18,7 @@ import org.gridspace.webui.model.ConsolePermissions;
 import org.gridspace.webui.model.EntryBrowser;
 import org.gridspace.webui.model.EntryForm;
 import org.gridspace.webui.model.FullFieldValue;
+import org.gridspace.webui.model.QueuePast;
 import org.gridspace.webui.model.SpaceEditor;
 import org.gridspace.webui.model.SpaceOverview;
 import org.gridspace.webui.model.SpacePoller;
@@ -59,6 +60,10 @@ final class SpaceApi {
 
     Object history(ApiRequest request) {
         return Map.of("points", poller(request).history());
+    }
+
+    Object past(ApiRequest request, QueuePast.Range range) {
+        return poller(request).past().of(request.segment("class"), range, System.currentTimeMillis());
     }
 
     /** Tells a page which changes to offer. Each change checks its rights again. */

@@ -65,8 +65,10 @@ final class FillForecast {
         return samples.size() <= PERIODS
                 ? Optional.empty()
                 : Stream.of(
-                                new Shortage("heap", figures.heapMost() - figures.heapUsed(), growth(Sample::heapBytes)),
-                                new Shortage("disk", figures.diskFree() - figures.diskReserve(), growth(Sample::allBytes)))
+                                new Shortage(
+                                        "heap", figures.heapMost() - figures.heapUsed(), growth(Sample::heapBytes)),
+                                new Shortage(
+                                        "disk", figures.diskFree() - figures.diskReserve(), growth(Sample::allBytes)))
                         .filter(shortage -> shortage.leftMillis() < DOUBT_MILLIS)
                         .min(Comparator.comparingLong(Shortage::leftMillis))
                         .flatMap(shortage -> fastestClass().map(className -> describe(space, className, shortage)));
@@ -92,13 +94,15 @@ final class FillForecast {
         long minutes = Math.max(1, Math.round(shortage.leftMillis() / 60_000.0));
         String says = "The space " + space + " will be full in about " + QuantityFormat.time(minutes * 60_000) + " if "
                 + EntryType.simpleName(className) + " keeps growing.";
-        String more = "Its data grows by " + QuantityFormat.bytes(Math.round(shortage.bytesPerMilli * 60_000))
+        String evidence = "Its data grows by " + QuantityFormat.bytes(Math.round(shortage.bytesPerMilli * 60_000))
                 + " a minute, and writes are refused after another " + QuantityFormat.bytes(shortage.freeBytes)
-                + " of " + shortage.of + ". Take these entries, give them leases, or provide a larger " + shortage.of
-                + ".";
+                + " of " + shortage.of + ".";
+        String remedy = "Take these entries, give them leases, or provide a larger " + shortage.of + ".";
+        String more = evidence + " " + remedy;
         String to = "entries/" + className;
         return shortage.leftMillis() < ALERT_MILLIS
-                ? new SpaceOverview.Alert(WaitDiagnosis.WARN, says, more, to)
+                ? new SpaceOverview.Alert(
+                        WaitDiagnosis.WARN, says, more, to, SpaceOverview.Alert.FILLING, className, evidence, remedy)
                 : new SpaceOverview.Doubt(says, more, to);
     }
 }

@@ -8,6 +8,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.QueueFigures;
 
 /** Follows one class from poll to poll, and derives its rates and the age of its backlog. Confined to one thread at a time. */
@@ -23,6 +24,8 @@ final class QueueHistory {
     private final FlowTotals totals = new FlowTotals();
     private Sample now;
     private long oldestEntry;
+    private long failedMillis;
+    private String reason = "";
     private long readySinceMillis;
     private boolean isReadySinceExact;
 
@@ -45,6 +48,9 @@ final class QueueHistory {
     /** Records a poll. See {@link FlowTotals#add}. */
     void add(ClassState state, long written, Map<Integer, EntryType> types, boolean isComparable, long nowMillis) {
         totals.add(state, types, isComparable);
+        String latest = state.failures(FlowFigures::firstAttempts).reason();
+        reason = latest.isEmpty() ? reason : latest;
+        failedMillis = !latest.isEmpty() || totals.with(0).failed() > now.totals.failed() ? nowMillis : failedMillis;
         long entries = state.sum(Answer.TypeFigures::entries);
         now = new Sample(
                 nowMillis,
@@ -73,6 +79,16 @@ final class QueueHistory {
             isReadySinceExact = since != 0;
         }
         oldestEntry = entry;
+    }
+
+    /** Returns the time of the last poll that showed a failure, or 0. */
+    long failedMillis() {
+        return failedMillis;
+    }
+
+    /** Returns the last reason for a failure that a poll has shown, or an empty string. */
+    String reason() {
+        return reason;
     }
 
     long oldestMillis() {

@@ -1,6 +1,7 @@
 package org.gridspace.webui.model;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +140,7 @@ final class QueueMonitor {
             ClassState state = states.get(i);
             summaries.add(QueueSummary.of(
                     state,
-                    Objects.requireNonNull(histories.get(state.className())),
+                    historyOf(state.className()),
                     consumers(state, polledMillis),
                     figures.get(i),
                     account.queues().get(i),
@@ -147,6 +148,26 @@ final class QueueMonitor {
                     polledMillis));
         }
         return new Result(summaries, account.problems(), List.of());
+    }
+
+    /** Returns an alert for each program that has stepped aside. It names the program's class that has failed last. */
+    List<SpaceOverview.Alert> asideAlerts(List<QueueSummary> queues) {
+        return names.all().stream()
+                .filter(SpaceAlerts::isAside)
+                .map(client -> HoldingClient.of(client, polledMillis))
+                .map(program -> queues.stream()
+                        .filter(queue ->
+                                queue.consumers() != null && queue.consumers().contains(program))
+                        .map(QueueSummary::className)
+                        .max(Comparator.comparingLong(name -> historyOf(name).failedMillis()))
+                        .map(name ->
+                                SpaceAlerts.aside(program, name, historyOf(name).reason()))
+                        .orElseGet(() -> SpaceAlerts.aside(program, "", "")))
+                .toList();
+    }
+
+    private QueueHistory historyOf(String className) {
+        return Objects.requireNonNull(histories.get(className));
     }
 
     private List<HoldingClient> consumers(ClassState state, long nowMillis) {

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 import org.gridspace.client.account.Problem;
 import org.gridspace.client.session.ClientName;
 import org.gridspace.common.QuantityFormat;
+import org.gridspace.common.Texts;
+import org.gridspace.entry.EntryType;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
 import org.gridspace.server.replication.peers.FollowerStatus;
@@ -22,6 +24,7 @@ final class SpaceAlerts {
     private static final long AMPLE_DISK_BYTES = 10L << 30;
     private static final int MAX_WAIT_ALERTS = 5;
     private static final int MAX_JOB_ALERTS = 10;
+    private static final int MAX_REASON_CHARS = 300;
 
     /** The time for which a lost job counts as a problem. */
     private static final long LOST_JOB_MILLIS = 600_000;
@@ -63,7 +66,6 @@ final class SpaceAlerts {
         addHeap(space, figures, room);
         room.forEach(alert -> alerts.add(alert.withCause(SpaceOverview.Alert.FILLING)));
         clients.forEach(client -> addListeners(client, figures.nowMillis(), alerts));
-        clients.forEach(client -> addAside(client, figures.nowMillis(), alerts));
         alerts.addAll(orphans(transactions));
         waits.stream()
                 .filter(line -> line.level().equals(WaitDiagnosis.BAD))
@@ -142,14 +144,22 @@ final class SpaceAlerts {
         return client.connected() && ClientName.Parsed.parse(client.name()).isAside();
     }
 
-    private static void addAside(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {
-        if (isAside(client)) {
-            alerts.add(new SpaceOverview.Alert(
-                    WaitDiagnosis.WARN,
-                    "A consumer of " + HoldingClient.of(client, now).description() + ", has stepped aside.",
-                    "It keeps failing while another program succeeds. See its log, and correct or roll back the program.",
-                    ""));
-        }
+    /**
+     * Describes a consumer that has stepped aside.
+     *
+     * @param className the class that it fails to handle, or empty if that is unknown
+     * @param reason the latest reason for a failure of that class, or empty
+     */
+    static SpaceOverview.Alert aside(HoldingClient program, String className, String reason) {
+        String says = "A consumer " + (className.isEmpty() ? "" : "of " + EntryType.simpleName(className) + " ") + "in "
+                + program.description() + ", has stepped aside.";
+        String evidence = "It keeps failing while another program succeeds."
+                + (reason.isEmpty()
+                        ? ""
+                        : " The latest failure was “" + Texts.cleaned(reason, MAX_REASON_CHARS) + "”.");
+        String remedy = "See its log, and correct or roll back the program.";
+        return new SpaceOverview.Alert(
+                WaitDiagnosis.WARN, says, evidence + " " + remedy, "", "aside", className, evidence, remedy);
     }
 
     private static void addListeners(Answer.Client client, long now, List<SpaceOverview.Alert> alerts) {
@@ -299,7 +309,7 @@ final class SpaceAlerts {
                 .ifPresent(memory -> alerts.add(new SpaceOverview.Alert(
                         memory.isFull() ? WaitDiagnosis.BAD : WaitDiagnosis.WARN,
                         "The space " + space + " " + memory + ".",
-                        "Memory is freed when entries are taken or expire. To store more, restart the host with a larger -Xmx.",
+                        "Memory is freed when entries are taken or expire. To store more, restart the host with a larger heap: the node setting heap, or -Xmx.",
                         "")));
     }
 

@@ -103,6 +103,15 @@ public record SpaceOverview(
         String more();
 
         String to();
+
+        /** Adds this notice to the list of its kind. */
+        default void addTo(List<Alert> alerts, List<Doubt> doubts) {
+            if (this instanceof Alert alert) {
+                alerts.add(alert);
+            } else {
+                doubts.add((Doubt) this);
+            }
+        }
     }
 
     /** A finding that may be harmless. */

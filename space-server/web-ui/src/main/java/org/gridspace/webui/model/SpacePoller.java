@@ -50,6 +50,7 @@ public final class SpacePoller implements AutoCloseable {
     private final SpaceDirectory spaceDirectory;
     private final ClientNameCache names = new ClientNameCache();
     private final RateHistory history = new RateHistory();
+    private final QueuePast past = new QueuePast();
     private final BlockedRequestMonitor waits;
     private final TaskWaitAnalyzer tasks;
     private final SpaceRightsLookup rights = new SpaceRightsLookup(this);
@@ -185,6 +186,11 @@ public final class SpacePoller implements AutoCloseable {
         return history.points();
     }
 
+    /** Returns the last day of the queues. */
+    public QueuePast past() {
+        return past;
+    }
+
     /** Returns the blocked requests, starting with those that cannot be served. */
     public List<BlockedRequestSummary> waits() {
         return waits.lines();
@@ -237,6 +243,7 @@ public final class SpacePoller implements AutoCloseable {
                 lookUpAgainIfDue();
                 seen = poll();
                 complete = new CompletePoll(seen, otherAlerts, System.currentTimeMillis());
+                past.add(System.currentTimeMillis(), seen.queues(), seen.alerts());
                 unreachableSince = 0;
                 failure = null;
             } catch (Exception e) {
@@ -344,15 +351,7 @@ public final class SpacePoller implements AutoCloseable {
         Answer.Heaps heaps = get(space.onlooker().look(new Question.Heaps(), Answer.Heaps.class));
         aheadMillis = figures.nowMillis() - System.currentTimeMillis();
         SpaceJobs found = inspector.read(space, figures, System.currentTimeMillis());
-        if (round % 5 == 0) {
-            replicas = spaceDirectory.replicas(name);
-            transactions = figures.transactions() == 0
-                    ? List.of()
-                    : new TransactionInspector(space, names, figures.nowMillis()).notable();
-        }
-        if (round++ % 2 == 0 || waits.doubtful() == 0) { // never report from cached data that all waits are normal
-            waits.refresh(space, figures);
-        }
+        refreshSlowParts(space, figures);
         List<Integer> numbers =
                 figures.types().stream().map(Answer.TypeFigures::type).toList();
         boolean hasCounted = rateMeter.update(counter, numbers, nanos, figures.nowMillis());
@@ -367,6 +366,7 @@ public final class SpacePoller implements AutoCloseable {
                 new ArrayList<>(SpaceAlerts.of(name, figures, replicas, waits.lines(), transactions, names.all()));
         var doubts = new ArrayList<>(SpaceAlerts.doubtfulWaits(sums));
         QueueMonitor.Result queued = queues.update(space, figures, types);
+        problems.addAll(queues.asideAlerts(queued.queues()));
         problems.addAll(queued.alerts());
         doubts.addAll(queued.doubts());
         long lagMillis = get(SpaceTimeLag.readMillis(space));
@@ -374,13 +374,8 @@ public final class SpacePoller implements AutoCloseable {
         List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values(), timeOfDay);
         // A schedule can follow its program's clock, so it is not late by the host's clock alone.
         problems.addAll(ScheduleSummary.alerts(schedules, Math.min(timeOfDay, System.currentTimeMillis())));
-        forecast.update(name, figures.nowMillis(), room.stored(), sums, classes).ifPresent(notice -> {
-            if (notice instanceof SpaceOverview.Alert alert) {
-                problems.add(alert);
-            } else {
-                doubts.add((SpaceOverview.Doubt) notice);
-            }
-        });
+        forecast.update(name, figures.nowMillis(), room.stored(), sums, classes)
+                .ifPresent(notice -> notice.addTo(problems, doubts));
         otherAlerts = SpaceAlerts.withoutForecasts(problems);
         jobs = found;
         List<SpaceOverview.Alert> alerts = SpaceAlerts.withJobs(
@@ -401,6 +396,19 @@ public final class SpacePoller implements AutoCloseable {
                 transactions,
                 0,
                 false);
+    }
+
+    /** Refreshes the replicas, the transactions and the waits, which do not need every poll. */
+    private void refreshSlowParts(SpaceClient space, Answer.Figures figures) throws Exception {
+        if (round % 5 == 0) {
+            replicas = spaceDirectory.replicas(name);
+            transactions = figures.transactions() == 0
+                    ? List.of()
+                    : new TransactionInspector(space, names, figures.nowMillis()).notable();
+        }
+        if (round++ % 2 == 0 || waits.doubtful() == 0) { // never report from cached data that all waits are normal
+            waits.refresh(space, figures);
+        }
     }
 
     /** Returns zeros if a host is too old to know the query. */
@@ -437,7 +445,8 @@ public final class SpacePoller implements AutoCloseable {
                 !Story.isKeptFor(type));
     }
 
-    private SpaceOverview.Figures sums(Answer.Figures figures, Answer.Room room, List<SpaceOverview.ClassFigures> classes) {
+    private SpaceOverview.Figures sums(
+            Answer.Figures figures, Answer.Room room, List<SpaceOverview.ClassFigures> classes) {
         OperationRateMeter.Rates rates = rateMeter.all();
         return new SpaceOverview.Figures(
                 classes.stream().mapToLong(SpaceOverview.ClassFigures::entries).sum(),

@@ -162,7 +162,8 @@ class SpacePollerTest {
             // Another address gives a session of its own, as another program has.
             var other = new SpaceAddress("localhost", address.port(), address.spaceId(), address.name());
             Callable<Boolean> isReported = () -> sight.refresh().alerts().stream()
-                    .anyMatch(alert -> alert.says().endsWith("has stepped aside."));
+                    .anyMatch(alert -> alert.says().matches("A consumer of Order in .* has stepped aside.")
+                            && alert.evidence().contains("bad release"));
             EntryConsumer healthy = space.consume(orders, 1, order -> List.of());
             EntryConsumer broken = new RemoteSpace(other).typed().consume(orders, 1, order -> {
                 throw new IllegalStateException("bad release");
