@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.gridspace.cli.logging.DeferredLog4j;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 
@@ -49,6 +50,7 @@ public final class ClassArchiveTraining {
     public static void main(String[] args) throws InterruptedException, ClassNotFoundException {
         Class.forName("org.gridspace.console.Gridspace"); // by name, because it depends on this package
         GridspaceCommand.configureLibraries();
+        DeferredLog4j.install(); // only loads its classes, because a log manager has been chosen
         var training = new ClassArchiveTraining();
         try {
             Executors.newSingleThreadExecutor()
@@ -69,6 +71,8 @@ public final class ClassArchiveTraining {
         String tracker = uri.substring("jini://".length());
         service(withTracker(tracker, "space", SPACE, "--data", data.toString(), "--durability", "async"));
         command(withTracker(tracker, "write", SPACE, "training.Note", "text=string:hello"));
+        command(withTracker(tracker, "ls"));
+        command(withTracker(tracker, "ls", SPACE));
         command(withTracker(tracker, "take", SPACE, "training.Note", "--json"));
         command(withTracker(tracker, "peers", "--json"));
         service(withTracker(tracker, "worker", "--slots", "1"));
