@@ -118,6 +118,8 @@ class MetricsTest {
                                     "gridspace_class_entries" + note + ",state=\"held\"} 0.0",
                                     "gridspace_class_entries" + note + ",state=\"delayed\"} 2.0",
                                     "gridspace_class_entries" + note + ",state=\"dead\"} 1.0",
+                                    "gridspace_class_account_entries" + note + ",state=\"dead\"} 1.0",
+                                    "gridspace_class_problem{cause=\"dead\"," + note.substring(1) + "} 1.0",
                                     "gridspace_class_oldest_ready_age_seconds" + note + "} 0.0",
                                     "gridspace_class_consumers" + note + "} 1.0"));
         } finally {
