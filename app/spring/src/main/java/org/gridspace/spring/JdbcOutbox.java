@@ -11,15 +11,25 @@ final class JdbcOutbox implements SpaceOutbox {
     private final OutboxTable table;
     private final OutboxRelay relay;
 
-    /** A transaction keeps its callbacks in a set, so it calls this one only once. */
-    private final TransactionSynchronization waker = new TransactionSynchronization() {
+    /** Follows one row's transaction. A row that hears of no commit was inserted after it, by an {@code afterCommit} callback. */
+    private final class Waker implements TransactionSynchronization {
+        private boolean isCommitted;
+
+        @Override
+        public void afterCommit() {
+            isCommitted = true;
+        }
+
         @Override
         public void afterCompletion(int status) {
+            if (status == STATUS_COMMITTED && !isCommitted) {
+                table.commitLateRows();
+            }
             if (status != STATUS_ROLLED_BACK) {
                 relay.wake();
             }
         }
-    };
+    }
 
     JdbcOutbox(OutboxTable table, OutboxRelay relay) {
         this.table = table;
@@ -39,7 +49,7 @@ final class JdbcOutbox implements SpaceOutbox {
     private void insert(byte[] payload) {
         if (SpringTransactions.isOneOpen()) {
             table.insertInTransaction(payload);
-            TransactionSynchronizationManager.registerSynchronization(waker);
+            TransactionSynchronizationManager.registerSynchronization(new Waker());
         } else {
             table.insertAlone(payload);
             relay.wake();

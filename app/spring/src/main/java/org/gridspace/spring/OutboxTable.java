@@ -118,6 +118,16 @@ final class OutboxTable {
         insert(sql, payload);
     }
 
+    /** Commits the rows that the current transaction has inserted after its commit. A pool without auto-commit would discard them. */
+    void commitLateRows() {
+        new JdbcTemplate(source).execute((ConnectionCallback<Boolean>) connection -> {
+            if (!connection.getAutoCommit()) {
+                connection.commit();
+            }
+            return true;
+        });
+    }
+
     void insertAlone(byte[] payload) {
         alone(sql -> insert(sql, payload));
     }

@@ -167,6 +167,24 @@ class SpaceOutboxTest {
     }
 
     @Test
+    void call_inAnAfterCommitCallback_isNotLost() {
+        try (var context = start(ENABLED)) {
+            SpaceOutbox outbox = context.getBean(SpaceOutbox.class);
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                outbox.write(new Mail("ada"));
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        outbox.write(new Mail("bob"));
+                    }
+                });
+            });
+
+            awaitMails(context, "ada", "bob");
+        }
+    }
+
+    @Test
     void directCalls_inATransaction_takeEffectAtOnceAndWarnOnce() {
         try (var context = start();
                 var log = new Warnings(SpringTransactions.class)) {
