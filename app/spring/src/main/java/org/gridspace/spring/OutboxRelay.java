@@ -119,7 +119,7 @@ final class OutboxRelay implements AutoCloseable {
             if (polledPosition >= 0 && polledPosition == earlier) {
                 wake();
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | OutOfMemoryError e) { // either would end all later polls
             wake(); // reports the failure, and retries
         }
     }

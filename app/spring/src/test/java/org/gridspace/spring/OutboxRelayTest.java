@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -270,6 +274,29 @@ class OutboxRelayTest {
     @GridTest
     void poll_findsTheRowsOfACrashedInstance(GridClock clock) throws Exception {
         new Instance(database, new Times(Duration.ofMillis(20), DAY, Duration.ZERO)).relay.start();
+        clock.awaitIdle();
+        new OutboxTable(database, "gridspace_outbox")
+                .insertAlone(SpaceClients.storeWrite(Write.of(new Mail("ada")), 0));
+
+        await().until(() -> mails().equals(List.of("ada")));
+    }
+
+    @GridTest
+    void poll_afterTheHeapWasFull_goesOn(GridClock clock) throws Exception {
+        var isFull = new AtomicBoolean();
+        var source = new DelegatingDataSource(database) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                if (isFull.getAndSet(false)) {
+                    throw new OutOfMemoryError("Java heap space");
+                }
+                return super.getConnection();
+            }
+        };
+        new Instance(source, new Times(Duration.ofMillis(20), DAY, Duration.ZERO)).relay.start();
+        clock.awaitIdle();
+        isFull.set(true);
+        await().untilFalse(isFull);
         clock.awaitIdle();
         new OutboxTable(database, "gridspace_outbox")
                 .insertAlone(SpaceClients.storeWrite(Write.of(new Mail("ada")), 0));
