@@ -135,6 +135,21 @@ class DestroyTest {
     }
 
     @Test
+    void destroy_ofANameThatTwoSpacesHave_changesNothing() throws Exception {
+        TrackerServer elsewhere = kept(TrackerServer.start(TrackerConfig.loopback()));
+        SpaceHost one = start(new SpaceHostConfig("shop", network, 0, 0));
+        SpaceHost other =
+                start(new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, elsewhere.address()), 0, 0));
+
+        Ran refused =
+                run("destroy", "shop", "--yes", "--tracker", elsewhere.address().toString());
+
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.err()).contains("two spaces are named shop");
+        assertThat(Stream.of(one, other)).noneMatch(SpaceHost::isStopping);
+    }
+
+    @Test
     void stop_ofAHost_isNotTakenForADestruction() throws Exception {
         SpaceHost shop = start(new SpaceHostConfig("shop", network, 0, 0));
         SpacePoller console = watching("shop");

@@ -53,6 +53,7 @@ public final class DestroyCommand extends BaseCommand {
         try (TrackerLookup grid = network.findTracker(err())) {
             FoundSpace found = grid.awaitSpace(space);
             UUID id = found.address().spaceId();
+            requireNoNamesake(grid, id);
             String consequences = "This deletes all entries of the space " + space + " (" + id + ") on all its hosts."
                     + " Only a backup can bring them back.";
             if (!isConfirmed && !Confirmation.ask("destroy", err(), consequences, "Destroy it?")) {
@@ -73,6 +74,19 @@ public final class DestroyCommand extends BaseCommand {
         return ExitCode.DONE.number();
     }
 
+    /** Two spaces have the same name until one of them yields it, or until the registration of a dead one expires. */
+    private void requireNoNamesake(TrackerLookup grid, UUID id) throws InterruptedException {
+        for (FoundSpace each : grid.spaces()) {
+            UUID other = each.address().spaceId();
+            if (each.address().name().equals(space) && !other.equals(id)) {
+                throw new CommandFailedException(
+                        ExitCode.FAILED,
+                        "two spaces are named " + space + " (" + id + " and " + other + "), so none was destroyed;"
+                                + " wait until `gridspace ls` lists the name only once");
+            }
+        }
+    }
+
     /** A leader closes its port after it has told the other hosts. A space that has only changed its leader stays listed. */
     private void awaitEnd(TrackerLookup grid, FoundSpace found) throws InterruptedException {
         UUID id = found.address().spaceId();
@@ -84,7 +98,7 @@ public final class DestroyCommand extends BaseCommand {
                 throw new CommandFailedException(
                         ExitCode.FAILED,
                         "the space " + space + " has accepted the request, but has not ended yet; see the log of its"
-                                + " leader, and repeat the command if `gridspace ls` still lists the space");
+                                + " leader, and repeat the command only if `gridspace ls` still lists the ID " + id);
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
