@@ -8,15 +8,17 @@ import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
+import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.engine.entries.FieldHash;
 import org.gridspace.vocabulary.RetryPolicy;
 import org.gridspace.wire.ClaimRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests what the query for the accounts costs a space. */
+/** Tests what the query for the accounts costs a space, and what it knows after a restart. */
 class EngineAccountTest extends EngineScenario {
     private final MemoryValueStore store = new MemoryValueStore(1 << 10, () -> true);
 
@@ -63,6 +65,22 @@ class EngineAccountTest extends EngineScenario {
                 .filteredOn(Part::isBehind)
                 .singleElement()
                 .satisfies(part -> assertThat(part.count()).isBetween(15_000L, 35_000L));
+    }
+
+    @Test
+    void accounts_afterARestart_knowAConsumerThatIsTooBusyToAsk() throws Exception {
+        write(base, "first", "b");
+        write(base, "second", "b");
+        var retry = new RetryPolicy(2, 100, 100);
+        apply(origin().asks(n -> new ClaimRequest.Claim(n, template(base, null, null), 0, retry, 1, 0, 0, 1)));
+
+        SpaceEngine restored = Images.restore(Images.of(engine), new FieldHash(1), EngineLimits.DEFAULT);
+
+        var accounts = (Answer.Accounts)
+                restored.inspect(new Question.Accounts(), InsightsTest.NOTES).immediateAnswer();
+        assertThat(accounts.classes().get(0).parts())
+                .extracting(Part::state)
+                .containsExactlyInAnyOrder(State.RUNNING, State.BUSY);
     }
 
     @Test

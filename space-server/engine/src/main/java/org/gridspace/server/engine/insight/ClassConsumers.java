@@ -96,6 +96,10 @@ final class ClassConsumers {
         return all.isEmpty();
     }
 
+    boolean includes(Session session) {
+        return all.stream().anyMatch(each -> each.query.session() == session.number());
+    }
+
     boolean hasClaims() {
         return all.stream().anyMatch(each -> each.query.isClaim());
     }

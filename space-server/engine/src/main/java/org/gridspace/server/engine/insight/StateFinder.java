@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.insight;
 
+import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.List;
 import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.server.engine.command.InspectionMetadata;
@@ -9,6 +10,7 @@ import org.gridspace.server.engine.entries.EntryLockOwner;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.FlowStatistics;
 import org.gridspace.server.engine.entries.TypeNode;
+import org.gridspace.server.engine.entries.WeightedSample;
 import org.gridspace.server.engine.insight.ClassConsumers.Consumer;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.work.SpaceState;
@@ -18,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class StateFinder {
     /** The failures from which an entry counts as retrying between its delays too. */
     private static final int REPEATED_FAILURES = 2;
+
+    private static final int HELD_STRATA = 8;
 
     private final SpaceState state;
     private final EntryStore store;
@@ -29,6 +33,9 @@ final class StateFinder {
 
     /** Whether nobody has taken an entry, or programs take only selected ones and claim none. */
     private final boolean hasUnmatchedData;
+
+    /** Whether a connected client whose query is not known has taken an entry. After a restart, a busy one has not asked yet. */
+    private final boolean hasUnknownConsumer;
 
     /** When a consumer of the class has last written a result of the same class, or -1. */
     private final long resultMillis;
@@ -61,6 +68,13 @@ final class StateFinder {
                 .orElse(-1);
         this.isTable = !consumers.hasClaims() && (taken == 0 || read > taken);
         this.hasUnmatchedData = isTable || taken == 0 || !consumers.isEmpty() && !consumers.hasClaims();
+        this.hasUnknownConsumer = types.stream()
+                .flatMapToLong(type -> WeightedSample.of(store.held(), type, HELD_STRATA, LongList.of())
+                        .keySet()
+                        .longStream())
+                .mapToObj(store::lockIfAny)
+                .map(lock -> lock != null && lock.taker() instanceof Transaction taker ? taker.session() : null)
+                .anyMatch(session -> session != null && session.isAttached() && !consumers.includes(session));
     }
 
     Status of(long id) {
@@ -114,7 +128,8 @@ final class StateFinder {
         } else if (!isWanted) {
             long left = consumer == null ? state.context().termSinceMillis() : consumer.leftMillis();
             boolean isData = consumer == null ? hasUnmatchedData || mayBeResult(id) : isTable;
-            return new Status(isData ? State.DATA : State.UNWANTED, 0, Math.max(since, left), consumer);
+            State waiting = hasUnknownConsumer ? State.BUSY : State.UNWANTED;
+            return new Status(isData ? State.DATA : waiting, 0, Math.max(since, left), consumer);
         } else if (head != null) {
             return new Status(head, ahead, since, consumer);
         }
