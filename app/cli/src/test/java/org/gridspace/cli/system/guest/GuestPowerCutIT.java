@@ -123,7 +123,7 @@ class GuestPowerCutIT {
             awaitWrites(writers.get(chosen), random.nextInt(300));
             // Otherwise the guest's disk is so fast that the background sync is nearly always complete.
             guest.run("systemctl set-property --runtime quick IOWriteBandwidthMax='/dev/ubda 500K'");
-            awaitWrites(writers.get(Store.ASYNC), 10 + random.nextInt(20));
+            awaitSlowWrites(writers.get(Store.ASYNC), 10 + random.nextInt(20));
         }
         writers.values()
                 .forEach(writer -> assertThat(writer.process().isAlive())
@@ -144,7 +144,17 @@ class GuestPowerCutIT {
         int count = writer.out().size() + more;
         await().atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofMillis(5))
+                .failFast(() -> assertThat(writer.process().isAlive()).as("%s", writer.err()).isTrue())
                 .until(() -> writer.out().size() >= count);
+    }
+
+    /** The slow disk can stall the whole file system until the writers give up, so the cut comes before that in any case. */
+    private static void awaitSlowWrites(Launched writer, int more) {
+        int count = writer.out().size() + more;
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
+        await().forever()
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> writer.out().size() >= count || System.nanoTime() - end > 0);
     }
 
     /** The receipts of each round must be those of its first writes. The write that the cut interrupted may be among them. */
