@@ -21,7 +21,6 @@ import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.PackedTemplate;
 import org.gridspace.client.Query;
-import org.gridspace.client.RequestRefused;
 import org.gridspace.client.ResultOptions;
 import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceClient;
@@ -322,9 +321,7 @@ public final class ConsumeCommand extends BaseCommand {
                 return;
             } catch (Exception e) {
                 FailureReport report = FailureReport.of(e);
-                boolean mayPass = report.exitCode() == ExitCode.UNREACHABLE
-                        || report.exitCode() == ExitCode.FAILED && FailureReport.unwrapped(e) instanceof RequestRefused;
-                if (!waits || started.isDone() || !mayPass) {
+                if (!waits || started.isDone() || report.exitCode() != ExitCode.UNREACHABLE) {
                     throw e;
                 } else if (!hasTold) {
                     err().println("Waiting for the space " + space + ", without a limit. The first try has failed: "

@@ -113,11 +113,9 @@ public record FailureReport(ExitCode exitCode, String line, List<String> more) {
         if (e instanceof UnknownHostException) {
             return new FailureReport(ExitCode.UNREACHABLE, "unknown host " + text(e) + "; check the name");
         }
-        if (e instanceof RequestRefused) {
-            return new FailureReport(ExitCode.FAILED, text(e));
-        }
         if (e instanceof ConnectException || e instanceof SocketTimeoutException || e instanceof RemoteException) {
-            return new FailureReport(ExitCode.UNREACHABLE, text(e) + "; run `gridspace doctor`");
+            return new FailureReport(
+                    ExitCode.UNREACHABLE, text(e) + (e instanceof RequestRefused ? "" : "; run `gridspace doctor`"));
         }
         if (e instanceof SecurityException) {
             return new FailureReport(ExitCode.DENIED, "denied by the security policy of this process: " + text(e));

@@ -43,9 +43,9 @@ class FailureReportTest {
     }
 
     @Test
-    void of_refusalOfASpaceThatHasAnswered_isNotUnreachable() {
+    void of_refusalOfAFullSpace_differsFromNoMatchAndAdvisesNoDiagnosis() {
         assertThat(FailureReport.of(new ExecutionException(new RequestRefused("the space is full"))))
-                .isEqualTo(new FailureReport(ExitCode.FAILED, "the space is full"));
+                .isEqualTo(new FailureReport(ExitCode.UNREACHABLE, "the space is full"));
     }
 
     @Test
