@@ -34,6 +34,7 @@
   /** Whether the key in the URL, if any, has been exchanged for a login, which reading may require. */
   let ready: boolean = $state(false);
   let unlocked: boolean = $state(false);
+  let commit: string = $state('');
   let keyProblem: string = $state('');
   let finding: boolean = $state(false);
   let lastSpace: string = $state('');
@@ -149,7 +150,8 @@
       });
     }
     ready = true;
-    unlocked = (await get<{ unlocked: boolean }>('/api/me').catch(() => ({ unlocked: false }))).unlocked;
+    const nobody: { unlocked: boolean; commit: string } = { unlocked: false, commit: '' };
+    ({ unlocked, commit } = await get<typeof nobody>('/api/me').catch(() => nobody));
   }
 
   function navigated(): void {
@@ -237,6 +239,7 @@
       <span title={unlocked ? '' : 'To make changes, open the address that the console printed.'}>
         {unlocked ? 'Editing enabled' : 'Read-only'}
       </span>
+      {#if commit && commit !== 'unknown'}<span class="wide">Commit {commit}</span>{/if}
     </div>
   </nav>
   <div class="main">

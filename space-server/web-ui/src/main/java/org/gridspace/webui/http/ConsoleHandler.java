@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.gridspace.common.SourceCommit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,7 +105,8 @@ final class ConsoleHandler extends HttpRequestHandler {
 
     private void handleApi(ConsoleExchange exchange, FullHttpRequest request, String path) {
         if (path.equals("/api/me")) {
-            exchange.respond(Map.of("unlocked", authenticator.login(request) != null));
+            boolean isUnlocked = authenticator.login(request) != null;
+            exchange.respond(Map.of("unlocked", isUnlocked, "commit", isUnlocked ? SourceCommit.describe() : ""));
         } else if (path.equals("/api/openapi.json")) {
             exchange.respond(page("/openapi.json"));
         } else if (request.method().equals(HttpMethod.POST)) {

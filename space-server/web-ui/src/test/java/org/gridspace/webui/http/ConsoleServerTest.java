@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.codec.EntryCodec;
+import org.gridspace.common.SourceCommit;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -283,6 +284,11 @@ class ConsoleServerTest {
                         .asBoolean())
                 .isTrue();
         assertThat(json(get("/api/me")).get("unlocked").asBoolean()).isFalse();
+        assertThat(json(get("/api/me", "Cookie: " + cookie.split(";")[0]))
+                        .get("commit")
+                        .asText())
+                .isEqualTo(SourceCommit.describe());
+        assertThat(json(get("/api/me")).get("commit").asText()).isEmpty();
     }
 
     @Test
