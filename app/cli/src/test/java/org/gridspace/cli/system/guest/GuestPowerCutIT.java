@@ -144,7 +144,9 @@ class GuestPowerCutIT {
         int count = writer.out().size() + more;
         await().atMost(Duration.ofMinutes(10))
                 .pollInterval(Duration.ofMillis(5))
-                .failFast(() -> assertThat(writer.process().isAlive()).as("%s", writer.err()).isTrue())
+                .failFast(() -> assertThat(writer.process().isAlive())
+                        .as("%s", writer.err())
+                        .isTrue())
                 .until(() -> writer.out().size() >= count);
     }
 
