@@ -307,8 +307,11 @@ class ConsoleServerTest {
                         @Override
                         public CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
                             text.append(part);
-                            if (last) {
+                            // The first frame may still show the entry of an earlier test.
+                            if (last && text.indexOf("\"figures\":{\"entries\":2,") < 0) {
                                 frame.complete(text.toString());
+                            } else if (last) {
+                                text.setLength(0);
                             }
                             return WebSocket.Listener.super.onText(socket, part, last);
                         }
