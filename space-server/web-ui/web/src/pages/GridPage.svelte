@@ -24,6 +24,8 @@
 
   const MOST_JOBS: number = 10;
   const MOST_WORKERS: number = 48;
+  /** The causes for which a job makes no progress. Advice about its efficiency is none of them. */
+  const WAITS: RegExp = /^(waiting|no-worker-fits|workers-paused|behind-.*)$/;
   let problems = $derived(current ? grid.problems : []);
   let doubts = $derived(grid.spaces.flatMap((space) => space.doubts.map((each) => ({ ...each, space: space.name }))));
   /** A user who has only spaces sees nothing about jobs and workers. */
@@ -46,9 +48,7 @@
     if (loading) {
       return { level: '', says: `Loading ${loading.name} …` };
     }
-    const waiting = grid.jobs.find(
-      (job) => job.state === 'open' && job.verdict.cause !== 'running' && job.verdict.cause !== 'master-gone',
-    );
+    const waiting = grid.jobs.find((job) => job.state === 'open' && WAITS.test(job.verdict.cause));
     if (waiting) {
       return { level: '', says: `The job “${waiting.name}” is waiting.`, evidence: waiting.verdict.says };
     }

@@ -168,8 +168,8 @@
 </aside>
 {#if asking === 'take'}
   <Ask
-    title="Take {line?.name} {entry} out of the space?"
-    action="Take it"
+    title={line?.keeping ? `Remove ${line.name} ${entry}?` : `Take ${line?.name} ${entry} out of the space?`}
+    action={line?.keeping ? 'Remove' : 'Take it'}
     danger
     act={() => change(`/entries/${entry}/take`)}
     close={() => (asking = '')}

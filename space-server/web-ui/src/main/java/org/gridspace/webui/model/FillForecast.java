@@ -26,6 +26,9 @@ final class FillForecast {
     /** The approximate size of an entry without its fields. */
     private static final int ENTRY_BYTES = 112;
 
+    /** A durable space keeps its first large entries in the heap, so growth in the first quarter of the limit may not last. */
+    private static final int EARLY_HEAP_DIVISOR = 4;
+
     private final List<Sample> samples = new ArrayList<>();
 
     /** @param classBytes the size of the entries, in the heap or on the disk, by class name */
@@ -62,11 +65,12 @@ final class FillForecast {
             samples.add(new Sample(nowMillis, heapBytes, sizes));
             samples.subList(0, Math.max(0, samples.size() - PERIODS - 1)).clear();
         }
+        boolean mayMoveToDisk = figures.diskReserve() > 0 && heapBytes < figures.heapMost() / EARLY_HEAP_DIVISOR;
+        double heapGrowth = samples.size() <= PERIODS || mayMoveToDisk ? 0 : growth(Sample::heapBytes);
         return samples.size() <= PERIODS
                 ? Optional.empty()
                 : Stream.of(
-                                new Shortage(
-                                        "heap", figures.heapMost() - figures.heapUsed(), growth(Sample::heapBytes)),
+                                new Shortage("heap", figures.heapMost() - figures.heapUsed(), heapGrowth),
                                 new Shortage(
                                         "disk", figures.diskFree() - figures.diskReserve(), growth(Sample::allBytes)))
                         .filter(shortage -> shortage.leftMillis() < DOUBT_MILLIS)

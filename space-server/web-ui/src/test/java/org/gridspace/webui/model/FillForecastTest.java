@@ -54,6 +54,20 @@ class FillForecastTest {
     }
 
     @Test
+    void durableSpace_whileItsFirstLargeEntriesStayInTheHeap_isNotExpectedToFillTheHeap() {
+        var figures = new SpaceOverview.Figures(
+                0, 0, 0, 0, 0, 0, 40 * MB, 128 * MB, 90_000 * MB, 99_000 * MB, 256 * MB, 0, 0, 0, 0, 0, 0, 0);
+
+        for (long size = MB; size < 40 * MB; size += MB) {
+            nowMillis += 20_000;
+            assertThat(forecast.update("docs", nowMillis, size, figures, List.of(sized("Page", size)))
+                            .isPresent())
+                    .as("with %d MB in the heap", size / MB)
+                    .isEqualTo(size >= 32 * MB);
+        }
+    }
+
+    @Test
     void spaceThatIsFull_getsNoForecast() {
         assertThat(afterPages(false, 70 * MB, 80 * MB, 90 * MB, 100 * MB)).isEmpty();
     }
