@@ -128,8 +128,9 @@ class ReplicatedBacklogIT {
             write(BATCH);
         }
         host("spare");
+        String follower = replicas().matches("(?s).*second [^\n]* leads.*") ? "third" : "second";
 
-        assertThat(replicas("--replace", "second", "--with", "spare")).contains("spare");
+        assertThat(replicas("--replace", follower, "--with", "spare")).contains("spare");
         assertThat(files("spare")).anyMatch(file -> file.endsWith(".values"));
         drain();
     }
