@@ -35,7 +35,8 @@ final class SpaceSample {
                 : List.of(grid.awaitSpace(space).address().name());
         if (names.isEmpty()) {
             throw new CommandFailedException(
-                    ExitCode.FAILED, "no space is registered; start one with `gridspace space NAME`");
+                    ExitCode.FAILED,
+                    "no space is registered; restart its host, or start a new one with `gridspace space NAME`");
         }
         var sights = new ArrayList<SpacePoller>();
         try {

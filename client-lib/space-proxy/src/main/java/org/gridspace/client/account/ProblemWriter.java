@@ -149,14 +149,18 @@ final class ProblemWriter {
             case STALLED -> "A handler may hang, be slow or lack a worker. Look at its stack, and give it a timeout.";
             case PAUSED -> "Resume the class with " + queue.command("queues resume", figures.pausedClass(), "") + ".";
             case FLOOD ->
-                "Slow down the writer of these entries, or allow more of them to be handled. With atATime, other keys"
-                        + " take turns with this one.";
+                "Slow down the writer of these entries, or allow more of them to be handled."
+                        + (finding.main().consumer().groupField().isEmpty()
+                                ? " With atATime, other keys would take turns with this one."
+                                : "");
             case LIMIT ->
                 "Raise the limit with "
                         + queue.command("queues limit", figures.limit().className(), " RATE")
                         + ", or write fewer entries.";
             case BUSY -> "Add threads, slots or consumers." + slotsNeeded();
-            case POISON -> "Correct the program, or edit or remove the entry.";
+            case POISON ->
+                "If the cause is gone, retry with " + retry
+                        + ". Otherwise correct the program, or edit or remove the entry.";
             case DEAD ->
                 "No program receives a dead entry until you retry it with " + retry
                         + ". You can also edit or remove it.";

@@ -22,13 +22,12 @@ final class DiskAdmission {
     private static final long SMALL_BYTES = 64 << 10;
     /** The part of the margin that the log of a small disk needs while a snapshot is being written. */
     private static final long LOG_BYTES = 5 << 20;
-    /** After a refusal, the space is reported as full until a write of the margin divided by this number fits. */
-    private static final int MARGIN_DIVISOR = 8;
 
     private final String name;
     private final SpaceMemory memory;
     private final Supplier<DiskRoom> fullest;
     private final RecentRefusals refused;
+    private String refusedState = "";
     private long nextWarningNanos = System.nanoTime();
 
     DiskAdmission(String space, SpaceMemory memory, Supplier<DiskRoom> fullest, RecentRefusals refused) {
@@ -62,8 +61,11 @@ final class DiskAdmission {
                 || space.isKnown(request.origin())) {
             return null;
         }
-        refused.add(bytes, isResult);
         String state = stateOf(room);
+        if (fullest.get().spare() < room.margin()) { // otherwise only this request is too large
+            refused.add(bytes, isResult);
+            refusedState = state;
+        }
         if (System.nanoTime() - nextWarningNanos >= 0) {
             nextWarningNanos = System.nanoTime() + WARNING_NANOS;
             LOG.log(
@@ -75,13 +77,17 @@ final class DiskAdmission {
                 + " have been taken or room has been made on that disk";
     }
 
-    /** Returns what the space has just refused for lack of disk space, or would refuse now. */
+    /**
+     * Returns what the space has just refused for lack of disk space, or would refuse now. A recent refusal counts whatever room
+     * there is now, because each snapshot frees the log for a moment.
+     */
     Answer.Shortage shortage() {
-        DiskRoom room = fullest.get();
-        long margin = room.margin() / MARGIN_DIVISOR;
-        long missing = -room.afterLogging(refused.neededBytes(true, margin)).spare();
-        return room.afterLogging(refused.neededBytes(false, margin)).isLow()
-                ? new Answer.Shortage(true, missing > room.margin() / 2, true, stateOf(room))
+        if (refused.hasRecent(false)) {
+            return new Answer.Shortage(true, refused.hasRecent(true), true, refusedState);
+        }
+        DiskRoom room = fullest.get().afterLogging(1);
+        return room.isLow()
+                ? new Answer.Shortage(true, -room.spare() > room.margin() / 2, true, stateOf(room))
                 : Answer.Shortage.NONE;
     }
 

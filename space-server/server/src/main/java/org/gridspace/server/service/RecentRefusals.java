@@ -31,7 +31,10 @@ final class RecentRefusals {
      * @param margin the room that it needs just after a refusal. Later, a write of the refused size must fit
      */
     long neededBytes(boolean forResults, long margin) {
-        boolean isRecent = clock.getAsLong() < (forResults ? resultsUntilMillis : writesUntilMillis);
-        return isRecent ? margin : Math.min(bytes, margin);
+        return hasRecent(forResults) ? margin : Math.min(bytes, margin);
+    }
+
+    boolean hasRecent(boolean ofResults) {
+        return clock.getAsLong() < (ofResults ? resultsUntilMillis : writesUntilMillis);
     }
 }

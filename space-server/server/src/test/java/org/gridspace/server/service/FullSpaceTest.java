@@ -252,6 +252,11 @@ class FullSpaceTest {
 
         spareDisk(1 << 20);
         assertThat(problems()).isEmpty();
+
+        spareDisk(-1);
+        assertThat(write(0, 5_000)).isInstanceOf(Reply.Refused.class);
+        spareDisk(20 << 20); // as after a snapshot
+        assertThat(problems()).singleElement().asString().contains("has 8 MB free");
     }
 
     @Test

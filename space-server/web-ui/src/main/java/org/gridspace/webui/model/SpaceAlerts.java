@@ -81,9 +81,13 @@ final class SpaceAlerts {
         return alerts;
     }
 
+    static boolean isFull(List<SpaceOverview.Alert> alerts) {
+        return alerts.stream().anyMatch(alert -> alert.cause().equals(Problem.Cause.FULL.word()));
+    }
+
     /** Leaves out the warnings that a space is filling if it is full already. */
     static List<SpaceOverview.Alert> withoutForecasts(List<SpaceOverview.Alert> alerts) {
-        boolean isFull = alerts.stream().anyMatch(alert -> alert.cause().equals(Problem.Cause.FULL.word()));
+        boolean isFull = isFull(alerts);
         return alerts.stream()
                 .filter(alert -> !isFull || !alert.cause().equals(SpaceOverview.Alert.FILLING))
                 .toList();

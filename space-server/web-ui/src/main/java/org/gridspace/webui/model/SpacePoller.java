@@ -375,6 +375,7 @@ public final class SpacePoller implements AutoCloseable {
         // A schedule can follow its program's clock, so it is not late by the host's clock alone.
         problems.addAll(ScheduleSummary.alerts(schedules, Math.min(timeOfDay, System.currentTimeMillis())));
         forecast.update(name, figures.nowMillis(), room.stored(), sums, classes)
+                .filter(notice -> !SpaceAlerts.isFull(problems))
                 .ifPresent(notice -> notice.addTo(problems, doubts));
         otherAlerts = SpaceAlerts.withoutForecasts(problems);
         jobs = found;
