@@ -48,7 +48,7 @@
     if (loading) {
       return { level: '', says: `Loading ${loading.name} …` };
     }
-    const waiting = grid.jobs.find((job) => job.state === 'open' && WAITS.test(job.verdict.cause));
+    const waiting = grid.jobs.find((job) => job.state === 'open' && WAITS.test(job.verdict.cause ?? ''));
     if (waiting) {
       return { level: '', says: `The job “${waiting.name}” is waiting.`, evidence: waiting.verdict.says };
     }
