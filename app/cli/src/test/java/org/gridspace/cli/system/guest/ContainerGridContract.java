@@ -34,7 +34,7 @@ abstract class ContainerGridContract {
      *
      * @param image the path of the image in the guest
      */
-    abstract void startGrid(Guest guest, String image) throws InterruptedException;
+    abstract void startGrid(Guest guest, String image) throws Exception;
 
     /** Restarts each host, and waits until it is ready before restarting the next one. */
     abstract void restartHosts(Guest guest) throws InterruptedException;
