@@ -295,7 +295,7 @@ class DeadEntriesTest {
                 .contains("2 matching entries are delayed", "due in 1 h", "1 matching entry is dead")
                 .contains("no stock", "gridspace dead");
         assertThat(delayedOnly).contains("1 matching entry is delayed").doesNotContain("is dead");
-        assertThat(stats).contains("has 2 dead entries").containsPattern("Order +4 .* 2 +2\\R");
+        assertThat(stats).contains("2 Order entries are dead").containsPattern("Order +4 .* 2 +2\\R");
         assertThat(stats).containsPattern("QUEUE +READY +HELD.*\\R(.*\\R)*.*Order +0 +0 ");
     }
 
