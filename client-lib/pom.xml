@@ -132,6 +132,8 @@
                     <include>org/gridspace/jeri/**</include>
                     <include>org/gridspace/keys/**</include>
                     <include>org/gridspace/disk/UserFolder.class</include>
+                    <include>org/gridspace/task/heap/HeapFailure*.class</include>
+                    <include>org/gridspace/task/heap/MemoryOrder.class</include>
                     <include>org/gridspace/vocabulary/**</include>
                     <include>org/gridspace/wire/**</include>
                     <include>org/gridspace/shaded/kryo/**</include>

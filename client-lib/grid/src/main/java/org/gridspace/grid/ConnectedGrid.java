@@ -369,6 +369,9 @@ final class ConnectedGrid implements HostedGrid {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // stop waiting; remaining entries expire
         }
+        if (used != null) {
+            used.heaps().close();
+        }
         session.timer().shutdown();
         RevocationWatcher watcher = revocations;
         if (watcher != null) {

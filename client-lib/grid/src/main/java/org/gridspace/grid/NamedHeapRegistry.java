@@ -184,6 +184,11 @@ final class NamedHeapRegistry {
                 .toList();
     }
 
+    /** Records that the grid is closed. */
+    void close() {
+        inUse().forEach(SharedHeap::onGridClosed);
+    }
+
     /** Abandons all heaps because the space is about to stop. */
     void forget() {
         for (NamedHeap namedHeap : namedHeaps.values()) {

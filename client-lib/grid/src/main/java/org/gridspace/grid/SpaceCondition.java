@@ -9,6 +9,7 @@ import org.gridspace.client.PendingLock;
 import org.gridspace.client.SpaceLocks;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.LeaseExpired;
+import org.gridspace.task.heap.MemoryOrder;
 
 /**
  * A {@link Condition} of a distributed lock. When a thread awaits the condition, the space releases the lock, holds the
@@ -88,6 +89,7 @@ final class SpaceCondition implements Condition {
      */
     private HeldLock reacquire(long millis, boolean interruptibly) {
         HeldLock before = lock.held();
+        MemoryOrder.release();
         try {
             PendingLock wait = before.await(name, millis);
             Optional<HeldLock> reacquire = interruptibly ? wait.awaitBack() : wait.awaitUninterruptibly();
@@ -95,6 +97,7 @@ final class SpaceCondition implements Condition {
                     () -> new LeaseExpired("the space did not grant the lock again after waiting for a condition"));
             after.count(before.count());
             locks.hold(after);
+            MemoryOrder.acquire();
             return after;
         } catch (GridException e) {
             if (before.isLost()) {

@@ -9,6 +9,8 @@ import org.gridspace.client.HeldLock;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceLocks;
 import org.gridspace.failure.SessionLost;
+import org.gridspace.task.heap.HeapFailure;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.vocabulary.RequestLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +72,7 @@ final class SpaceLock implements GridLock {
                 held = Optional.empty(); // queue position lost; retry unless the space is unreachable
             }
         }
-        locks.hold(held.get());
+        hold(held);
     }
 
     @Override
@@ -124,8 +126,17 @@ final class SpaceLock implements GridLock {
     }
 
     private boolean hold(Optional<HeldLock> granted) {
-        granted.ifPresent(locks::hold);
-        return granted.isPresent();
+        if (granted.isEmpty()) {
+            return false;
+        }
+        try {
+            MemoryOrder.acquire();
+        } catch (HeapFailure e) {
+            granted.get().release();
+            throw e;
+        }
+        locks.hold(granted.get());
+        return true;
     }
 
     private boolean reenter() {
@@ -145,7 +156,11 @@ final class SpaceLock implements GridLock {
         if (mine.count() == 0) {
             locks.letGo(name);
             requireNotLost(mine);
-            mine.release();
+            try {
+                MemoryOrder.release();
+            } finally {
+                mine.release();
+            }
         } else {
             requireNotLost(mine);
         }

@@ -25,6 +25,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.failure.RequestDenied;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.RequestLimits;
@@ -131,6 +132,7 @@ final class ClaimOperations {
             } else if (found.get().hasFaultAt(TestHooks.Point.BEFORE_HANDLER)) {
                 found.get().release();
             } else {
+                MemoryOrder.acquire();
                 return Optional.of(found.get());
             }
         }
@@ -138,6 +140,7 @@ final class ClaimOperations {
 
     SpaceLease writeAfter(Object entry, Duration delay, Duration lease) {
         PackedEntry packed = RemoteTypedSpace.pack(entry);
+        MemoryOrder.release();
         long delayMillis = JiniDurations.millis(delay);
         long leaseMillis = JiniDurations.lease(lease);
         SpaceClient client = client();
@@ -170,6 +173,7 @@ final class ClaimOperations {
             return List.of();
         }
         var request = new WriteCall(writes);
+        MemoryOrder.release();
         Session session = sessionWithConditions();
         var call = new SimpleCall<>(Reply.Committed.class, (Reply.Committed written, long sent) -> written.entryIds());
         long[] ids = RemoteTypedSpace.await(request.send(session, 0, space.guards(), call.awaitedIn(session)));

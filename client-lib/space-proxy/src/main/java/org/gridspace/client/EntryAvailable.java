@@ -6,6 +6,7 @@ import net.jini.core.entry.UnusableEntryException;
 import net.jini.space.AvailabilityEvent;
 import org.gridspace.annotation.Internal;
 import org.gridspace.entry.PackedEntry;
+import org.gridspace.task.heap.MemoryOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ public final class EntryAvailable extends AvailabilityEvent {
 
     @Override
     public Entry getEntry() throws UnusableEntryException {
+        MemoryOrder.acquire();
         return UnreadEntry.unpack(SpaceClients.codec(), entry);
     }
 

@@ -38,6 +38,7 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.wire.WireLimits;
@@ -217,6 +218,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         JiniDurations.lease(lease);
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
+        MemoryOrder.release();
         return BlockingCalls.awaitUnderTransaction(client.write(packed, lease, number, true, guards));
     }
 
@@ -262,6 +264,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         if (found.isEmpty()) {
             return null;
         }
+        MemoryOrder.acquire();
         return unpack(found.get(), template == null);
     }
 
@@ -353,6 +356,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         }
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
+        MemoryOrder.release();
         return new ArrayList<>(
                 BlockingCalls.awaitUnderTransaction(client.writeAll(packed, durations, number, true, guards)));
     }
@@ -376,6 +380,9 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
                                 .awaited()
                                 .start())
                 .orElse(List.of());
+        if (!taken.isEmpty()) {
+            MemoryOrder.acquire();
+        }
         boolean ofAnyClass = ((Collection<?>) templates).stream().anyMatch(Objects::isNull);
         var usable = new ArrayList<Entry>(taken.size());
         var unusable = new ArrayList<UnusableEntryException>();
@@ -407,8 +414,10 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         JiniDurations.limit(maxEntries);
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
-        return new RemoteMatchSet(
-                this, BlockingCalls.awaitUnderTransaction(client.contentsPacked(packed, lease, maxEntries, number)));
+        MatchSetPager open =
+                BlockingCalls.awaitUnderTransaction(client.contentsPacked(packed, lease, maxEntries, number));
+        MemoryOrder.acquire();
+        return new RemoteMatchSet(this, open);
     }
 
     /**

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ final class RemoteTypedSpace implements TypedSpace {
     public SpaceLease write(Object entry, Duration lease) {
         PackedEntry packed = pack(entry);
         long millis = lease(lease);
+        MemoryOrder.release();
         return await(client().write(packed, millis, transaction, true, space.guards()));
     }
 
@@ -58,6 +60,7 @@ final class RemoteTypedSpace implements TypedSpace {
     public CompletableFuture<SpaceLease> writeAsync(Object entry, Duration lease) {
         PackedEntry packed = pack(entry);
         long millis = lease(lease);
+        MemoryOrder.release();
         return callAsync(client -> client.write(packed, millis, transaction, false, space.guards()));
     }
 
@@ -65,6 +68,7 @@ final class RemoteTypedSpace implements TypedSpace {
     public List<SpaceLease> writeAll(Collection<?> entries, Duration lease) {
         List<PackedEntry> packed = packAll(entries);
         List<Long> leases = Collections.nCopies(packed.size(), lease(lease));
+        MemoryOrder.release();
         return await(client().writeAll(packed, leases, transaction, true, space.guards()));
     }
 
@@ -72,6 +76,7 @@ final class RemoteTypedSpace implements TypedSpace {
     public CompletableFuture<List<SpaceLease>> writeAllAsync(Collection<?> entries, Duration lease) {
         List<PackedEntry> packed = packAll(entries);
         List<Long> leases = Collections.nCopies(packed.size(), lease(lease));
+        MemoryOrder.release();
         return callAsync(client -> client.writeAll(packed, leases, transaction, false, space.guards()));
     }
 
@@ -150,7 +155,7 @@ final class RemoteTypedSpace implements TypedSpace {
                         .guardedBy(guards(kind))
                         .awaited()
                         .start())
-                .map(QuerySet.of(query)::unpack);
+                .map(found -> QuerySet.of(query).unpack(acquired(found)));
     }
 
     private <T> CompletableFuture<Optional<T>> matchAsync(MatchKind kind, Query<T> query, Duration timeout) {
@@ -195,6 +200,7 @@ final class RemoteTypedSpace implements TypedSpace {
                         .guardedBy(space.guards())
                         .awaited()
                         .start())
+                .map(RemoteTypedSpace::acquired)
                 .orElse(List.of()));
     }
 
@@ -235,6 +241,7 @@ final class RemoteTypedSpace implements TypedSpace {
         UnaryOperator<Stream<PackedEntry>> order = ContentsOrder.of(queries.templates());
         MatchSetPager open =
                 await(client().contentsPacked(queries.templates(), CONTENTS_LEASE_MILLIS, Long.MAX_VALUE, transaction));
+        MemoryOrder.acquire();
         return order.apply(ContentsStream.of(new RemoteMatchSet(standard(), open)))
                 .map(queries::unpack);
     }
@@ -352,7 +359,7 @@ final class RemoteTypedSpace implements TypedSpace {
     /** Returns an equivalent future that fails with the exceptions of the typed API. */
     static <T> CompletableFuture<T> typed(CompletableFuture<T> answer) {
         var result = new CompletableFuture<T>();
-        answer.whenComplete((value, problem) -> {
+        OrderedCallbacks.whenComplete(answer, (value, problem) -> {
             if (problem == null) {
                 result.complete(value);
             } else {
@@ -371,20 +378,26 @@ final class RemoteTypedSpace implements TypedSpace {
             return CompletableFuture.failedFuture(e);
         }
         var result = new MatchFuture<T>(match);
-        match.future().whenComplete((found, problem) -> {
+        OrderedCallbacks.whenComplete(match.future(), (found, problem) -> {
             if (problem != null) {
                 result.completeExceptionally(TypedExceptionTranslator.translate(problem));
             } else if (found.isEmpty()) {
                 result.completeWithNoMatch(nothing);
             } else {
                 try {
-                    result.complete(unpacking.apply(found.get()));
+                    result.complete(unpacking.apply(acquired(found.get())));
                 } catch (RuntimeException | LinkageError e) {
                     result.completeExceptionally(e);
                 }
             }
         });
         return result;
+    }
+
+    /** Returns what a request has found, after making visible what its writers did to shared objects. */
+    static <T> T acquired(T found) {
+        MemoryOrder.acquire();
+        return found;
     }
 
     static void requireUninterrupted() throws InterruptedException {

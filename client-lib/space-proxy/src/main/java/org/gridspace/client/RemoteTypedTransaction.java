@@ -1,6 +1,7 @@
 package org.gridspace.client;
 
 import java.util.concurrent.CompletableFuture;
+import org.gridspace.task.heap.MemoryOrder;
 
 /** Implements {@link TypedTransaction} with a transaction that this process's session owns. Thread-safe. */
 final class RemoteTypedTransaction implements TypedTransaction {
@@ -22,12 +23,14 @@ final class RemoteTypedTransaction implements TypedTransaction {
 
     @Override
     public void commit() {
+        MemoryOrder.release();
         RemoteTypedSpace.await(client.transactions().end(number, true));
         end();
     }
 
     @Override
     public CompletableFuture<Void> commitAsync() {
+        MemoryOrder.release();
         return RemoteTypedSpace.typed(client.transactions().end(number, true).whenComplete((done, problem) -> {
             if (problem == null) {
                 end();

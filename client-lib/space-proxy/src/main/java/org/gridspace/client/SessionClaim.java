@@ -18,6 +18,7 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.TransactionEnded;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.RetryPolicy;
@@ -144,6 +145,7 @@ final class SessionClaim<T> implements Claim<T> {
     @Override
     public void commit(Collection<?> results, Duration lease) {
         CommitCall commit = CommitCall.of(results, JiniDurations.lease(lease));
+        MemoryOrder.release();
         if (!isDecided.get() && hasFaultAt(TestHooks.Point.BEFORE_COMMIT)) {
             release();
             throw new TransactionEnded(

@@ -26,6 +26,7 @@ import org.gridspace.annotation.Internal;
 import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.ProcessCredentials;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.vocabulary.TransactionState;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Reply;
@@ -185,6 +186,7 @@ public final class SpaceTransactions implements TransactionManager, ReferentUuid
 
     private Reply.Settled committed(long id, long waitMillis)
             throws UnknownTransactionException, CannotCommitException, RemoteException {
+        MemoryOrder.release();
         try {
             Reply.Settled settled = BlockingCalls.awaitTransaction(
                     client().transactions().settle(requireValidId(id), true, waitMillis));

@@ -4,6 +4,7 @@ import java.util.Objects;
 import org.gridspace.client.session.EventReceiver;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.SessionLost;
+import org.gridspace.task.heap.MemoryOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ final class TypedListenerAdapter<T> implements EventReceiver {
             listener.missed(missed);
         }
         if (entry != null && !closed) {
+            MemoryOrder.acquire();
             listener.found(queries.unpack(entry));
         }
     }

@@ -118,6 +118,11 @@ final class SharedClassWeaver {
         emitRefresh(method);
         method.visitVarInsn(Opcodes.ALOAD, 0);
         method.visitFieldInsn(Opcodes.GETFIELD, classNode.name, field.name(), field.descriptor());
+        if (field.is(Opcodes.ACC_VOLATILE)) {
+            method.visitVarInsn(Opcodes.ALOAD, 0);
+            method.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, SharedMemoryCalls.OWNER, "readVolatile", HEAP_OBJECT + ")V", false);
+        }
         Type value = Type.getType(field.descriptor());
         if (prefix.equals(PEEK) && value.getSort() == Type.ARRAY) {
             emitArrayRefresh(method, value);

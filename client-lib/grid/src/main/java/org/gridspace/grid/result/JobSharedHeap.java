@@ -9,6 +9,7 @@ import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedValues;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.task.heap.HeapFailure;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.vocabulary.heap.HeapId;
@@ -124,10 +125,11 @@ public final class JobSharedHeap {
      */
     public boolean catchUp(long arrivedNanos) {
         SharedHeap opened = heapIfOpen();
-        if (opened == null || !opened.isInUse()) {
-            return true;
-        } else if (opened.isOver()) {
+        boolean usesOwnHeap = opened != null && opened.isInUse();
+        if (opened != null && usesOwnHeap && opened.isOver()) {
             return false;
+        } else if (!usesOwnHeap && !MemoryOrder.isNeeded()) {
+            return true;
         }
         synchronized (this) {
             if (caughtUpNanos - arrivedNanos > 0) {
@@ -136,11 +138,15 @@ public final class JobSharedHeap {
         }
         long now = System.nanoTime();
         try {
-            opened.acquire();
+            if (opened != null && usesOwnHeap) {
+                opened.acquireAll();
+            } else {
+                MemoryOrder.acquire();
+            }
         } catch (HeapFailure e) {
             if (e.reason() == HeapFailure.Reason.UNREACHABLE) {
                 throw e;
-            } else if (opened.isOver()) {
+            } else if (opened != null && opened.isOver()) {
                 return false;
             }
             LOG.log(

@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.gridspace.failure.GridException;
+import org.gridspace.task.heap.MemoryOrder;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a handler on the thread that starts it. Thread-safe. */
@@ -45,13 +46,21 @@ public final class ThreadRunner<T> implements HandlerRunner<T> {
             slot.set(receiver);
             return receiver.isLost()
                     ? ClaimAdmission.RETURNED
-                    : Verdict.ofReturned(attempt.call(() -> handler.handle(entry)));
+                    : Verdict.ofReturned(attempt.call(() -> handleInOrder(entry)));
         } catch (Throwable thrown) {
             return Verdict.ofThrown(thrown, ThreadRunner.class);
         } finally {
             slot.set(null);
             Thread.interrupted(); // an interrupt concerns only the attempt
         }
+    }
+
+    /** A handler sees the shared objects as the entry's writer left them, and passes its own changes on. */
+    private @Nullable Collection<?> handleInOrder(T entry) throws Exception {
+        MemoryOrder.acquire();
+        Collection<?> results = handler.handle(entry);
+        MemoryOrder.release();
+        return results;
     }
 
     @Override

@@ -23,6 +23,7 @@ public final class Cell extends HeapObject implements Woven {
 
     private transient @Nullable Object value;
     private transient long number;
+    private transient Effect effect = Effect.NONE;
     private transient volatile @Nullable Object own; // written under this
 
     /** An action at the end of a task or program. */
@@ -94,7 +95,7 @@ public final class Cell extends HeapObject implements Woven {
     public void value(@Nullable Object now) {
         SharedMemory.read(this);
         value = now;
-        SharedMemory.wrote(this, VALUE);
+        wrote(VALUE);
     }
 
     /** Returns the number, which is initially 0. */
@@ -107,7 +108,34 @@ public final class Cell extends HeapObject implements Woven {
     public void number(long now) {
         SharedMemory.read(this);
         number = now;
-        SharedMemory.wrote(this, NUMBER);
+        wrote(NUMBER);
+    }
+
+    private void wrote(int field) {
+        SharedMemory.wrote(this, field);
+        if (effect == Effect.NONE) {
+            effect = Effect.CHANGE;
+        }
+    }
+
+    /** Records that the calling thread gives up a lock or permit, or has finished a phase of its work. */
+    public void endSection() {
+        effect = Effect.END_OF_SECTION;
+    }
+
+    @Override
+    Effect takeEffect() {
+        Effect taken = effect;
+        effect = Effect.NONE;
+        return taken;
+    }
+
+    /** Completes a read that the thread has made without the monitor, so that it counts as an acquisition. */
+    public void completeRead() {
+        ObjectNode shared = node;
+        if (shared != null) {
+            shared.heap.acquireOthersIfChanged(shared);
+        }
     }
 
     /**

@@ -23,6 +23,8 @@ final class DirtyFields {
     long exposed;
     /** The heap's array invalidation count at the time those arrays were exposed. */
     int invalidations;
+    /** Whether the thread has accessed the object while it held no monitor of this heap. */
+    boolean isOutsideMonitor;
 
     DirtyFields(Thread thread, ObjectNode node) {
         this.thread = thread;

@@ -93,6 +93,7 @@ final class DirtyMarker {
         try {
             DirtyFields dirtyFields = state.dirtyFields(node);
             node.lastAccess = dirtyFields;
+            dirtyFields.isOutsideMonitor |= state.heldMonitors().isEmpty();
             return dirtyFields;
         } finally {
             lock.unlock();

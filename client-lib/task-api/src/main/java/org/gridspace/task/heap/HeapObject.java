@@ -126,6 +126,21 @@ public abstract class HeapObject implements Serializable {
                         + " captures it or in a field of another shared object");
     }
 
+    /** What a thread has done in a monitor, which decides what it publishes when it exits or waits. */
+    enum Effect {
+        /** Nothing that another thread could observe. */
+        NONE,
+        /** A change, after which the thread's own work continues. */
+        CHANGE,
+        /** The end of a section; see {@link HeldValues}. */
+        END_OF_SECTION
+    }
+
+    /** Returns what the owner of the monitor has done since the last call. */
+    Effect takeEffect() {
+        return Effect.END_OF_SECTION;
+    }
+
     /** Called when a task, or a value in another heap, captures this object of the heap with the given port. */
     void onCaptured(HeapPort port) {}
 

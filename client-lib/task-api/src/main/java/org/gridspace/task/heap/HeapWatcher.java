@@ -65,6 +65,13 @@ final class HeapWatcher implements Runnable {
     private final AtomicInteger entering = new AtomicInteger();
     private final AtomicBoolean evicting = new AtomicBoolean();
     private volatile boolean readable;
+    private volatile boolean hasData;
+    /** Whether the heap is in its {@link MemoryOrder}. Written under this, as is the next field. */
+    private volatile boolean isOrdered;
+    /** Whether all grids that have opened the heap are closed. */
+    private boolean isUnused;
+
+    private int users;
     /** The time at which a thread last exited a monitor. */
     private volatile long leftNanos = System.nanoTime() - REENTRY_NANOS;
 
@@ -90,6 +97,7 @@ final class HeapWatcher implements Runnable {
         if (readable && thread == null) {
             start();
         }
+        joinOrder();
     }
 
     /**
@@ -98,6 +106,39 @@ final class HeapWatcher implements Runnable {
      */
     void mayBeRead() {
         readable = true;
+        hasData = true;
+        joinOrder();
+    }
+
+    /** Returns whether this process has had shared objects or arrays of the heap, and not only cells. */
+    boolean hasData() {
+        return hasData;
+    }
+
+    private void joinOrder() {
+        if (hasData && !isOrdered) {
+            synchronized (this) {
+                if (!stopped && !isUnused) {
+                    heap.order().add(heap);
+                    isOrdered = true;
+                }
+            }
+        }
+    }
+
+    /** Takes the heap out of its {@link MemoryOrder} until the space answers again. */
+    synchronized void leaveOrder() {
+        heap.order().remove(heap);
+        isOrdered = false;
+    }
+
+    /** Records that a grid has opened the heap (1), or was closed (-1). */
+    synchronized void countUsers(int more) {
+        users += more;
+        isUnused = users <= 0;
+        if (isUnused) {
+            leaveOrder();
+        }
     }
 
     /**
@@ -256,6 +297,7 @@ final class HeapWatcher implements Runnable {
 
     synchronized void end() {
         stopped = true;
+        leaveOrder();
         heap.flusher().stop();
         Thread watcher = thread;
         if (watcher != null && watcher != Thread.currentThread()) {

@@ -34,6 +34,7 @@ final class LocalHeap {
     private final HeapPort port;
     private final long leaseMillis;
     private final Supplier<DualClockTime> clock;
+    private final MemoryOrder order;
     private final SlotCodec slotCodec = new SlotCodec(this);
     private final ReentrantLock publishing = new ReentrantLock(); // must be acquired before lock
     private final ReentrantLock lock = new ReentrantLock();
@@ -53,13 +54,17 @@ final class LocalHeap {
     private final long process = ThreadLocalRandom.current().nextLong();
     private volatile long epoch;
     private volatile int invalidations;
+    /** The other heaps of the process show everything that was published before this heap reached this epoch. */
+    private volatile long orderedEpoch;
 
-    LocalHeap(HeapId id, HeapPort port, long leaseMillis) {
-        this(id, port, leaseMillis, DualClockTime::now);
-    }
-
-    /** @param clock the clock that measures the time since the last contact with the space */
-    LocalHeap(HeapId id, HeapPort port, long leaseMillis, Supplier<DualClockTime> clock) {
+    /**
+     * Creates an empty copy.
+     *
+     * @param order orders this heap with the other heaps of its process
+     * @param clock the clock that measures the time since the last contact with the space
+     */
+    LocalHeap(HeapId id, HeapPort port, long leaseMillis, MemoryOrder order, Supplier<DualClockTime> clock) {
+        this.order = order;
         this.id = id;
         this.port = port;
         this.leaseMillis = leaseMillis;
@@ -72,6 +77,10 @@ final class LocalHeap {
 
     HeapId id() {
         return id;
+    }
+
+    MemoryOrder order() {
+        return order;
     }
 
     SlotCodec slotCodec() {
@@ -144,18 +153,67 @@ final class LocalHeap {
      * made inside monitors are discarded; other writes are kept and published by the next release.
      */
     void release(List<HeapStep.Monitor> back) {
+        release(back, false);
+    }
+
+    /** @param endsSection see {@link HeldValues} */
+    void release(List<HeapStep.Monitor> back, boolean endsSection) {
         try (var unpublished = new UnpublishedNodes(this)) {
-            release(unpublished, back);
+            release(unpublished, back, endsSection);
+        }
+    }
+
+    /** Publishes the calling thread's changes in all other heaps, and then releases this heap. */
+    void releaseAll(List<HeapStep.Monitor> back, boolean endsSection) {
+        order.releaseAllBut(this, endsSection);
+        release(back, endsSection);
+    }
+
+    /** Makes everything visible that was published in other heaps before the changes that this heap shows. */
+    void acquireOthers() {
+        long shown = epoch;
+        order.acquireAllBut(this);
+        orderedEpoch = shown;
+    }
+
+    /** Completes the acquisition that reading an object without its monitor may be. */
+    void acquireOthersIfChanged(ObjectNode node) {
+        if (node.changedEpoch > orderedEpoch) {
+            acquireOthers();
+        }
+    }
+
+    /**
+     * Makes every use of this heap's objects ask the space, which has just failed to answer. Other heaps then need not
+     * wait for this one. Returns false if a thread may use an array in a variable, or has unpublished changes.
+     */
+    boolean tryInvalidate() {
+        lock.lock();
+        try {
+            if (!nodeTable.exposed().isEmpty() || threads.all().stream().anyMatch(ThreadHeapState::hasDirtyFields)) {
+                return false;
+            }
+            nodeTable.all().stream().filter(node -> node.published).forEach(Node::discard);
+            nodeTable.dropBuffered();
+            countInvalidation();
+            watcher.leaveOrder();
+            return true;
+        } finally {
+            lock.unlock();
         }
     }
 
     /** Works like {@link #release(List)}, but also publishes new nodes that were collected earlier. */
     void release(UnpublishedNodes unpublished, List<HeapStep.Monitor> back) {
+        release(unpublished, back, false);
+    }
+
+    private void release(UnpublishedNodes unpublished, List<HeapStep.Monitor> back, boolean endsSection) {
         ThreadHeapState state = state();
         List<HeapStep.Signal> signals = List.copyOf(state.signals);
         state.signals.clear(); // if the step fails, the signalled monitors are lost
         int tries = 1;
-        while (!release(state, unpublished, back, signals, tries)) {
+        while (!release(state, unpublished, back, signals, endsSection, tries)) {
             refresher.unshareRemovedArrays();
             tries++;
         }
@@ -184,11 +242,11 @@ final class LocalHeap {
     /** A thread's changes, ready to be sent, and the local epoch at which they were prepared. */
     private record Prepared(PendingHeapChanges release, long asked, List<HeapChange> changes) {}
 
-    private Prepared prepare(ThreadHeapState state, UnpublishedNodes unpublished) {
+    private Prepared prepare(ThreadHeapState state, UnpublishedNodes unpublished, boolean endsSection) {
         boolean isFirst = true;
         while (true) {
             var release = new PendingHeapChanges(this, unpublished);
-            release.collect(state, nodeTable);
+            release.collect(state, nodeTable, endsSection);
             monitorPublisher.enter(unpublished.nodes);
             if (isFirst && monitorPublisher.wereUsed(unpublished.nodes)) {
                 isFirst = false; // another thread modified the new nodes, so collect them again
@@ -212,13 +270,14 @@ final class LocalHeap {
             UnpublishedNodes unpublished,
             List<HeapStep.Monitor> back,
             List<HeapStep.Signal> signals,
+            boolean endsSection,
             int tries) {
         boolean mayRepeat = tries < MAX_ATTEMPTS;
-        Prepared ready = prepare(state, unpublished);
+        Prepared ready = prepare(state, unpublished, endsSection);
         PendingHeapChanges release = ready.release;
         List<HeapChange> changes = ready.changes;
         if (changes.isEmpty() && back.isEmpty() && signals.isEmpty()) {
-            settle(() -> clearDirtyFields(state, release));
+            settle(() -> clearDirtyFields(state, release, endsSection));
             return true;
         }
         long scaffold = ThreadLocalRandom.current().nextLong(HeapLimits.ROOTS + 1, Long.MAX_VALUE);
@@ -261,7 +320,7 @@ final class LocalHeap {
         watcher.lastContact(now);
         settle(() -> {
             release.done(given.epoch());
-            clearDirtyFields(state, release);
+            clearDirtyFields(state, release, endsSection);
             applier.applyUpdate(List.of(), given, List.of());
         });
         monitorPublisher.complete(unpublished.nodes);
@@ -316,8 +375,9 @@ final class LocalHeap {
     }
 
     /** Clears the published dirty marks and drops the state of terminated threads. Requires the lock. */
-    private void clearDirtyFields(ThreadHeapState state, PendingHeapChanges release) {
+    private void clearDirtyFields(ThreadHeapState state, PendingHeapChanges release, boolean endsSection) {
         state.clearDirtyFields();
+        state.heldValues.onRelease(release.usedValues(), endsSection);
         threads.all().removeAll(release.ended());
     }
 
@@ -329,7 +389,12 @@ final class LocalHeap {
     /** Enters a monitor or waits on one. Afterwards, all previously published changes are visible. */
     HeapNews waitFor(HeapStep.Wait what, long node) {
         HeapNews news = ask(what, node);
-        orGiveBack(node, news, refresher::refreshArrays);
+        orGiveBack(node, news, () -> {
+            refresher.refreshArrays();
+            if (news.token() != 0) {
+                acquireOthers();
+            }
+        });
         return news;
     }
 
@@ -484,7 +549,7 @@ final class LocalHeap {
     /** Makes all objects local again, even on failure. Refreshes them first if {@code fetches} is true. */
     void end(boolean fetches) {
         try {
-            release(List.of());
+            release(List.of(), true);
             if (fetches) {
                 acquire();
                 refresher.fetchAll();

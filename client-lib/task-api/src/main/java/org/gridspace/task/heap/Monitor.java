@@ -256,7 +256,7 @@ final class Monitor {
         List<HeapStep.Monitor> back = gives ? List.of(new HeapStep.Monitor(node.number, held)) : List.of();
         boolean done = false;
         try {
-            node.heap.release(back);
+            publish(node.heap, back);
             done = true;
         } finally {
             if (!done) {
@@ -271,6 +271,17 @@ final class Monitor {
             node.heap.watcher().onMonitorExit();
         }
         giveBackIfWanted();
+    }
+
+    /** Publishes the calling thread's changes in all heaps, unless it has only read a synchronizer. */
+    private void publish(LocalHeap heap, List<HeapStep.Monitor> back) {
+        ThreadHeapState state = heap.state();
+        HeapObject.Effect effect = object.takeEffect();
+        if (effect != HeapObject.Effect.NONE) {
+            heap.releaseAll(back, effect == HeapObject.Effect.END_OF_SECTION && state.monitorsAnywhere() <= 1);
+        } else if (!back.isEmpty() || !state.signals.isEmpty() || state.hasDirtyCells) {
+            heap.release(back);
+        }
     }
 
     /**
@@ -430,7 +441,7 @@ final class Monitor {
             awaitLocally(nanos);
             return;
         }
-        node.heap.release(List.of());
+        publish(node.heap, List.of());
         ThreadHeapState state = node.heap.state();
         int times = count;
         long held = token;

@@ -27,6 +27,8 @@ final class ObjectNode extends Node {
 
     /** Whether this process has pinned the object permanently. May be read without the lock. */
     volatile boolean isPinned;
+    /** The epoch of the latest remote change in the fields. Written before them, and may be read without the lock. */
+    volatile long changedEpoch;
 
     ObjectNode(LocalHeap heap, long number, HeapObject object) {
         super(heap, number);

@@ -1,12 +1,14 @@
 package org.gridspace.task.heap;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.vocabulary.heap.HeapChange;
 import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapPart;
+import org.gridspace.vocabulary.heap.HeapReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,9 @@ final class PendingHeapChanges {
     private final List<Runnable> otherThreadUndoActions = new ArrayList<>();
 
     private final List<ThreadHeapState> ended = new ArrayList<>();
+    /** See {@link HeldValues#onRelease}. */
+    private final Map<HeldValues.Field, Boolean> usedValues = new HashMap<>();
+
     private int encodedNodeCount;
 
     /**
@@ -58,8 +63,12 @@ final class PendingHeapChanges {
         return ended;
     }
 
+    Map<HeldValues.Field, Boolean> usedValues() {
+        return usedValues;
+    }
+
     /** Collects the possible changes of the releasing thread and of all other threads that hold no monitor. */
-    void collect(ThreadHeapState state, NodeTable nodeTable) {
+    void collect(ThreadHeapState state, NodeTable nodeTable, boolean endsSection) {
         List<DirtyFields> own;
         List<OtherThreadWrites> otherThreads = new ArrayList<>();
         List<ArrayNode> arrays;
@@ -81,7 +90,10 @@ final class PendingHeapChanges {
         own.forEach(this::add);
         arrays.forEach(this::add);
         encodeNewNodes();
-        otherThreads.forEach(other -> other.dirtyObjects().forEach(dirtyFields -> addOther(dirtyFields, other)));
+        state.heldValues.due(endsSection).forEach(field -> addHeld(field, state));
+        for (OtherThreadWrites other : otherThreads) {
+            other.dirtyObjects().forEach(dirtyFields -> addIfPossible(() -> add(dirtyFields, other)));
+        }
     }
 
     /** Collects the fields that the releasing thread has marked as dirty. */
@@ -101,20 +113,45 @@ final class PendingHeapChanges {
                 byte[] slot = slot(node, field, known[field]);
                 candidates.add(new Candidate(
                         node, field, known[field], slot, null, by, isOwn, isOwn && dirtyFields.isWriteThrough(field)));
+                if (isOwn && isMutable(node, slot)) {
+                    usedValues.put(new HeldValues.Field(node, field), !dirtyFields.isOutsideMonitor);
+                }
             }
         }
     }
 
+    /** A cell's value is stored again after each change. */
+    private static boolean isMutable(ObjectNode node, byte[] slot) {
+        return slot.length > 0 && slot[0] == HeapReference.VALUE && !(node.object instanceof Cell);
+    }
+
+    /** Collects a value that the releasing thread has read from its field before an earlier release. */
+    private void addHeld(HeldValues.Field field, ThreadHeapState state) {
+        ObjectNode node = field.node();
+        DirtyFields marked = state.findDirtyFields(node);
+        if (node.object.node != node || node.mustReload || marked != null && marked.hasWritten(field.number())) {
+            return;
+        }
+        addIfPossible(() -> {
+            byte[] known = heap.resolver().known(node)[field.number()];
+            byte[] slot = slot(node, field.number(), known);
+            if (isMutable(node, slot) && !heap.slotCodec().areSame(slot, known)) {
+                candidates.add(new Candidate(node, field.number(), known, slot, null, null, false, false));
+                usedValues.put(field, false);
+            }
+        });
+    }
+
     /**
-     * Collects the dirty fields of another, running thread. If they cannot be serialized, that thread publishes them
+     * Collects fields that another, running thread may be using. If they cannot be serialized, that thread publishes them
      * itself later.
      */
     @SuppressWarnings("checkstyle:IllegalCatch")
-    private void addOther(DirtyFields dirtyFields, OtherThreadWrites by) {
+    private void addIfPossible(Runnable collecting) {
         int before = candidates.size();
         int nodes = unpublished.nodes.size();
         try {
-            add(dirtyFields, by);
+            collecting.run();
             encodeNewNodes();
         } catch (RuntimeException e) { // a collection is being modified, or a value is not serializable
             candidates.subList(before, candidates.size()).clear();

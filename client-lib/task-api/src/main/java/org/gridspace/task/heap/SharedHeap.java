@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.gridspace.vocabulary.DualClockTime;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,11 @@ public final class SharedHeap implements AutoCloseable {
      *     processes renew the lease
      */
     public static SharedHeap open(HeapId id, HeapPort port, Object member, long leaseMillis) {
-        return new SharedHeap(HEAPS.computeIfAbsent(new Key(id, member), key -> new LocalHeap(id, port, leaseMillis)));
+        LocalHeap heap = HEAPS.computeIfAbsent(
+                new Key(id, member),
+                key -> new LocalHeap(id, port, leaseMillis, MemoryOrder.OF_PROCESS, DualClockTime::now));
+        heap.watcher().countUsers(1);
+        return new SharedHeap(heap);
     }
 
     /** Opens a heap in a process that acts for only one member, such as a sandbox process. */
@@ -58,6 +63,10 @@ public final class SharedHeap implements AutoCloseable {
             READING.set(heap);
         }
         return before;
+    }
+
+    static boolean isReading() {
+        return READING.get() != null;
     }
 
     static @Nullable LocalHeap known(HeapId id) {
@@ -128,7 +137,7 @@ public final class SharedHeap implements AutoCloseable {
     }
 
     static void releaseAll() {
-        HEAPS.values().forEach(heap -> heap.release(List.of()));
+        HEAPS.values().forEach(heap -> heap.release(List.of(), true));
     }
 
     @SuppressWarnings("checkstyle:IllegalCatch")
@@ -145,11 +154,12 @@ public final class SharedHeap implements AutoCloseable {
 
     /**
      * Serializes a value for tasks and adds the shared objects that it contains to this heap. When this method returns,
-     * the space has those objects and all changes of the calling thread.
+     * the space has those objects, and the calling thread's changes in all heaps.
      *
      * @throws E if serialization fails
      */
     public <T extends @Nullable Object, E extends Exception> T send(Serialization<T, E> serialization) throws E {
+        heap.order().releaseAllBut(heap, false);
         try (var unpublished = new UnpublishedNodes(heap)) {
             UnpublishedNodes before = unpublished.enter();
             T sent;
@@ -203,6 +213,12 @@ public final class SharedHeap implements AutoCloseable {
         heap.acquire();
     }
 
+    /** Works like {@link #acquire}, and then refreshes the other heaps of this process. */
+    public void acquireAll() {
+        heap.acquire();
+        heap.acquireOthers();
+    }
+
     /** Returns whether this process has accessed the heap. */
     public boolean isInUse() {
         return heap.watcher().isUsed();
@@ -219,6 +235,11 @@ public final class SharedHeap implements AutoCloseable {
      */
     public HeapObject root(long number, Supplier<? extends HeapObject> first) {
         return heap.resolver().root(number, first);
+    }
+
+    /** Records that the grid which has opened this handle is closed, so that its objects delay no other synchronizer. */
+    public void onGridClosed() {
+        heap.watcher().countUsers(-1);
     }
 
     /** Stops using a heap that the space has removed. */

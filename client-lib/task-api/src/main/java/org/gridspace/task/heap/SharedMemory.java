@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Hashtable;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.Stack;
@@ -149,7 +150,18 @@ public final class SharedMemory {
         ObjectNode node = object.node;
         if (node != null) {
             node.heap.dirtyMarker().writes(node, field); // the object may have become shared in the meantime
-            node.heap.release(java.util.List.of());
+            node.heap.releaseAll(List.of(), false);
+            node.heap.acquireOthers(); // a later read in another heap must not appear to precede this write
+        }
+    }
+
+    /** Makes the changes that preceded a remote write visible in all heaps. Called after a volatile field is read. */
+    public static void readVolatile(HeapObject object) {
+        if (MemoryOrder.OF_PROCESS.size() > 1) {
+            ObjectNode node = object.node;
+            if (node != null) {
+                node.heap.acquireOthersIfChanged(node);
+            }
         }
     }
 

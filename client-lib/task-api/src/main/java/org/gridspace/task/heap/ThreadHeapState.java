@@ -29,12 +29,15 @@ final class ThreadHeapState {
     private final AtomicInteger entries = new AtomicInteger();
 
     final List<HeapStep.Signal> signals = new ArrayList<>();
+    final HeldValues heldValues = new HeldValues();
     private final Map<ObjectNode, DirtyFields> dirtyObjects = new IdentityHashMap<>();
     /**
      * Whether the thread has ever modified an object or entered a monitor, which identifies it as a thread of the
      * program.
      */
     boolean isActive;
+    /** Whether a {@link Cell} is among the objects with dirty marks. */
+    boolean hasDirtyCells;
 
     private record Root(Object session, long token) {}
 
@@ -63,6 +66,15 @@ final class ThreadHeapState {
             }
         }
         return held;
+    }
+
+    /** Returns the number of monitors that the thread holds in all heaps. */
+    int monitorsAnywhere() {
+        int count = 0;
+        for (ThreadHeapState state : busy) {
+            count += state.heldMonitors.size();
+        }
+        return count;
     }
 
     /** Returns the monitors that the thread holds, outermost first. */
@@ -121,6 +133,7 @@ final class ThreadHeapState {
     /** Returns the thread's dirty marks for an object, creating them if necessary. */
     DirtyFields dirtyFields(ObjectNode node) {
         isActive = true;
+        hasDirtyCells |= node.object instanceof Cell;
         return dirtyObjects.computeIfAbsent(node, key -> new DirtyFields(thread, key));
     }
 
@@ -145,5 +158,6 @@ final class ThreadHeapState {
             dirtyFields.exposed = 0;
         }
         dirtyObjects.clear();
+        hasDirtyCells = false;
     }
 }

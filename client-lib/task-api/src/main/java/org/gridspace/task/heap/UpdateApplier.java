@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.gridspace.vocabulary.heap.HeapKind;
 import org.gridspace.vocabulary.heap.HeapNews;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.gridspace.vocabulary.heap.HeapStep;
@@ -69,8 +70,10 @@ final class UpdateApplier {
         List<HeapNews.Node> objects = new ArrayList<>();
         for (HeapNews.Node node : contents) {
             Node here = nodeTable.node(node.node());
-            if (here == null && node instanceof HeapNews.Whole) {
-                nodeTable.buffer(node);
+            if (here == null && node instanceof HeapNews.Whole whole) {
+                if (staysCurrent(whole)) {
+                    nodeTable.buffer(node);
+                }
             } else if (here instanceof ArrayNode && isNewer(here, node)) {
                 apply(here, node, news.epoch(), missing);
             } else if (here != null && isNewer(here, node)) {
@@ -83,6 +86,13 @@ final class UpdateApplier {
         List<HeapStep.Wanted> further = new ArrayList<>();
         new LinkedHashSet<>(missing).forEach(number -> further.add(new HeapStep.Wanted(number, 0)));
         return further;
+    }
+
+    /** Returns whether buffered contents would be refreshed in time. Acquisitions skip a heap that has only cells. */
+    private boolean staysCurrent(HeapNews.Whole contents) {
+        return heap.watcher().hasData()
+                || contents.kind() != HeapKind.OBJECT
+                || contents.type().startsWith(Cell.class.getName());
     }
 
     /**
@@ -190,6 +200,9 @@ final class UpdateApplier {
             return;
         }
         boolean whole = told instanceof HeapNews.Whole;
+        if (here instanceof ObjectNode object) {
+            object.changedEpoch = told.version();
+        }
         try {
             fill(here, parts, whole);
         } catch (RuntimeException e) { // the contents are invalid, or their class is not available

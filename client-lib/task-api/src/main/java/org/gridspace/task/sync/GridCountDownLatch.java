@@ -84,6 +84,7 @@ public final class GridCountDownLatch implements Serializable {
             long left = cell.number() - 1;
             if (left >= 0) {
                 cell.number(left);
+                cell.endSection();
             }
             if (left == 0) {
                 cell.signal(true);

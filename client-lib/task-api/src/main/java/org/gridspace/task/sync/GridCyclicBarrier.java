@@ -124,6 +124,7 @@ public final class GridCyclicBarrier implements Serializable {
                 breakBarrier();
                 throw new InterruptedException();
             }
+            cell.endSection();
             var with = new State(now.round, false, now.arrived + 1);
             int missing = parties() - with.arrived;
             if (missing == 0) {
@@ -206,6 +207,7 @@ public final class GridCyclicBarrier implements Serializable {
                 throw new BrokenBarrierException();
             }
         }
+        cell.endSection();
         cell.number(all.next().number());
         if (all.arrived > 1) {
             cell.signal(true);

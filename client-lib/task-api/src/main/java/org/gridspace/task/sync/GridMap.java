@@ -201,7 +201,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     public int size() {
         long size = 0;
         for (Iterator<Cell> buckets = buckets(); buckets.hasNext(); ) {
-            size += Bucket.entries(buckets.next()).size() / 2;
+            size += entriesOf(buckets.next()).size() / 2;
         }
         return (int) Math.min(Integer.MAX_VALUE, size);
     }
@@ -224,6 +224,13 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     @Override
     public Set<Map.Entry<K, V>> entrySet() {
         return new Entries();
+    }
+
+    /** Reads a bucket without its monitor. */
+    private static List<Object> entriesOf(Cell bucket) {
+        List<Object> entries = Bucket.entries(bucket);
+        bucket.completeRead();
+        return entries;
     }
 
     /** Returns an iterator over all buckets that reflects the state at the time of this call or later. */
@@ -268,7 +275,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
         public boolean hasNext() {
             while (at >= entries.size() && buckets.hasNext()) {
                 bucket = buckets.next();
-                entries = Bucket.entries(bucket);
+                entries = entriesOf(bucket);
                 at = 0;
             }
             return at < entries.size();

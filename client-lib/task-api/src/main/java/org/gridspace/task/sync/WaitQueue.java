@@ -197,6 +197,7 @@ final class WaitQueue {
 
     /** Releases the given amount and wakes the next thread if it can proceed. */
     void release(int amount) {
+        cell.endSection();
         own.held -= amount;
         boolean claimed = false;
         try {

@@ -132,11 +132,12 @@ final class EngineSpace implements AutoCloseable {
         private final List<ReferencedSharedObjects> sent = new CopyOnWriteArrayList<>();
         private volatile boolean isStopped;
         private volatile boolean isTask;
+        private final MemoryOrder order = new MemoryOrder();
         private final LocalHeap heap;
 
         private Process(long leaseMillis) {
             heap = new LocalHeap(
-                    HEAP, this, leaseMillis, () -> DualClockTime.now().minus(-awayNanos.get()));
+                    HEAP, this, leaseMillis, order, () -> DualClockTime.now().minus(-awayNanos.get()));
         }
 
         private long open() {
@@ -151,7 +152,7 @@ final class EngineSpace implements AutoCloseable {
 
         /** Returns this process's view of another heap. Each named object has its own heap. */
         LocalHeap heap(HeapId id) {
-            return others.computeIfAbsent(id, its -> new LocalHeap(its, this, 60_000));
+            return others.computeIfAbsent(id, its -> new LocalHeap(its, this, 60_000, order, DualClockTime::now));
         }
 
         /** Makes this process a sandbox process that runs a task. */

@@ -4,6 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.gridspace.task.JobLock;
+import org.gridspace.task.heap.HeapFailure;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 
@@ -79,6 +81,7 @@ final class PipeLock implements JobLock {
             Reply reply = request.send();
             if (reply instanceof Reply.LockGranted granted) {
                 token = granted.token();
+                acquireMemory();
                 locked = true;
             } else if (!(reply instanceof Reply.NothingFound || reply instanceof Reply.Withdrawn)) {
                 throw SpaceRequester.unexpected(reply);
@@ -91,12 +94,29 @@ final class PipeLock implements JobLock {
         }
     }
 
+    private void acquireMemory() {
+        try {
+            MemoryOrder.acquire();
+        } catch (HeapFailure e) {
+            releaseInSpace();
+            throw e;
+        }
+    }
+
+    private void releaseInSpace() {
+        requester.call(number -> new Request.ReleaseLock(number, name, token));
+    }
+
     @Override
     public void unlock() {
-        long held = token();
+        token();
         try {
             if (localLock.getHoldCount() == 1) {
-                requester.call(number -> new Request.ReleaseLock(number, name, held));
+                try {
+                    MemoryOrder.release();
+                } finally {
+                    releaseInSpace();
+                }
             }
         } finally {
             localLock.unlock();

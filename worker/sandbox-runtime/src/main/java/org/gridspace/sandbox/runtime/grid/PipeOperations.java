@@ -10,6 +10,7 @@ import org.gridspace.task.JobOperations;
 import org.gridspace.task.JobSpaceException;
 import org.gridspace.task.JobSpaceException.Happened;
 import org.gridspace.task.JobSpaceException.Reason;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.travel.ProgramEnvironment;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
@@ -46,6 +47,7 @@ class PipeOperations implements JobOperations {
     @Override
     public Duration write(Entry entry, Duration lease) {
         NewEntry written = newEntry(entry, DurationMillis.lease(lease));
+        MemoryOrder.release();
         Reply reply = link.requester().call(n -> new Request.Write(n, transaction, written));
         if (!(reply instanceof Reply.Written done)) {
             throw SpaceRequester.unexpected(reply);
@@ -90,6 +92,7 @@ class PipeOperations implements JobOperations {
         if (found == null) {
             return Optional.empty();
         }
+        MemoryOrder.acquire();
         @SuppressWarnings("unchecked") // A match is an instance of the template's class or of a subclass.
         T entry = (T) unpack(found, kind.takes(), template.getClass());
         return Optional.of(entry);

@@ -9,6 +9,7 @@ import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
 import org.gridspace.task.JobLock;
 import org.gridspace.task.Shared;
 import org.gridspace.task.SharedEntry;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.travel.TaskDataKey;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,7 @@ final class PipeSharedValue<T> implements Shared<T> {
             }
             SharedEntry next = template();
             next.value = stored(after);
+            MemoryOrder.release();
             transaction.commit(List.of(space.newEntry(next, Long.MAX_VALUE)));
             return after;
         }

@@ -24,6 +24,7 @@ import org.gridspace.task.Subtasks;
 import org.gridspace.task.TaskCheckpoint;
 import org.gridspace.task.TaskProgress;
 import org.gridspace.task.file.TaskFiles;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.vocabulary.MatchKind;
@@ -116,6 +117,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         TaskCheckpoint now = TaskCheckpoint.template(job, task);
         now.state = seal(CheckpointAndSubtaskSerializer.bytes(state), state, CHECKPOINT, task);
         if (keepsCheckpoints()) {
+            MemoryOrder.release();
             replace(TaskCheckpoint.template(job, task), now);
         }
     }
@@ -195,6 +197,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         if (!mentions.isEmpty()) {
             captured.add(mentions);
         }
+        MemoryOrder.release();
         // A subtask carries the static values that this task has changed. If they do not fit, it runs in this process.
         long number = packed.length > QueuedTaskEntry.MAX_BYTES
                 ? 0

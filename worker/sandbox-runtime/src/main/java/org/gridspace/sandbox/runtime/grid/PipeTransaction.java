@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.gridspace.task.JobSpaceException;
 import org.gridspace.task.JobTransaction;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
@@ -18,6 +19,7 @@ final class PipeTransaction extends PipeOperations implements JobTransaction {
 
     @Override
     public void commit() {
+        MemoryOrder.release();
         commit(List.of());
     }
 
