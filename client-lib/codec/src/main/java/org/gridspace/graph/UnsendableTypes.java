@@ -28,7 +28,7 @@ final class UnsendableTypes {
         {
             "org.gridspace.grid.GridLock",
             "a lock from grid.lock belongs to the program that obtained it; in"
-                    + " tasks, use the writeLock() of grid.readWriteLock"
+                    + " tasks, use the writeLock() of a GridReadWriteLock"
         },
         {"org.gridspace.grid.GridFuture", RESULT},
         {"java.util.concurrent.Future", RESULT},
@@ -36,10 +36,10 @@ final class UnsendableTypes {
         {"java.lang.Thread", THREADS},
         {"java.lang.ThreadGroup", THREADS},
         {"java.util.Timer", THREADS},
-        {"java.util.concurrent.CountDownLatch", SHARED + "grid.countDownLatch(name, count)"},
-        {"java.util.concurrent.CyclicBarrier", SHARED + "grid.cyclicBarrier(name, parties)"},
-        {"java.util.concurrent.Phaser", SHARED + "grid.cyclicBarrier(name, parties)"},
-        {"java.util.concurrent.Exchanger", SHARED + "grid.queue(name)"},
+        {"java.util.concurrent.CountDownLatch", SHARED + "new GridCountDownLatch(count)"},
+        {"java.util.concurrent.CyclicBarrier", SHARED + "new GridCyclicBarrier(parties)"},
+        {"java.util.concurrent.Phaser", SHARED + "new GridCyclicBarrier(parties)"},
+        {"java.util.concurrent.Exchanger", SHARED + "new GridQueue<>()"},
         {"java.sql.Connection", OPEN},
         {"java.sql.Statement", OPEN},
         {"java.io.FileDescriptor", OPEN},

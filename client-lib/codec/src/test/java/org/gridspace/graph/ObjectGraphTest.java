@@ -305,7 +305,7 @@ class ObjectGraphTest {
 
     @Test
     void write_ofLatch_advisesTheGridsOwn() {
-        refuses(List.of(new CountDownLatch(1)), "grid.countDownLatch");
+        refuses(List.of(new CountDownLatch(1)), "GridCountDownLatch");
     }
 
     @Test

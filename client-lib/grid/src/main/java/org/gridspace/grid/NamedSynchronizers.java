@@ -114,7 +114,7 @@ final class NamedSynchronizers {
 
     <V> GridAtomicReference<V> atomicReference(String name) {
         return keepable(
-                "atomicReference", name, Cell::new, GridAtomicReference<V>::new, reference -> reference.get() == null);
+                "atomicReference", name, Cell::new, GridAtomicReference::<V>in, reference -> reference.get() == null);
     }
 
     <K, V> ConcurrentMap<K, V> map(String name) {

@@ -23,6 +23,7 @@ import org.objectweb.asm.tree.analysis.Frame;
 final class InjectedFields {
     private static final Set<String> INTERFACES = Set.of(
             "java/util/concurrent/locks/Lock",
+            "java/util/concurrent/locks/Condition",
             "java/util/concurrent/locks/ReadWriteLock",
             "java/util/concurrent/BlockingQueue",
             "java/util/concurrent/ConcurrentMap");

@@ -271,6 +271,7 @@ final class SharedFieldRules {
         String name = type.getInternalName();
         if (IMMUTABLE_TYPES.contains(name)
                 || name.startsWith("java/time/")
+                || name.startsWith(ProcessLocalTypes.GRIDS_OWN)
                 || hierarchy.isShared(type)
                 || !seen.add(name)) {
             return true;

@@ -32,14 +32,14 @@ class WeavingRulesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "ReentrantLock|grid.lock",
-                "ReadWriteLock|grid.readWriteLock",
-                "AtomicInteger|grid.atomicLong",
-                "Map<String, AtomicLong[]>|grid.atomicLong",
-                "Semaphore|grid.semaphore",
-                "CountDownLatch|grid.countDownLatch",
-                "CyclicBarrier|grid.cyclicBarrier",
-                "ArrayBlockingQueue<String>|grid.queue",
+                "ReentrantLock|GridReadWriteLock",
+                "ReadWriteLock|GridReadWriteLock",
+                "AtomicInteger|GridAtomicLong",
+                "Map<String, AtomicLong[]>|GridAtomicLong",
+                "Semaphore|GridSemaphore",
+                "CountDownLatch|GridCountDownLatch",
+                "CyclicBarrier|GridCyclicBarrier",
+                "ArrayBlockingQueue<String>|GridQueue",
                 "ExecutorService|transient",
                 "Thread|getId()",
                 "ThreadLocal<String>|transient",
@@ -70,13 +70,13 @@ class WeavingRulesTest {
     void weave_fieldThatIsGivenALockOrMakesOne_isRefused() {
         var program = WovenProgram.of(
                 "class Bad extends SharedObject { Lock it; Bad(Lock its) { it = its; } Bad() { it = new ReentrantLock(); } }");
-        assertThat(program.refusals).singleElement().asString().contains("field Bad.it", "grid.readWriteLock");
+        assertThat(program.refusals).singleElement().asString().contains("field Bad.it", "GridReadWriteLock");
     }
 
     @Test
     void weave_fieldOfTypeVariable_refusesWhatItsBoundIs() {
         var program = WovenProgram.of("class Bad<T extends Lock> extends SharedObject { T it; }");
-        assertThat(program.refusals).singleElement().asString().contains("field Bad.it", "grid.lock");
+        assertThat(program.refusals).singleElement().asString().contains("field Bad.it", "GridReadWriteLock");
     }
 
     @ParameterizedTest

@@ -73,6 +73,7 @@ public final class FieldReachability {
     private boolean isNeeded = true;
     private boolean usesSpaceState;
     private boolean passesValues;
+    private boolean createsSynchronizers;
     private boolean usesReflection;
     private final Map<Member, ClassLoader> calls = new HashMap<>();
     private final Map<String, StaticUse> statics = new LinkedHashMap<>();
@@ -124,6 +125,11 @@ public final class FieldReachability {
 
     boolean passesValues() {
         return passesValues;
+    }
+
+    /** See {@link SpaceStateCalls#createsSynchronizer}. */
+    boolean createsSynchronizers() {
+        return createsSynchronizers;
     }
 
     /** Returns the methods that the code calls or refers to, each with the loader that finds its class. */
@@ -477,6 +483,7 @@ public final class FieldReachability {
     private void invoke(String owner, String name, String descriptor, ClassLoader loader) {
         usesReflection |= owner.startsWith("java/")
                 && REFLECTION.matcher(owner + "." + name).matches();
+        createsSynchronizers |= SpaceStateCalls.createsSynchronizer(owner, name);
         passesValues |= SpaceStateCalls.passesValue(owner, name);
         usesSpaceState |= SpaceStateCalls.includes(owner, name)
                 || SpaceStateCalls.passesSpace(owner, descriptor) && followed.tree(owner, loader) == null;

@@ -27,6 +27,11 @@ final class SpaceStateCalls {
         return owner.equals(TASK_API + "JobSpace") && (method.equals("submit") || method.equals("checkpoint"));
     }
 
+    /** Returns whether a call creates a synchronizer without a name, which needs the job's heap once it is passed on. */
+    static boolean createsSynchronizer(String owner, String method) {
+        return owner.startsWith(TASK_API + "sync/") && method.equals("<init>");
+    }
+
     /** @param owner the internal name of the class on which the method is called */
     static boolean includes(String owner, String method) {
         if (!owner.startsWith(TASK_API)) {

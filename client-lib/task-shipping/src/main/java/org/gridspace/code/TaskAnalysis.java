@@ -115,7 +115,7 @@ final class TaskAnalysis {
                         Set.copyOf(reachability.neededFields()),
                         reachability.constants()),
                 fields,
-                shared.isShared(reachability.classes(), classes),
+                shared.isShared(reachability.classes(), classes) || reachability.createsSynchronizers(),
                 reachability,
                 name -> !reachability.isProgram(name),
                 Set.copyOf(reachability.strings()),

@@ -142,11 +142,11 @@ class SharedValuesTest {
         assertThat(ProcessLocalTypes.remedyFor(new ReentrantLock()))
                 .get()
                 .asString()
-                .contains("grid.lock");
+                .contains("GridReadWriteLock");
         assertThat(ProcessLocalTypes.remedyFor(new AtomicInteger()))
                 .get()
                 .asString()
-                .contains("grid.atomicLong");
+                .contains("GridAtomicLong");
         assertThat(ProcessLocalTypes.remedyFor(new ConcurrentHashMap<>())).isEmpty();
         assertThat(ProcessLocalTypes.remedyFor("text")).isEmpty();
     }

@@ -3,6 +3,8 @@ package org.gridspace.local.inprocess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -17,6 +19,7 @@ import org.gridspace.sandbox.runtime.ThreadStacks;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.ReferencedSharedObjects;
+import org.gridspace.task.heap.TaskHeaps;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.batch.BatchHost;
 import org.gridspace.travel.batch.MapBatch;
@@ -219,8 +222,11 @@ final class ThreadTaskRunner implements TaskRunner {
     }
 
     private byte[] bytes(@Nullable Object value, @Nullable Object task) throws IOException {
-        byte[] bytes = ReferencedSharedObjects.inResult(
-                () -> task == null ? TaskOutcomeSerializer.of(value) : TaskOutcomeSerializer.ofTask(value, task));
+        UUID job = Objects.requireNonNull(entry.job);
+        byte[] bytes = ReferencedSharedObjects.inResult(() -> TaskHeaps.send(
+                job.getMostSignificantBits(),
+                job.getLeastSignificantBits(),
+                () -> task == null ? TaskOutcomeSerializer.of(value) : TaskOutcomeSerializer.ofTask(value, task)));
         return bytes.length > QueuedTaskEntry.MAX_BYTES && entry.subtask == null
                 ? TaskOutcomeSerializer.ofPlaceholder(LargeResult.of(bytes, threads), bytes.length)
                 : bytes;

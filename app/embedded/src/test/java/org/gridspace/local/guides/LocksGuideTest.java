@@ -18,7 +18,7 @@ class LocksGuideTest extends GuideFixture {
 
     @GridTest
     void semaphore_getsItsPermitBack() throws Exception {
-        GridSemaphore licenses = grid.semaphore("licenses", 3);
+        GridSemaphore licenses = new GridSemaphore(3);
 
         licenses.acquire();
         try {

@@ -64,6 +64,6 @@ class WrapperTaskTest {
 
         assertThatThrownBy(() -> pool.submit(latch::countDown))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("grid.countDownLatch");
+                .hasMessageContaining("GridCountDownLatch");
     }
 }

@@ -1,6 +1,7 @@
 package org.gridspace.task.heap;
 
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -23,6 +24,11 @@ public final class Cell extends HeapObject implements Woven {
 
     private transient @Nullable Object value;
     private transient long number;
+    /** This process's claim. While the cell is shared, the claim in the space counts instead. */
+    transient volatile long localClaim;
+
+    private transient long process;
+    private transient volatile @Nullable EndAction endAction;
     private transient Effect effect = Effect.NONE;
     private transient volatile @Nullable Object own; // written under this
 
@@ -139,21 +145,11 @@ public final class Cell extends HeapObject implements Woven {
     }
 
     /**
-     * Returns the sum of the claims of all processes, including this one. When a process with a claim exits, waiting
-     * threads are signalled.
-     */
-    public long claimed() {
-        SharedMemory.read(this);
-        return CellClaims.sum(this);
-    }
-
-    /**
      * Returns this process's claim. The result is 0 if the claim was lost because the process was unreachable for too
      * long.
      */
     public long claim() {
-        SharedMemory.read(this);
-        return CellClaims.own(this);
+        return claims().getOrDefault(process(), 0L);
     }
 
     /** Replaces this process's claim. The new claim is in effect for all processes when this method returns. */
@@ -162,7 +158,7 @@ public final class Cell extends HeapObject implements Woven {
         CellClaims.set(this, much);
     }
 
-    /** Returns the claim of each process, keyed by the ID that the process has in this heap. */
+    /** Returns the claim of each process by its ID. When a process with a claim exits, waiting threads are signalled. */
     public Map<Long, Long> claims() {
         SharedMemory.read(this);
         return CellClaims.all(this);
@@ -170,7 +166,11 @@ public final class Cell extends HeapObject implements Woven {
 
     /** Returns the ID of this process in the map returned by {@link #claims}. */
     public long process() {
-        return CellClaims.node(this).heap.process();
+        if (process == 0) {
+            ObjectNode shared = node;
+            process = shared == null ? ThreadLocalRandom.current().nextLong() | 1 : shared.heap.process();
+        }
+        return process;
     }
 
     /**
@@ -197,9 +197,18 @@ public final class Cell extends HeapObject implements Woven {
      * refer to this copy and so keep it in memory, because a later copy would not have its {@linkplain #own state}.
      */
     public void atEnd(EndAction action) {
+        endAction = action;
         ObjectNode shared = node;
         if (shared != null) {
-            shared.heap.endActions.add(action);
+            onShared(shared.heap);
+        }
+    }
+
+    @Override
+    void onShared(LocalHeap heap) {
+        EndAction action = endAction;
+        if (action != null) {
+            heap.endActions.add(action);
         }
     }
 
@@ -216,7 +225,7 @@ public final class Cell extends HeapObject implements Woven {
                 && element != null
                 && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
             own(ValueWatcher.class, () -> {
-                        atEnd(this::checkValues);
+                        shared.heap.endActions.add(this::checkValues);
                         return new ValueWatcher(shared.heap);
                     })
                     .watch(key, element, isStored);
@@ -248,12 +257,17 @@ public final class Cell extends HeapObject implements Woven {
      * monitors.
      */
     public void acquire() {
-        CellClaims.node(this).heap.acquire();
+        ObjectNode shared = node;
+        if (shared != null) {
+            shared.heap.acquire();
+        }
     }
 
     /** Returns the exception to throw when this process finds that it has lost its claim. */
     public RuntimeException lost(String message) {
-        return CellClaims.node(this).heap.port().lost(new HeapFailure(HeapFailure.Reason.LOST, message, null));
+        var failure = new HeapFailure(HeapFailure.Reason.LOST, message, null);
+        ObjectNode shared = node;
+        return shared == null ? failure : shared.heap.port().lost(failure);
     }
 
     @Override

@@ -141,6 +141,9 @@ public abstract class HeapObject implements Serializable {
         return Effect.END_OF_SECTION;
     }
 
+    /** Called when this object is about to become part of a heap. */
+    void onShared(LocalHeap heap) {}
+
     /** Called when a task, or a value in another heap, captures this object of the heap with the given port. */
     void onCaptured(HeapPort port) {}
 

@@ -256,11 +256,14 @@ final class NodeRefresher {
     void fetchAll() {
         while (true) {
             List<HeapStep.Wanted> wanted = new ArrayList<>();
+            boolean hasApplied = false; // buffered contents may refer to further objects
             heap.lock().lock();
             try {
                 for (Node node : nodeTable.all()) {
                     if (node instanceof ObjectNode object) {
+                        boolean wasStale = node.isStale();
                         applier.applyBuffered(object);
+                        hasApplied |= wasStale && !node.isStale();
                         if (node.isStale() && node.problem == null && wanted.size() < MAX_BATCH_SIZE) {
                             wanted.add(new HeapStep.Wanted(node.number, node.version()));
                         }
@@ -269,7 +272,7 @@ final class NodeRefresher {
             } finally {
                 heap.lock().unlock();
             }
-            if (wanted.isEmpty()) {
+            if (wanted.isEmpty() && !hasApplied) {
                 return;
             }
             load(wanted);

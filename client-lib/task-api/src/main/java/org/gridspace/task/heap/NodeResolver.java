@@ -53,6 +53,7 @@ final class NodeResolver {
             var node = new ObjectNode(heap, number, object);
             nodeTable.add(node);
             object.node = node;
+            object.onShared(heap);
             addUnpublished(node, unpublished);
             return node;
         } finally {

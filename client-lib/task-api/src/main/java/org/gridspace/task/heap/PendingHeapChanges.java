@@ -306,7 +306,12 @@ final class PendingHeapChanges {
         List<HeapPart> parts = new ArrayList<>();
         if (node instanceof ObjectNode object) {
             addSlots(object.known, parts);
-            return new HeapChange.Made(node.number, HeapKind.OBJECT, object.fields.type(), object.known.length, parts);
+            HeapPart claim = CellClaims.first(object);
+            if (claim != null) {
+                parts.add(claim);
+            }
+            int length = object.known.length + object.claims.size();
+            return new HeapChange.Made(node.number, HeapKind.OBJECT, object.fields.type(), length, parts);
         }
         var array = (ArrayNode) node;
         if (array.copy == null) {

@@ -13,10 +13,10 @@ import java.util.Optional;
  * shared field, an instance of such a type would be copied to each process and would no longer work.
  */
 public final class ProcessLocalTypes {
-    private static final String LOCKS = "each process would lock only its own copy. Use synchronized, wait and"
-            + " notifyAll, or use grid.readWriteLock or (outside tasks) grid.lock";
-    private static final String ATOMIC = "each process would update only its own copy. Update a plain field in"
-            + " synchronized methods, or use grid.atomicLong or grid.atomicReference";
+    private static final String LOCKS = "each process would lock only its own copy. Use new GridReadWriteLock() and"
+            + " its writeLock(), or synchronized, wait and notifyAll";
+    private static final String ATOMIC = "each process would update only its own copy. Use new GridAtomicLong(value) or"
+            + " new GridAtomicReference<>(value), or update a plain field in synchronized methods";
     private static final String THREADS = "threads belong to one process. Make the field transient so that each"
             + " process has its own, or submit tasks to the grid";
     private static final String STREAMS = "streams, files and sockets belong to one process. Make the field"
@@ -24,6 +24,8 @@ public final class ProcessLocalTypes {
 
     /** The package of the grid's distributed counterparts of the JDK's concurrency classes. */
     public static final String GRIDS_OWN = "org/gridspace/task/sync/";
+
+    private static final String GRIDS_PACKAGE = "org.gridspace.task.sync";
 
     /**
      * Maps the internal name of a class, or of a package (ending in a slash), to advice on what to use instead. The
@@ -45,23 +47,24 @@ public final class ProcessLocalTypes {
         var refused = new LinkedHashMap<String, String>();
         refused.put(concurrent + "locks/", LOCKS);
         refused.put(concurrent + "atomic/", ATOMIC);
-        refused.put(concurrent + "Semaphore", "each process would have its own permits. Use grid.semaphore");
+        refused.put(
+                concurrent + "Semaphore", "each process would have its own permits. Use new GridSemaphore(permits)");
         refused.put(
                 concurrent + "CountDownLatch",
-                "each process would count down only its own copy. Use grid.countDownLatch");
+                "each process would count down only its own copy. Use new GridCountDownLatch(count)");
         refused.put(
                 concurrent + "CyclicBarrier",
-                "threads in different processes would wait at separate copies and never meet. Use grid.cyclicBarrier");
+                "threads in different processes would wait at separate copies and never meet. Use new GridCyclicBarrier(parties)");
         refused.put(
                 concurrent + "Phaser",
-                "threads in different processes would wait at separate copies and never meet. Use grid.cyclicBarrier");
+                "threads in different processes would wait at separate copies and never meet. Use new GridCyclicBarrier(parties)");
         refused.put(
                 concurrent + "Exchanger",
-                "threads in different processes would wait at separate copies and never meet. Use grid.queue");
+                "threads in different processes would wait at separate copies and never meet. Use new GridQueue<>()");
         refused.put(
                 concurrent + "BlockingQueue",
-                "a copy cannot wake threads in other processes. Use a plain queue with"
-                        + " synchronized, wait and notifyAll, or use grid.queue");
+                "a copy cannot wake threads in other processes. Use new GridQueue<>(capacity), or a plain queue"
+                        + " with synchronized, wait and notifyAll");
         refused.put(concurrent + "Executor", THREADS);
         refused.put(concurrent + "Future", THREADS);
         refused.put(
@@ -109,8 +112,13 @@ public final class ProcessLocalTypes {
                 : KNOWN.get(capturedType);
     }
 
+    /** Returns whether a class is a handle whose state is in cells, so that all its copies are the same synchronizer. */
+    static boolean isGridSynchronizer(Class<?> type) {
+        return type.getPackageName().equals(GRIDS_PACKAGE);
+    }
+
     private static Optional<String> remedyFor(Class<?> type) {
-        if (type.getName().replace('.', '/').startsWith(GRIDS_OWN)) {
+        if (isGridSynchronizer(type)) {
             return Optional.empty();
         }
         Deque<Class<?>> left = new ArrayDeque<>();

@@ -117,14 +117,10 @@ public final class SharedHeap implements AutoCloseable {
         return found;
     }
 
-    /** Returns the heap of the job whose task is running in this process. */
-    static SharedHeap ofTask(HeapId job) {
-        LocalHeap heap = known(job);
-        if (heap == null) {
-            throw new IllegalStateException(
-                    "this operation on shared objects requires a running task, but no task is running in this process");
-        }
-        return new SharedHeap(heap);
+    /** Returns a heap that this process has opened, or that its running task can open. */
+    static @Nullable SharedHeap ifKnown(HeapId id) {
+        LocalHeap heap = known(id);
+        return heap == null ? null : new SharedHeap(heap);
     }
 
     static void leaveAll(Consumer<String> warnings) {

@@ -90,7 +90,7 @@ public final class SharedMemory {
         Object value = object.fields().sharedField(field);
         if (value != null && value.getClass().isArray()) {
             node.heap.dirtyMarker().exposed(node, field, value, node.heap.invalidations());
-        } else if (value != null && !(value instanceof HeapObject)) {
+        } else if (!SlotCodec.hasFixedEncoding(value)) {
             node.heap.dirtyMarker().handedOut(node, field);
         }
     }

@@ -117,7 +117,8 @@ final class SlotCodec {
                 || value.getClass().isArray()
                 || value instanceof Number && value.getClass().getName().startsWith("java.lang.")
                 || value instanceof Boolean
-                || value instanceof Character;
+                || value instanceof Character
+                || ProcessLocalTypes.isGridSynchronizer(value.getClass());
     }
 
     private static byte[] reference(long number, String type) {

@@ -33,6 +33,18 @@ public final class TaskHeaps {
     }
 
     /**
+     * Serializes a value that a task passes on, adds its shared objects to the job's heap, and publishes the calling
+     * thread's changes.
+     *
+     * @throws E if serialization fails
+     */
+    public static <T extends @Nullable Object, E extends Exception> T send(
+            long jobHigh, long jobLow, SharedHeap.Serialization<T, E> writing) throws E {
+        SharedHeap heap = SharedObjectUsageFlag.hasBegun() ? SharedHeap.ifKnown(new HeapId(jobHigh, jobLow)) : null;
+        return heap == null ? writing.run() : heap.send(writing);
+    }
+
+    /**
      * Serializes a task's result, adds its shared objects to the job's heap, and publishes all changes of the task.
      *
      * @param jobHigh the upper 64 bits of the job ID
@@ -40,8 +52,7 @@ public final class TaskHeaps {
      * @throws Exception if the function throws it
      */
     public static void finish(long jobHigh, long jobLow, Callable<@Nullable Void> writing) throws Exception {
-        ReferencedSharedObjects.inResult(
-                () -> SharedHeap.ofTask(new HeapId(jobHigh, jobLow)).send(writing::call));
+        ReferencedSharedObjects.inResult(() -> send(jobHigh, jobLow, writing::call));
         SharedHeap.releaseAll();
     }
 

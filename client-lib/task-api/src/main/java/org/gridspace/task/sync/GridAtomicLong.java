@@ -16,6 +16,17 @@ public final class GridAtomicLong extends Number {
 
     private final Cell cell;
 
+    /** Creates an instance without a name, whose value is 0. */
+    public GridAtomicLong() {
+        this(0);
+    }
+
+    /** Creates an instance without a name. */
+    public GridAtomicLong(long value) {
+        this(new Cell());
+        cell.number(value);
+    }
+
     /** Creates an instance whose value is stored in the given cell. */
     @Internal
     public GridAtomicLong(Cell cell) {

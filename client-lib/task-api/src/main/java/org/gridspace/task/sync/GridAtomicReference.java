@@ -24,10 +24,25 @@ public final class GridAtomicReference<V> implements Serializable {
 
     private final Cell cell;
 
-    /** Creates an instance whose value is stored in the given cell. */
-    @Internal
-    public GridAtomicReference(Cell cell) {
+    /** Creates an instance without a name, whose value is null. */
+    public GridAtomicReference() {
+        this(new Cell());
+    }
+
+    /** Creates an instance without a name. */
+    public GridAtomicReference(@Nullable V value) {
+        this.cell = new Cell();
+        CellValues.put(cell, cell, value);
+    }
+
+    private GridAtomicReference(Cell cell) {
         this.cell = cell;
+    }
+
+    /** Returns an instance whose value is stored in the given cell. */
+    @Internal
+    public static <V> GridAtomicReference<V> in(Cell cell) {
+        return new GridAtomicReference<>(cell);
     }
 
     @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it

@@ -16,6 +16,15 @@ public final class GridCountDownLatch implements Serializable {
 
     private final Cell cell;
 
+    /**
+     * Creates a latch without a name.
+     *
+     * @throws IllegalArgumentException if the count is negative
+     */
+    public GridCountDownLatch(int count) {
+        this(make(count));
+    }
+
     /** Creates a latch whose count is stored in the given cell. */
     @Internal
     public GridCountDownLatch(Cell cell) {

@@ -54,6 +54,25 @@ public final class GridCyclicBarrier implements Serializable {
     }
 
     /**
+     * Creates a barrier without a name and without an action.
+     *
+     * @throws IllegalArgumentException if {@code parties} is less than 1
+     */
+    public GridCyclicBarrier(int parties) {
+        this(parties, null);
+    }
+
+    /**
+     * Creates a barrier without a name.
+     *
+     * @param action the action that the last thread to arrive runs, or null for no action
+     * @throws IllegalArgumentException if {@code parties} is less than 1
+     */
+    public GridCyclicBarrier(int parties, @Nullable Runnable action) {
+        this(make(parties), action);
+    }
+
+    /**
      * Creates a barrier whose state is stored in the given cell.
      *
      * @param action the action to run when a thread of this process arrives last, or null for no action

@@ -42,6 +42,40 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
 
     private final Cell root;
 
+    /** Creates an empty map without a name. */
+    public GridMap() {
+        this(new Cell());
+    }
+
+    /** Creates a map without a name, which contains the given mappings. */
+    public GridMap(Map<? extends K, ? extends V> mappings) {
+        this();
+        putAll(mappings);
+    }
+
+    /** Like {@link #GridMap(int, float, int)}. */
+    public GridMap(int initialCapacity) {
+        this(initialCapacity, 1, 1);
+    }
+
+    /** Like {@link #GridMap(int, float, int)}. */
+    public GridMap(int initialCapacity, float loadFactor) {
+        this(initialCapacity, loadFactor, 1);
+    }
+
+    /**
+     * Creates an empty map without a name. The map grows as needed, so the arguments are only checked.
+     *
+     * @throws IllegalArgumentException if the capacity is negative, or another argument is not positive
+     */
+    public GridMap(int initialCapacity, float loadFactor, int concurrencyLevel) {
+        this();
+        if (initialCapacity < 0 || !(loadFactor > 0) || concurrencyLevel <= 0) {
+            throw new IllegalArgumentException(
+                    "the capacity must not be negative, and the load factor and concurrency level must be positive");
+        }
+    }
+
     /** Creates a map whose contents are stored under the given root cell. */
     @Internal
     public GridMap(Cell root) {

@@ -31,6 +31,26 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
 
     private final Cell cell;
 
+    /** Creates an unbounded queue without a name. */
+    public GridQueue() {
+        this(Integer.MAX_VALUE);
+    }
+
+    /**
+     * Creates a queue without a name.
+     *
+     * @throws IllegalArgumentException if the capacity is less than 1
+     */
+    public GridQueue(int capacity) {
+        this(make(capacity));
+    }
+
+    /** Creates an unbounded queue without a name, which contains the given elements in their order. */
+    public GridQueue(Collection<? extends E> elements) {
+        this();
+        addAll(elements);
+    }
+
     /** Creates a queue whose state is stored in the given cell. */
     @Internal
     public GridQueue(Cell cell) {

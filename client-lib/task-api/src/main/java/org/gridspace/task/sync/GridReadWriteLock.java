@@ -30,6 +30,16 @@ public final class GridReadWriteLock implements ReadWriteLock, Serializable {
     private final ReadLock reading = new ReadLock(this);
     private final WriteLock writing = new WriteLock(this);
 
+    /** Creates a lock without a name. */
+    public GridReadWriteLock() {
+        this(new Cell());
+    }
+
+    /** Creates a lock without a name, which is fair whatever {@code fair} says. */
+    public GridReadWriteLock(boolean fair) {
+        this();
+    }
+
     /** Creates a lock whose state is stored in the given cell. */
     @Internal
     public GridReadWriteLock(Cell cell) {

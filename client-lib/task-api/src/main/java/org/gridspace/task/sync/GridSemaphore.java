@@ -22,6 +22,16 @@ public final class GridSemaphore implements Serializable {
 
     private final Cell cell;
 
+    /** Creates a semaphore without a name. */
+    public GridSemaphore(int permits) {
+        this(make(permits));
+    }
+
+    /** Creates a semaphore without a name, which is fair whatever {@code fair} says. */
+    public GridSemaphore(int permits, boolean fair) {
+        this(permits);
+    }
+
     /**
      * Creates a semaphore whose state is stored in the given cell. The cell's number is the total number of permits.
      */

@@ -1,5 +1,6 @@
 package org.gridspace.task.sync;
 
+import java.io.Serializable;
 import java.util.Date;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +14,7 @@ import org.gridspace.task.sync.WaitQueue.Place;
  *
  * @param group the number of the condition, which is the same in all processes
  */
-record WriteCondition(GridReadWriteLock lock, long group) implements Condition {
+record WriteCondition(GridReadWriteLock lock, long group) implements Condition, Serializable {
     @Override
     public void await() throws InterruptedException {
         await(WaitDeadline.interruptible());

@@ -34,7 +34,8 @@ public final class DeserializationHookPolicy implements Predicate<Class<?>> {
             "org.gridspace.task.sync.GridReadWriteLock",
             "org.gridspace.task.sync.GridReadWriteLock$ReadLock",
             "org.gridspace.task.sync.GridReadWriteLock$WriteLock",
-            "org.gridspace.task.sync.GridSemaphore");
+            "org.gridspace.task.sync.GridSemaphore",
+            "org.gridspace.task.sync.WriteCondition");
 
     private final Predicate<Class<?>> program;
     private final ClassPatterns accepted;

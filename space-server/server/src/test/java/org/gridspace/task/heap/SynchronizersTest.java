@@ -356,8 +356,8 @@ class SynchronizersTest {
 
     @Test
     void atomicReference_setByOneProcess_isComparedByEqualsInAnother() {
-        var mine = new GridAtomicReference<Object>((Cell) one.heap().resolver().root(5, Cell::new));
-        var its = new GridAtomicReference<Object>((Cell) other.heap().resolver().root(5, Cell::new));
+        var mine = GridAtomicReference.<Object>in((Cell) one.heap().resolver().root(5, Cell::new));
+        var its = GridAtomicReference.<Object>in((Cell) other.heap().resolver().root(5, Cell::new));
         mine.set(List.of("a", 1));
 
         assertThat(its.compareAndSet(List.of("b"), "c")).isFalse();

@@ -45,7 +45,7 @@ class TaskEndTest {
     }
 
     private static GridAtomicReference<AtomicLong[]> reference(EngineSpace.Process process) {
-        return new GridAtomicReference<>(root(process, 4));
+        return GridAtomicReference.in(root(process, 4));
     }
 
     /** Runs a task, and returns its warnings. */

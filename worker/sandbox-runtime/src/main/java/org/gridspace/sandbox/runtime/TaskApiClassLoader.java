@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class TaskApiClassLoader extends ClassLoader {
     private static final String TASK_API = "org.gridspace.task.";
     private static final String SHARED = "org.gridspace.task.heap.";
+    private static final String SYNCHRONIZERS = "org.gridspace.task.sync.";
     /** Also exposed, because serialized object graphs contain substitute classes from this package. */
     private static final String GRAPH = "org.gridspace.graph.";
 
@@ -58,7 +59,7 @@ final class TaskApiClassLoader extends ClassLoader {
             }
             return platform.loadClass(name);
         }
-        if (name.startsWith(SHARED) && !usesSharedObjects) {
+        if ((name.startsWith(SHARED) || name.startsWith(SYNCHRONIZERS)) && !usesSharedObjects) {
             Privileged.run(() -> {
                 CodecJar.load();
                 SharedHeapBridge.install(door);

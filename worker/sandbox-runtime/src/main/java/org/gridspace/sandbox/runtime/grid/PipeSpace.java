@@ -26,6 +26,8 @@ import org.gridspace.task.TaskProgress;
 import org.gridspace.task.file.TaskFiles;
 import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.task.heap.ReferencedSharedObjects;
+import org.gridspace.task.heap.SharedHeap;
+import org.gridspace.task.heap.TaskHeaps;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
@@ -191,18 +193,24 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
     @Override
     public <T extends @Nullable Object> Subtask<T> submit(GridCallable<T> task) {
         var mentions = new ReferencedSharedObjects();
-        byte[] bytes = mentions.writing(() ->
-                CheckpointAndSubtaskSerializer.subtask(task, link().requester().port()));
-        byte[] packed = mentions.writing(() -> Subtasks.packed(bytes));
+        TaskRequestChannel port = link().requester().port();
+        byte[] bytes = send(mentions, () -> CheckpointAndSubtaskSerializer.subtask(task, port));
+        byte[] packed = send(mentions, () -> Subtasks.packed(bytes));
         if (!mentions.isEmpty()) {
             captured.add(mentions);
         }
-        MemoryOrder.release();
         // A subtask carries the static values that this task has changed. If they do not fit, it runs in this process.
         long number = packed.length > QueuedTaskEntry.MAX_BYTES
                 ? 0
                 : link().requester().submit(packed);
         return new PipeSubtask<>(this, bytes, number, () -> captured.remove(mentions));
+    }
+
+    /** Serializes a value for another task, and publishes the calling thread's changes to shared objects. */
+    <E extends Exception> byte[] send(ReferencedSharedObjects mentions, SharedHeap.Serialization<byte[], E> writing)
+            throws E {
+        return mentions.writing(
+                () -> TaskHeaps.send(job.getMostSignificantBits(), job.getLeastSignificantBits(), writing));
     }
 
     @Override

@@ -134,7 +134,8 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
             Object value = port.call((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(task, port));
             Object copy = value == null
                     ? null
-                    : object(new ReferencedSharedObjects().writing(() -> port.guardHooks(port.write(value), value)));
+                    : object(
+                            space.send(new ReferencedSharedObjects(), () -> port.guardHooks(port.write(value), value)));
             Reference.reachabilityFence(value); // Keeps the value's shared objects alive until the copy refers to them.
             return new Outcome(copy, null);
         } catch (VirtualMachineError e) {
