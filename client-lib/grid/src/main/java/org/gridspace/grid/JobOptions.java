@@ -159,6 +159,7 @@ public record JobOptions(
         private @Nullable Duration deadline;
         private boolean secondCopies;
         private boolean picksWorkers;
+        private boolean isIdempotent;
         private boolean trustedWorkersOnly;
         private final Set<String> trustedOwners = new HashSet<>();
         private final List<String> acceptedResults = new ArrayList<>();
@@ -383,6 +384,17 @@ public record JobOptions(
         }
 
         /**
+         * Declares that a task may run again after it has changed a shared object, a synchronizer or a shared value. By default,
+         * such a task fails if its attempt is lost or given back, because the next attempt would repeat the changes.
+         *
+         * @return this builder
+         */
+        public Builder idempotent() {
+            isIdempotent = true;
+            return this;
+        }
+
+        /**
          * Enables speculative execution: an idle worker may start a second attempt of a slow task, and the first result
          * is used. Use this only for tasks that can safely run twice at the same time. Disabled by default.
          *
@@ -573,8 +585,8 @@ public record JobOptions(
          */
         public JobOptions build() {
             var needs = new JobNeeds(labels, memoryBytes, slots, quorum);
-            var scheduling =
-                    new Scheduling(priority, needs, same, checksAll, retries, deadline, secondCopies, picksWorkers);
+            var scheduling = new Scheduling(
+                    priority, needs, same, checksAll, retries, deadline, secondCopies, picksWorkers, isIdempotent);
             var trust = new JobTrust(
                     trustedWorkersOnly, trustedOwners, acceptedResults, properties, variables, maxResultBytes);
             return new JobOptions(

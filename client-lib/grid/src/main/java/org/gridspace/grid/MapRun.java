@@ -443,6 +443,11 @@ final class MapRun implements AutoCloseable {
                 || batch.hasResult(ResultEntry.Kind.REFUSED);
         if (isOfGrid && !isOfBatch) { // the space is lost or rejects the job's tasks
             throw (GridException) failure;
+        } else if (batch.hasChangedState()) { // it is not known which elements have made the changes
+            for (long index = slice.index(); index < slice.end(); index++) {
+                finish(slice, Part.ofFailure(index, failure), 0);
+            }
+            return;
         } else if (batch.isCombined()
                 && plan.reducer() instanceof BatchCollector
                 && failure.getCause() instanceof ResultRefusedException) {

@@ -62,6 +62,11 @@ final class RunningBatches {
             return future instanceof TaskFuture<?> task && task.hasResult(kind);
         }
 
+        /** See {@link TaskFuture#hasChangedState}. */
+        boolean hasChangedState() {
+            return future instanceof TaskFuture<?> task && task.hasChangedState();
+        }
+
         /** See {@link TaskFuture#hasTaskThrown}. */
         boolean hasThrown() {
             return future instanceof TaskFuture<?> task && task.hasTaskThrown();

@@ -29,6 +29,7 @@ import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.SharedObjectUsageFlag;
+import org.gridspace.travel.TaskLineage;
 import org.jspecify.annotations.Nullable;
 
 /** Serializes the tasks of one job and sends them to its space, unless the job's cache has their results. Thread-safe. */
@@ -159,7 +160,8 @@ final class TaskSubmitter {
             throw new IllegalArgumentException("a task that uses shared objects cannot run under a quorum,"
                     + " because each attempt would modify them; submit the task to a job without a quorum");
         }
-        if (packed.usesSpaceState() || mentions != null && !mentions.isEmpty()) {
+        boolean isStateful = packed.usesSpaceState() || mentions != null && !mentions.isEmpty();
+        if (isStateful) {
             state.onStatefulTask();
             sender.broadcasts().keepDropped();
         }
@@ -177,7 +179,12 @@ final class TaskSubmitter {
                 return sender.entry(packed);
             });
             connection.get().status().recordJavaVersion(Objects.requireNonNull(entry.java));
-            tasks.send(submitted, entry, !packed.usesSharedObjects(), statusReader, recorder);
+            boolean isIdempotent = context.options().scheduling().isIdempotent() || future.handlerAttempt() != null;
+            if (isIdempotent) {
+                entry.task = TaskLineage.IDEMPOTENT.prependTo(packed.bytes());
+            }
+            var sharing = new JobTasks.Sharing(packed.usesSharedObjects(), isStateful && !isIdempotent, mentions);
+            tasks.send(submitted, entry, sharing, statusReader, recorder);
             sent = true;
         } finally {
             if (!sent) {

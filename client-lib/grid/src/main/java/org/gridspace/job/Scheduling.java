@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadline the time after submission at which an unfinished task fails; null for no deadline
  * @param secondCopies whether slow tasks get a speculative second attempt
  * @param picksWorkers whether the master assigns tasks to workers even if no other option requires it
+ * @param isIdempotent whether a task may run again after it has changed shared state
  */
 @Internal
 public record Scheduling(
@@ -26,9 +27,11 @@ public record Scheduling(
         int retries,
         @Nullable Duration deadline,
         boolean secondCopies,
-        boolean picksWorkers) {
+        boolean picksWorkers,
+        boolean isIdempotent) {
     /** The default scheduling, in which any free worker takes the next task. */
-    public static final Scheduling STANDARD = new Scheduling(0, JobNeeds.NONE, null, false, 0, null, false, false);
+    public static final Scheduling STANDARD =
+            new Scheduling(0, JobNeeds.NONE, null, false, 0, null, false, false, false);
 
     private static final int MAX_RETRIES = 100;
 

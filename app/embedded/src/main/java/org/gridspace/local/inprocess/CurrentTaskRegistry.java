@@ -3,8 +3,10 @@ package org.gridspace.local.inprocess;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.sandbox.runtime.grid.PipeSpaceFactory;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.TaskHost;
+import org.gridspace.task.heap.TaskHeaps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,10 @@ final class CurrentTaskRegistry {
 
     static {
         TaskHost.install(CurrentTaskRegistry::current, () -> CURRENT.get() != null && RUNNING.contains(CURRENT.get()));
+        TaskHeaps.installGuards(() -> {
+            JobSpace own = CURRENT.get();
+            return own != null && RUNNING.contains(own) ? PipeSpaceFactory.guardOf(own) : null;
+        });
     }
 
     private CurrentTaskRegistry() {}

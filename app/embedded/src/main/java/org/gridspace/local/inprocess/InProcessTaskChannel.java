@@ -12,6 +12,7 @@ import org.gridspace.sandbox.runtime.protocol.RequestCategory;
 import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
 import org.gridspace.task.heap.EmptyObjectFactory;
 import org.gridspace.task.heap.HeapObject;
+import org.gridspace.travel.TaskLineage;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     private final PerProcessValueCache processValues;
     private final AtomicLong numbers = new AtomicLong();
     private final PendingTaskRequests open = new PendingTaskRequests();
+    private final TaskLineage lineage;
+    private volatile @Nullable RuntimeException failure;
     private volatile Runnable cleanup = () -> {};
 
     /** A message from the task to its worker. */
@@ -42,13 +45,31 @@ final class InProcessTaskChannel implements TaskRequestChannel {
      */
     InProcessTaskChannel(
             TaskRequestHandler worker,
+            TaskLineage lineage,
             Consumer<Message> queue,
             ClassLoader program,
             PerProcessValueCache processValues) {
         this.processValues = processValues;
         this.worker = worker;
+        this.lineage = lineage;
         this.queue = queue;
         this.program = program;
+    }
+
+    @Override
+    public TaskLineage lineage() {
+        return lineage;
+    }
+
+    @Override
+    public void failWith(RuntimeException why) {
+        failure = why;
+    }
+
+    /** Returns the argument of {@link #failWith}, or null if there was no such call. */
+    @Nullable
+    RuntimeException failure() {
+        return failure;
     }
 
     @Override

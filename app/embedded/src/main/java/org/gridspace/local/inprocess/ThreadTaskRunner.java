@@ -16,11 +16,15 @@ import org.gridspace.code.TaskOutcomeSerializer;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.sandbox.runtime.ThreadStacks;
+import org.gridspace.sandbox.runtime.grid.AttemptGuard;
+import org.gridspace.sandbox.runtime.grid.PipeSpaceFactory;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
 import org.gridspace.task.JobSpace;
+import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.TaskHeaps;
 import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.TaskLineage;
 import org.gridspace.travel.batch.BatchHost;
 import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.value.GeneratorCopies;
@@ -72,10 +76,11 @@ final class ThreadTaskRunner implements TaskRunner {
 
     @Override
     public TaskReply run(byte[] task, TaskRequestHandler worker) throws InterruptedException {
-        var port = new InProcessTaskChannel(worker, messages::add, program, threads.processValues(program));
+        TaskLineage lineage = TaskLineage.of(task);
+        var port = new InProcessTaskChannel(worker, lineage, messages::add, program, threads.processValues(program));
         worker.begin(answers(port));
         try {
-            threads.execute(() -> runHere(task, port));
+            threads.execute(() -> runHere(lineage.removeFrom(task), port));
             while (true) {
                 InProcessTaskChannel.Message next = messages.take();
                 if (next instanceof End end) {
@@ -126,6 +131,10 @@ final class ThreadTaskRunner implements TaskRunner {
         TaskReply reply = null;
         try {
             reply = executeTask(task, port);
+            RuntimeException failure = port.failure();
+            if (failure != null) {
+                reply = replyFor(failure, null);
+            }
         } finally {
             port.cleanUp();
             CurrentTaskRegistry.end(space);
@@ -164,7 +173,7 @@ final class ThreadTaskRunner implements TaskRunner {
             if (body instanceof MapBatch batch) {
                 IntConsumer beforeElement = faults == null
                         ? index -> {}
-                        : faults.lostRunsOf(batch, () -> read(task, port, new GeneratorCopies()));
+                        : guarded(faults.lostRunsOf(batch, () -> read(task, port, new GeneratorCopies())));
                 beforeElement.accept(0);
                 value = batch.call(hostOf(batch, port, beforeElement));
             } else if (body instanceof Callable<?> callable) {
@@ -177,12 +186,30 @@ final class ThreadTaskRunner implements TaskRunner {
             port.processValues().reportDraws(threads.warnings());
             return new TaskReply.Returned(bytes(value, body));
         } catch (Throwable thrown) {
-            try {
-                return failureReply(thrown, bytes(thrown, body));
-            } catch (IOException e) {
-                return failureReply(thrown, null); // not serializable: report only its description
-            }
+            return replyFor(thrown, body);
         }
+    }
+
+    private TaskReply replyFor(Throwable thrown, @Nullable Object body) {
+        try {
+            return failureReply(thrown, bytes(thrown, body));
+        } catch (IOException e) {
+            return failureReply(thrown, null); // not serializable: report only its description
+        }
+    }
+
+    /** Lets the lost runs of an element fail the task if they have changed shared state, as on a real worker. */
+    private static IntConsumer guarded(IntConsumer lostRuns) {
+        AttemptGuard guard = PipeSpaceFactory.guardOf(JobSpace.current());
+        return index -> {
+            MemoryOrder.release();
+            long before = guard.changes();
+            lostRuns.accept(index);
+            MemoryOrder.release();
+            if (guard.changes() != before) {
+                throw guard.failAsRerun();
+            }
+        };
     }
 
     private @Nullable Object read(byte[] task, InProcessTaskChannel port, GeneratorCopies generators)
@@ -200,6 +227,7 @@ final class ThreadTaskRunner implements TaskRunner {
 
     private void loseIfPlanned(Point point, @Nullable Object body) throws InterruptedException {
         if (faults != null && faults.losesTask(point, entry, body)) {
+            MemoryOrder.release(); // the program already sees the changes, so they need their mark
             giveBack.run();
             throw new InterruptedException("the task was lost"); // the worker ignores the outcome of a stopped task
         }

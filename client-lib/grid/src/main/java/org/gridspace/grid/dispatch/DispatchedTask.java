@@ -44,6 +44,11 @@ public interface DispatchedTask {
     /** Returns whether the task may run again after it has succeeded, which is true if it uses no shared objects. */
     boolean isRepeatable();
 
+    /** Returns whether two attempts may run at the same time. */
+    default boolean mayOverlap() {
+        return isRepeatable();
+    }
+
     /** Returns whether only a trusted worker may run the task, even if the job allows others. */
     default boolean needsTrustedWorker() {
         return false;

@@ -223,7 +223,7 @@ final class TaskScheduler {
                     "had not started it while another worker was idle");
         }
         boolean mayCopy = scheduling.needs().quorum() > 1
-                || scheduling.secondCopies() && task.dispatchedTask().isRepeatable();
+                || scheduling.secondCopies() && task.dispatchedTask().mayOverlap();
         if (mayCopy
                 && !task.isOver()
                 && !assignment.isSlow()

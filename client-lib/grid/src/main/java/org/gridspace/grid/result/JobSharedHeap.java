@@ -1,6 +1,8 @@
 package org.gridspace.grid.result;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
 import org.gridspace.client.HeapCalls;
@@ -38,6 +40,9 @@ public final class JobSharedHeap {
 
     @GuardedBy("this")
     private boolean closed;
+
+    @GuardedBy("this")
+    private final List<SharedHeap> withoutWaits = new ArrayList<>();
 
     @GuardedBy("this")
     private long caughtUpNanos = System.nanoTime();
@@ -161,6 +166,19 @@ public final class JobSharedHeap {
         return true;
     }
 
+    /** Makes this program's waits throw until the job ends, in the job's heap and in those of the given objects. */
+    public synchronized void endWaits(String why, @Nullable ReferencedSharedObjects objects) {
+        if (closed) {
+            return;
+        }
+        List<SharedHeap> heaps = new ArrayList<>(objects == null ? List.of() : SharedHeap.of(objects));
+        if (heap != null) {
+            heaps.add(heap);
+        }
+        heaps.forEach(each -> each.setLostPartner(why));
+        withoutWaits.addAll(heaps);
+    }
+
     /**
      * Closes the heap when the job has finished. The program's shared objects become local objects with their final
      * state.
@@ -170,6 +188,7 @@ public final class JobSharedHeap {
         synchronized (this) {
             opened = heapIfOpen();
             closed = true;
+            withoutWaits.forEach(each -> each.setLostPartner(null));
         }
         if (opened != null) {
             try {

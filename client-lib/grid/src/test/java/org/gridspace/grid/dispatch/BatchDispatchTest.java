@@ -216,7 +216,7 @@ class BatchDispatchTest {
 
     @Test
     void jobWithRetriesAndADeadline_isBatched_andBothApplyToSingleTasks() {
-        var scheduling = new Scheduling(0, JobNeeds.NONE, null, false, 1, Duration.ofSeconds(1), false, false);
+        var scheduling = new Scheduling(0, JobNeeds.NONE, null, false, 1, Duration.ofSeconds(1), false, false, false);
         assertThat(scheduling.isGranted()).isFalse();
         supervisor = supervisorOf(scheduling);
         Sent batch = firstBatch();

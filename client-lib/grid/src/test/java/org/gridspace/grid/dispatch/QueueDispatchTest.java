@@ -18,7 +18,7 @@ class QueueDispatchTest {
     private TaskSupervisor supervisor;
 
     private void start(int retries, Duration deadline, String... workers) {
-        var scheduling = new Scheduling(0, JobNeeds.NONE, null, false, retries, deadline, false, false);
+        var scheduling = new Scheduling(0, JobNeeds.NONE, null, false, retries, deadline, false, false, false);
         assertThat(scheduling.isGranted()).isFalse();
         job.workers.addAll(List.of(workers));
         supervisor = new TaskSupervisor(

@@ -62,7 +62,7 @@ class TaskSchedulerTest {
     /** Starts a job on workers with one slot each. */
     private void start(int quorum, int retries, Duration deadline, boolean secondCopies, String... workers) {
         var needs = new JobNeeds(Set.of(), 0, 1, quorum);
-        var terms = new Scheduling(0, needs, Object::equals, false, retries, deadline, secondCopies, true);
+        var terms = new Scheduling(0, needs, Object::equals, false, retries, deadline, secondCopies, true, false);
         Function<TaskDispatch.Listener, TaskDispatch> factory = listener -> {
             scheduler = new TaskScheduler(job, terms, job, listener, steps::add, Runnable::run, () -> job.nowMillis);
             return new StepwiseDispatch();

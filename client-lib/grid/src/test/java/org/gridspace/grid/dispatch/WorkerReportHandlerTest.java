@@ -19,7 +19,7 @@ class WorkerReportHandlerTest {
     private Executor threads = Runnable::run;
     private final TaskSupervisor supervisor = new TaskSupervisor(
             "job",
-            new Scheduling(0, JobNeeds.NONE, null, false, 0, null, false, false),
+            new Scheduling(0, JobNeeds.NONE, null, false, 0, null, false, false, false),
             job,
             listener -> new QueueDispatch(
                     job, job, listener, work -> threads.execute(work), pause -> {}, () -> job.nowMillis),

@@ -99,6 +99,12 @@ public final class Cell extends HeapObject implements Woven {
 
     /** Sets the value. */
     public void value(@Nullable Object now) {
+        beforeChange();
+        recordWaiters(now);
+    }
+
+    /** Sets the value to one that differs only in its waiting threads, which is no {@linkplain TaskGuard change} of shared state. */
+    public void recordWaiters(@Nullable Object now) {
         SharedMemory.read(this);
         value = now;
         wrote(VALUE);
@@ -112,9 +118,22 @@ public final class Cell extends HeapObject implements Woven {
 
     /** Sets the number. */
     public void number(long now) {
+        beforeChange();
+        countWaiters(now);
+    }
+
+    /** Like {@link #recordWaiters}, for the number. */
+    public void countWaiters(long now) {
         SharedMemory.read(this);
         number = now;
         wrote(NUMBER);
+    }
+
+    private void beforeChange() {
+        ObjectNode shared = node;
+        if (shared != null) {
+            shared.heap.beforeChange();
+        }
     }
 
     private void wrote(int field) {

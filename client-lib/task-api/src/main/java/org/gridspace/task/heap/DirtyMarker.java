@@ -34,6 +34,9 @@ final class DirtyMarker {
     /** Marks a field as dirty after a write. */
     void wrote(ObjectNode node, int field) {
         handedOut(node, field);
+        if (!node.heap.port().isOfTask() && !(node.object instanceof Cell)) {
+            node.heap.beforeChange(); // a task on a thread of the program has changed the program's own copy
+        }
         lock.lock();
         try {
             if (node.isStale()) { // may have changed remotely, so send it even if it looks unchanged

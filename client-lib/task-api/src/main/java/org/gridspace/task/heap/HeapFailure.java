@@ -21,6 +21,10 @@ public class HeapFailure extends RuntimeException {
         DEADLOCK,
         /** The heap does not exist, or no longer exists because its job has ended. */
         ENDED,
+        /** The task must not run, because an earlier attempt has changed shared state. */
+        RERUN,
+        /** The job has lost a task that had changed shared state, so a wait might never end. */
+        PARTNER_LOST,
         /** A referenced array or object no longer exists. The operation had no effect. */
         MISSING,
         /** A node changed while it was being read. */

@@ -92,6 +92,11 @@ public interface HeapPort {
         return failure;
     }
 
+    /** Returns the guard of the task that the calling thread works for, or null for a thread of a program. */
+    default @Nullable TaskGuard guard() {
+        return TaskHeaps.guardOfThread();
+    }
+
     /** Returns whether this port serves a task in a sandbox process. */
     default boolean isOfTask() {
         return false;

@@ -299,6 +299,7 @@ final class HeapWatcher implements Runnable {
         stopped = true;
         leaveOrder();
         heap.flusher().stop();
+        heap.waits().stop();
         Thread watcher = thread;
         if (watcher != null && watcher != Thread.currentThread()) {
             watcher.interrupt();

@@ -51,6 +51,8 @@ final class LocalHeap {
     private final MonitorPublisher monitorPublisher = new MonitorPublisher(this);
     private final GcRootReporter gcRoots = new GcRootReporter(this, nodeTable);
 
+    private final SharedWaits waits = new SharedWaits(this);
+
     private final long process = ThreadLocalRandom.current().nextLong();
     private volatile long epoch;
     private volatile int invalidations;
@@ -81,6 +83,18 @@ final class LocalHeap {
 
     MemoryOrder order() {
         return order;
+    }
+
+    SharedWaits waits() {
+        return waits;
+    }
+
+    /** See {@link TaskGuard#beforeChange}. */
+    void beforeChange() {
+        TaskGuard guard = port.guard();
+        if (guard != null) {
+            guard.beforeChange();
+        }
     }
 
     SlotCodec slotCodec() {
@@ -292,6 +306,9 @@ final class LocalHeap {
         try {
             List<Long> held = state.held(back);
             confirm(held);
+            if (release.changesData()) {
+                beforeChange();
+            }
             for (List<HeapChange> batch : batches.subList(0, batches.size() - 1)) {
                 gcRoots.temporaryRoots().add(scaffold);
                 perform(step(ready.asked, held, batch, List.of(), List.of()));

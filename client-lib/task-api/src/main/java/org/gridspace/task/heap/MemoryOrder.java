@@ -54,6 +54,13 @@ public final class MemoryOrder {
         size = heaps.size();
     }
 
+    /** Called when a thread polls shared objects, which may be in any heap. */
+    void onPoll() {
+        for (LocalHeap heap : heaps) {
+            heap.waits().onPoll();
+        }
+    }
+
     int size() {
         return size;
     }

@@ -442,6 +442,23 @@ final class Monitor {
             return;
         }
         publish(node.heap, List.of());
+        node.heap.waits().begin();
+        HeapFailure lostPartner;
+        boolean isSignalled;
+        try {
+            isSignalled = awaitRemotely(node, nanos);
+        } finally {
+            lostPartner = node.heap.waits().end();
+        }
+        if (!isSignalled && lostPartner != null) {
+            throw lostPartner;
+        } else if (!isSignalled && Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+
+    /** Waits in the space, and returns whether a signal has ended the wait. */
+    private boolean awaitRemotely(ObjectNode node, long nanos) {
         ThreadHeapState state = node.heap.state();
         int times = count;
         long held = token;
@@ -467,9 +484,7 @@ final class Monitor {
                 node.heap.giveBack(new HeapStep.Monitor(node.number, held));
             }
         }
-        if (!news.signalled() && Thread.interrupted()) {
-            throw new InterruptedException();
-        }
+        return news.signalled();
     }
 
     /** Waits for a signal on an unshared object. All waiting threads are woken when the object becomes shared. */

@@ -63,6 +63,12 @@ final class PendingHeapChanges {
         return ended;
     }
 
+    /** Returns whether the changes concern an existing object or array. Cells report their own changes. */
+    boolean changesData() {
+        return written.keySet().stream()
+                .anyMatch(node -> !(node instanceof ObjectNode its && its.object instanceof Cell));
+    }
+
     Map<HeldValues.Field, Boolean> usedValues() {
         return usedValues;
     }

@@ -215,6 +215,16 @@ public final class SharedHeap implements AutoCloseable {
         heap.acquireOthers();
     }
 
+    /** Makes this process's present and later waits in the heap throw, for the given reason. With null, later waits are allowed again. */
+    public void setLostPartner(@Nullable String why) {
+        heap.waits().setLostPartner(why);
+    }
+
+    /** Returns the heaps of the given objects. */
+    public static List<SharedHeap> of(ReferencedSharedObjects objects) {
+        return objects.byHeap().keySet().stream().map(SharedHeap::new).toList();
+    }
+
     /** Returns whether this process has accessed the heap. */
     public boolean isInUse() {
         return heap.watcher().isUsed();

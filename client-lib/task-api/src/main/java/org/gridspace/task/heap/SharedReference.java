@@ -27,6 +27,10 @@ public record SharedReference(long heapHigh, long heapLow, long node, String typ
                     "cannot resolve a reference to a shared object: its job has ended or is unknown in this process, or this process uses the object with the credentials of several grid members: "
                             + SharedClassDescriptor.className(type));
         }
+        TaskGuard guard = heap.port().guard();
+        if (guard != null) {
+            guard.beforeAccess();
+        }
         try {
             HeapObject object = heap.resolver().object(node, type);
             ReferencedSharedObjects.read(object.node);

@@ -49,6 +49,7 @@ final class SpinWaiter {
             lastNanos = now;
             return;
         }
+        MemoryOrder.OF_PROCESS.onPoll();
         LocalHeap heap = SharedHeap.only();
         if (heap == null) {
             Thread.onSpinWait();

@@ -14,7 +14,19 @@ import org.jspecify.annotations.Nullable;
 public final class TaskHeaps {
     private static final AtomicReference<@Nullable Supplier<HeapPort>> HOST = new AtomicReference<>();
 
+    private static volatile @Nullable Supplier<@Nullable TaskGuard> guards;
+
     private TaskHeaps() {}
+
+    /** Sets up a program that runs tasks on its own threads. The supplier returns the guard of the calling thread's task. */
+    public static void installGuards(Supplier<@Nullable TaskGuard> ofThread) {
+        guards = ofThread;
+    }
+
+    static @Nullable TaskGuard guardOfThread() {
+        Supplier<@Nullable TaskGuard> ofThread = guards;
+        return ofThread == null ? null : ofThread.get();
+    }
 
     /** Sets up this process to run tasks. The supplier returns the running task's port, which serves all heaps. */
     public static void install(Supplier<HeapPort> host) {

@@ -239,14 +239,14 @@ final class QueueRingBuffer {
     void await(WaitDeadline waitLimit, boolean takes) throws InterruptedException {
         Part kind = takes ? Part.TAKERS : Part.PUTTERS;
         set(kind, get(kind) + 1);
-        save();
+        cell.countWaiters(state);
         try {
             waitLimit.await(cell);
         } catch (InterruptedException e) {
             var now = new QueueRingBuffer(cell);
             if (takes ? now.size() > 0 : now.size() < capacity) {
                 now.wake(kind); // forward a signal that this thread may have consumed
-                now.save();
+                cell.countWaiters(now.state);
             }
             throw e;
         }

@@ -355,6 +355,6 @@ final class WaitQueue {
         if (surplus != 0) {
             numbers.add(surplus);
         }
-        cell.value(numbers.isEmpty() ? null : List.copyOf(numbers));
+        cell.recordWaiters(numbers.isEmpty() ? null : List.copyOf(numbers));
     }
 }

@@ -102,7 +102,7 @@ class SharedFaultsTest {
         its();
         assertThatThrownBy(() -> set(mine, new ReentrantLock()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("grid.lock");
+                .hasMessageContaining("GridReadWriteLock");
         assertThat(get(mine)).isNull();
     }
 

@@ -14,6 +14,7 @@ import org.gridspace.sandbox.runtime.protocol.RequestCategory;
 import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
 import org.gridspace.task.heap.EmptyObjectFactory;
 import org.gridspace.task.heap.HeapObject;
+import org.gridspace.travel.TaskLineage;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
 
 /** Simulates a sandbox process's end of the pipe to its gateway. Frames pass one at a time, as in a real pipe. */
@@ -35,6 +36,16 @@ final class GatewayPort implements TaskRequestChannel, TaskRequestHandler.ReplyC
     @Override
     public void warn(String warning) {
         warnings.add(warning);
+    }
+
+    @Override
+    public TaskLineage lineage() {
+        return TaskLineage.OF_TASK;
+    }
+
+    @Override
+    public void failWith(RuntimeException failure) {
+        throw failure;
     }
 
     @Override

@@ -134,7 +134,9 @@ class HeapGatewayTest {
                 new BlockedTaskDetector(() -> 0, () -> false, () -> {}, () -> {}),
                 threads);
         gateways.add(gateway);
-        return new PipeSpaceFactory().heapOf(new GatewayPort(gateway));
+        var spaces = new PipeSpaceFactory();
+        var port = new GatewayPort(gateway);
+        return spaces.heapOf(port, spaces.of(port));
     }
 
     private HeapStep step(List<Long> held, List<HeapChange> changes, HeapStep.Wait then, HeapStep.Signal... signals) {

@@ -8,6 +8,7 @@ import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.HeapPort;
+import org.gridspace.travel.TaskLineage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,24 +34,29 @@ final class JobSpaceProvider implements Supplier<JobSpace> {
             long jobHigh,
             long jobLow,
             int task,
+            TaskLineage lineage,
             AccessControlContext accessContext,
             JobClassLoader loader,
             long maxResultBytes) {
         PipeRequestChannel link = task < 0
                 ? null
                 : new PipeRequestChannel(
-                        out, requestNumbers, jobHigh, jobLow, task, accessContext, loader, maxResultBytes);
+                        out, requestNumbers, jobHigh, jobLow, task, lineage, accessContext, loader, maxResultBytes);
         current = link;
         return link;
     }
 
-    /** Closes the channel of the current task. */
+    /** Closes the channel of the current task, and throws if the task must fail whatever its code has done. */
     void close() {
         PipeRequestChannel link = current;
         current = null;
         if (link != null) {
             link.end();
             link.cleanUp();
+            RuntimeException failure = link.failure();
+            if (failure != null) {
+                throw failure;
+            }
         }
     }
 
@@ -87,7 +93,7 @@ final class JobSpaceProvider implements Supplier<JobSpace> {
     /** Returns the running task's access to shared objects. Called with the job's code on the stack. */
     HeapPort heap() {
         PipeRequestChannel link = link();
-        return link.heap(() -> spaces().heapOf(link));
+        return link.heap(() -> spaces().heapOf(link, get()));
     }
 
     private PipeRequestChannel link() {

@@ -21,6 +21,7 @@ import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.PermissionSpec;
 import org.gridspace.task.Subtasks;
+import org.gridspace.travel.TaskLineage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,11 +128,21 @@ final class JobTaskExecutor {
         batchHost.setTask(number);
         Subtasks.reset();
         Thread.currentThread().setName("gridspace-task-" + number);
-        door.open(jobHigh, jobLow, number, accessContext, code, settings.resultBytes());
+        TaskLineage lineage = TaskLineage.of(task);
+        door.open(jobHigh, jobLow, number, lineage, accessContext, code, settings.resultBytes());
         ProgramStateRestorer state = program == null ? new ProgramStateRestorer(code) : program;
         program = state;
         run(
-                new TaskInvocation(task, jobHigh, jobLow, number, code, state, batchHost, settings.resultBytes(), out),
+                new TaskInvocation(
+                        lineage.removeFrom(task),
+                        jobHigh,
+                        jobLow,
+                        number,
+                        code,
+                        state,
+                        batchHost,
+                        settings.resultBytes(),
+                        out),
                 accessContext,
                 out,
                 exitHandler);

@@ -19,6 +19,7 @@ import org.gridspace.task.JobSpace;
 import org.gridspace.task.heap.EmptyObjectFactory;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.HeapPort;
+import org.gridspace.travel.TaskLineage;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,8 @@ final class PipeRequestChannel implements TaskRequestChannel {
     private final long jobHigh;
     private final long jobLow;
     private final int task;
+    private final TaskLineage lineage;
+    private volatile @Nullable RuntimeException failure;
     private final AccessControlContext accessContext;
     private final JobClassLoader loader;
     private final long maxResultBytes;
@@ -58,6 +61,7 @@ final class PipeRequestChannel implements TaskRequestChannel {
             long jobHigh,
             long jobLow,
             int task,
+            TaskLineage lineage,
             AccessControlContext accessContext,
             JobClassLoader loader,
             long maxResultBytes) {
@@ -67,6 +71,7 @@ final class PipeRequestChannel implements TaskRequestChannel {
         this.jobHigh = jobHigh;
         this.jobLow = jobLow;
         this.task = task;
+        this.lineage = lineage;
         this.accessContext = accessContext;
         this.loader = loader;
     }
@@ -74,6 +79,22 @@ final class PipeRequestChannel implements TaskRequestChannel {
     @Override
     public void warn(String warning) {
         loader.warnings().accept(warning);
+    }
+
+    @Override
+    public TaskLineage lineage() {
+        return lineage;
+    }
+
+    @Override
+    public void failWith(RuntimeException why) {
+        failure = why;
+    }
+
+    /** Returns the argument of {@link #failWith}, or null if there was no such call. */
+    @Nullable
+    RuntimeException failure() {
+        return failure;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.gridspace.grid.JobOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ class MappingIT {
     @Test
     void toList_workersKilledInTheMiddleOfABatch_equalsASequentialStream() throws Exception {
         GridAtomicLong attempts = grid.atomicLong("attempts");
-        try (GridExecutor pool = grid.executor("kill")) {
+        try (GridExecutor pool = grid.executor("kill", JobOptions.builder().idempotent().build())) {
             var mapping = pool.map(upTo(MANY), n -> {
                 TimeUnit.DAYS.sleep(n == MIDDLE && attempts.incrementAndGet() == 1 ? 1 : 0);
                 return textOrNull(n);

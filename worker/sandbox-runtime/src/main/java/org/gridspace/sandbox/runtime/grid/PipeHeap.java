@@ -12,6 +12,7 @@ import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.HeapFailure.Reason;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.HeapPort;
+import org.gridspace.task.heap.TaskGuard;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.vocabulary.heap.HeapId;
 import org.gridspace.vocabulary.heap.HeapNews;
@@ -34,7 +35,10 @@ final class PipeHeap implements HeapPort {
     private final TaskRequestChannel port;
     private final SpaceRequester requester;
 
-    PipeHeap(TaskRequestChannel port) {
+    private final TaskGuard guard;
+
+    PipeHeap(TaskRequestChannel port, TaskGuard guard) {
+        this.guard = guard;
         this.port = port;
         this.requester = new SpaceRequester(port);
     }
@@ -173,6 +177,11 @@ final class PipeHeap implements HeapPort {
         } catch (InterruptedException e) {
             return true;
         }
+    }
+
+    @Override
+    public TaskGuard guard() {
+        return guard;
     }
 
     @Override

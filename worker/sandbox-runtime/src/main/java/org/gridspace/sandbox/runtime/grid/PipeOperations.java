@@ -10,6 +10,7 @@ import org.gridspace.task.JobOperations;
 import org.gridspace.task.JobSpaceException;
 import org.gridspace.task.JobSpaceException.Happened;
 import org.gridspace.task.JobSpaceException.Reason;
+import org.gridspace.task.SharedEntry;
 import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.travel.ProgramEnvironment;
 import org.gridspace.vocabulary.MatchKind;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 class PipeOperations implements JobOperations {
+    /** The time to wait for one of Gridspace's own entries that is in use. Clients hold these entries only briefly. */
+    static final long OWN_TIMEOUT_MILLIS = 10_000;
+
     private final TaskContext link;
     private final long transaction;
 
@@ -100,8 +104,7 @@ class PipeOperations implements JobOperations {
 
     /** Returns a matching entry, or null if none was found before the timeout. */
     Reply.@Nullable Found find(MatchKind kind, Entry template, long timeoutMillis) {
-        PackedEntry packed = link.job().pack(template);
-        Template pattern = new Template(link.types().idOf(packed.type()), packed.fields());
+        Template pattern = templateOf(template);
         Reply reply = link.requester()
                 .callInterruptibly(n -> new Request.Match(n, kind, transaction, pattern, timeoutMillis, 0));
         if (reply instanceof Reply.Found found) {
@@ -114,6 +117,36 @@ class PipeOperations implements JobOperations {
             throw new JobSpaceException(Reason.INTERRUPTED, Happened.NO, "interrupted before an entry was found", null);
         }
         throw SpaceRequester.unexpected(reply);
+    }
+
+    /** Like {@link #find}, for a checkpoint, progress report or mark. Not interruptible. */
+    Reply.@Nullable Found findOwn(MatchKind kind, Entry template) {
+        Template pattern = templateOf(template);
+        Reply reply =
+                link.requester().call(n -> new Request.Match(n, kind, transaction, pattern, OWN_TIMEOUT_MILLIS, 0));
+        if (reply instanceof Reply.Found || reply instanceof Reply.NothingFound) {
+            return reply instanceof Reply.Found found ? found : null;
+        }
+        throw SpaceRequester.unexpected(reply);
+    }
+
+    /** Reads one of Gridspace's own entries, which orders no shared memory. */
+    Optional<SharedEntry> readOwn(SharedEntry template) {
+        return Optional.ofNullable(findOwn(MatchKind.READ_IF_EXISTS, template))
+                .map(found -> (SharedEntry) unpack(found, false, SharedEntry.class));
+    }
+
+    /** Removes all of Gridspace's own entries that match a template. */
+    void takeAll(Entry template) {
+        Reply.Found found;
+        do {
+            found = findOwn(MatchKind.TAKE_IF_EXISTS, template);
+        } while (found != null && template instanceof SharedEntry); // only marks can exist several times
+    }
+
+    private Template templateOf(Entry template) {
+        PackedEntry packed = link.job().pack(template);
+        return new Template(link.types().idOf(packed.type()), packed.fields());
     }
 
     private Entry unpack(Reply.Found found, boolean taken, Class<?> expected) {

@@ -86,6 +86,7 @@ final class PipeSharedValue<T> implements Shared<T> {
             SharedEntry next = template();
             next.value = stored(after);
             MemoryOrder.release();
+            space.guard().beforeChange();
             transaction.commit(List.of(space.newEntry(next, Long.MAX_VALUE)));
             return after;
         }

@@ -28,8 +28,8 @@ import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.task.heap.SharedHeap;
 import org.gridspace.task.heap.TaskHeaps;
+import org.gridspace.travel.TaskLineage;
 import org.gridspace.travel.value.PerProcessValueCache;
-import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.Reply;
@@ -48,14 +48,10 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
 
     private static final String SHARED_PREFIX = "shared ";
     private static final long REPLACE_LEASE_MILLIS = 60_000;
-    /**
-     * The time to wait for a progress or checkpoint entry that is in use. Other clients hold these entries only
-     * briefly.
-     */
-    private static final long MATCH_TIMEOUT_MILLIS = 10_000;
 
     private final UUID job;
     private final int task;
+    private final AttemptGuard guard;
     private final ConcurrentHashMap<String, PipeLock> locks = new ConcurrentHashMap<>();
     private @Nullable TaskFiles files; // guarded by this
 
@@ -66,6 +62,11 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         super(link, 0);
         this.job = job;
         this.task = task;
+        this.guard = new AttemptGuard(this, link.requester().port());
+    }
+
+    AttemptGuard guard() {
+        return guard;
     }
 
     static PipeSpace of(TaskRequestChannel port, EntryCodec codec) {
@@ -111,7 +112,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         TaskProgress now = TaskProgress.template(job, task);
         now.fraction = fraction;
         now.note = note;
-        replace(TaskProgress.template(job, task), now);
+        replace(List.of(TaskProgress.template(job, task)), List.of(now));
     }
 
     @Override
@@ -120,7 +121,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         now.state = seal(CheckpointAndSubtaskSerializer.bytes(state), state, CHECKPOINT, task);
         if (keepsCheckpoints()) {
             MemoryOrder.release();
-            replace(TaskCheckpoint.template(job, task), now);
+            guard.save(now);
         }
     }
 
@@ -129,12 +130,13 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         return !link().requester().port().hasQuorum();
     }
 
-    /** Replaces an entry atomically, so that readers see exactly one of the two versions. */
-    private void replace(Entry old, Entry now) {
-        NewEntry written = newEntry(now, Long.MAX_VALUE);
+    /** Replaces Gridspace's own entries atomically, so that readers see exactly one of the two versions. */
+    void replace(List<Entry> old, List<Entry> now) {
+        List<NewEntry> written =
+                now.stream().map(entry -> newEntry(entry, Long.MAX_VALUE)).toList();
         try (PipeTransaction both = beginReplacing()) {
-            both.find(MatchKind.TAKE_IF_EXISTS, old, MATCH_TIMEOUT_MILLIS);
-            both.commit(List.of(written));
+            old.forEach(both::takeAll);
+            both.commit(written);
         }
     }
 
@@ -183,6 +185,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
     @Override
     public <T> Shared<T> shared(String name, T initial) {
         String own = prefixed(SHARED_PREFIX, name);
+        guard.beforeAccess();
         boolean isSealed = link().requester().port().isGuardedLibrary(initial.getClass());
         if (!isSealed) {
             link().codec().trust(initial.getClass());
@@ -195,7 +198,8 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         var mentions = new ReferencedSharedObjects();
         TaskRequestChannel port = link().requester().port();
         byte[] bytes = send(mentions, () -> CheckpointAndSubtaskSerializer.subtask(task, port));
-        byte[] packed = send(mentions, () -> Subtasks.packed(bytes));
+        TaskLineage lineage = guard.onSubmit();
+        byte[] packed = lineage.prependTo(send(mentions, () -> Subtasks.packed(bytes)));
         if (!mentions.isEmpty()) {
             captured.add(mentions);
         }
@@ -203,7 +207,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         long number = packed.length > QueuedTaskEntry.MAX_BYTES
                 ? 0
                 : link().requester().submit(packed);
-        return new PipeSubtask<>(this, bytes, number, () -> captured.remove(mentions));
+        return new PipeSubtask<>(this, bytes, number, lineage.id(), () -> captured.remove(mentions));
     }
 
     /** Serializes a value for another task, and publishes the calling thread's changes to shared objects. */
@@ -219,7 +223,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         if (!keepsCheckpoints()) {
             return Optional.empty();
         }
-        return readIfExists(TaskCheckpoint.template(job, task), Duration.ofMillis(MATCH_TIMEOUT_MILLIS))
+        return readIfExists(TaskCheckpoint.template(job, task), Duration.ofMillis(OWN_TIMEOUT_MILLIS))
                 .map(found -> (T) restored(found.state == null ? new byte[0] : found.state));
     }
 
@@ -228,6 +232,7 @@ final class PipeSpace extends PipeOperations implements JobSpace, PerProcessValu
         try {
             return open(state, CHECKPOINT, task);
         } catch (UntrustedDataException e) {
+            guard.onCheckpointUnusable();
             System.err.println("Warning: task " + task
                     + " ignores its checkpoint, because there is no proof that a trusted worker wrote it: "
                     + e.getMessage());

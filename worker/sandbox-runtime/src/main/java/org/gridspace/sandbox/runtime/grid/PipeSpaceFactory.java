@@ -21,7 +21,12 @@ public final class PipeSpaceFactory {
     }
 
     /** Creates one task's access to shared objects. */
-    public HeapPort heapOf(TaskRequestChannel port) {
-        return new PipeHeap(port);
+    public HeapPort heapOf(TaskRequestChannel port, JobSpace space) {
+        return new PipeHeap(port, guardOf(space));
+    }
+
+    /** Returns the guard of the task for which {@link #of} has created a space. */
+    public static AttemptGuard guardOf(JobSpace space) {
+        return ((PipeSpace) space).guard();
     }
 }

@@ -16,6 +16,7 @@ import org.gridspace.task.JobSpaceException.Reason;
 import org.gridspace.task.Subtask;
 import org.gridspace.task.SubtaskFailed;
 import org.gridspace.task.SubtaskResultEntry;
+import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.vocabulary.MatchKind;
@@ -34,6 +35,7 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     private final PipeSpace space;
     private final byte[] task;
     private final long number;
+    private final long id;
     private final Runnable onFinished;
     private @Nullable Outcome outcome; // Guarded by this.
 
@@ -44,9 +46,11 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
      * Creates the handle of a submitted subtask.
      *
      * @param number the subtask's number in the space, or 0 if it was not written to the space
+     * @param id the subtask's ID in its marks
      * @param onFinished called when the outcome is available
      */
-    PipeSubtask(PipeSpace space, byte[] task, long number, Runnable onFinished) {
+    PipeSubtask(PipeSpace space, byte[] task, long number, long id, Runnable onFinished) {
+        this.id = id;
         this.onFinished = onFinished;
         this.space = space;
         this.task = task;
@@ -59,8 +63,10 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     public synchronized T get() throws ExecutionException {
         Outcome known = outcome;
         if (known == null) {
-            known = wasTakenByOther() ? fromSpace() : runHere();
+            boolean ranElsewhere = wasTakenByOther();
+            known = ranElsewhere ? fromSpace() : runHere();
             outcome = known;
+            space.guard().onFinished(id, ranElsewhere);
             onFinished.run();
         }
         if (known.thrown() != null) {
@@ -110,6 +116,9 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
         }
         Throwable failure =
                 value instanceof Throwable thrown ? thrown : new SubtaskFailed(String.valueOf(result.message));
+        if (failure instanceof HeapFailure rerun && rerun.reason() == HeapFailure.Reason.RERUN) {
+            return new Outcome(null, space.guard().failAsRerun());
+        }
         // The parent may pass it on to the program's terminal, as an exception of its own.
         return StackTraces.ifUnsafe(failure) == null ? new Outcome(null, failure) : runHere();
     }
@@ -130,6 +139,9 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
     /** Runs the subtask in this thread. The subtask and its result are copied, as they would be on another worker. */
     private Outcome runHere() {
         try {
+            if (number != 0) {
+                space.guard().beforeRunning(id);
+            }
             TaskRequestChannel port = space.link().requester().port();
             Object value = port.call((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(task, port));
             Object copy = value == null

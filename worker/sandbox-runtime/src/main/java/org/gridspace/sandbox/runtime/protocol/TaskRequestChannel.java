@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import org.gridspace.child.protocol.UntrustedDataException;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.task.heap.HeapObject;
+import org.gridspace.travel.TaskLineage;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,12 @@ public interface TaskRequestChannel {
 
     /** Returns the task's number within its job. */
     int task();
+
+    /** Returns the task's place among the subtasks of its top-level task. */
+    TaskLineage lineage();
+
+    /** Makes the given exception the outcome of the task, whatever its code returns or throws. */
+    void failWith(RuntimeException failure);
 
     /** Returns whether the task's result is compared with the results of other workers. */
     default boolean hasQuorum() {
