@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.UUID;
 import net.jini.core.entry.Entry;
+import org.gridspace.task.SharedObject;
 
 /** Entry classes stored in the test data of earlier releases. They must not be changed. */
 public final class Goods {
@@ -41,6 +42,24 @@ public final class Goods {
 
     /** An entry that a schedule writes. */
     public record Report(Instant due) {}
+
+    /** An entry whose groups take turns. */
+    public record Call(String customer, int number) {}
+
+    /** An entry that is large enough to be kept on disk. */
+    public record Scan(int number, String pixels) {}
+
+    /** An object that programs share by name. */
+    public static final class Visits extends SharedObject {
+        public int count;
+        public String last = "";
+
+        /** Counts a visit. */
+        public synchronized void add(String visitor) {
+            count++;
+            last = visitor;
+        }
+    }
 
     /** An entry with a kind and a number. */
     public static class Item implements Entry {

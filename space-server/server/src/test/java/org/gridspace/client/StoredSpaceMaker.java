@@ -17,6 +17,7 @@ import net.jini.core.lease.Lease;
 import net.jini.space.JavaSpace05;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridLock;
+import org.gridspace.server.engine.command.FeatureLevel;
 import stranger.Goods;
 
 /**
@@ -64,6 +65,16 @@ public final class StoredSpaceMaker {
         }
         if (has(TypedSpace.class, "schedule")) {
             StoredQueues.create(grid.typedSpace());
+            if (grid.typedSpace().standard().client().version() >= FeatureLevel.TURNS) {
+                URI agent = Grid.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI();
+                run("-javaagent:" + Path.of(agent), StoredNamedObjects.class.getName(), tracker + "/stored")
+                        .waitFor();
+                StoredBacklog.create(grid);
+            }
         }
         fill(grid);
         if (has(Grid.class, "handle")) {
@@ -89,6 +100,7 @@ public final class StoredSpaceMaker {
     private Process run(String... program) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx64m", // so that a few large entries go to disk
                 "-cp",
                 System.getProperty("java.class.path")));
         command.addAll(List.of(program));
@@ -147,7 +159,9 @@ public final class StoredSpaceMaker {
                         FileSystems.newFileSystem(URI.create("jar:" + archive.toUri()), Map.of("create", "true"));
                 Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.skip(1).toList()) {
-                Files.copy(file, zip.getPath("/" + folder.relativize(file)));
+                if (!file.endsWith("ballast")) { // only reserves disk space
+                    Files.copy(file, zip.getPath("/" + folder.relativize(file)));
+                }
             }
         }
     }

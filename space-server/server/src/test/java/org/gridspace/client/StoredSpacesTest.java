@@ -89,7 +89,9 @@ class StoredSpacesTest {
                 "96e9383a-log",
                 "96e9383a-snapshot",
                 "65908c02-log",
-                "65908c02-snapshot"
+                "65908c02-snapshot",
+                "82ec8ff6e-log",
+                "82ec8ff6e-snapshot"
             })
     void directoryOfAKilledHost_opensWhole_alsoAfterTheNextHostWasKilled(String name) throws Exception {
         unpack(name);
@@ -113,8 +115,20 @@ class StoredSpacesTest {
             if (hasQueues(name)) {
                 StoredQueues.require(space);
             }
+            if (hasTurns(name)) {
+                StoredBacklog.require(space);
+                StoredBacklog.requireJobEntries(space);
+                try (Grid grid = Grid.connect(uriOf("stored"))) {
+                    StoredNamedObjects.requireKept(grid);
+                    StoredNamedObjects.requireShared(grid);
+                }
+            }
             space.client().close();
         }
+    }
+
+    private String uriOf(String space) {
+        return "jini://" + tracker.address() + "/" + space;
     }
 
     private static boolean hasClaims(String name) {
@@ -124,6 +138,11 @@ class StoredSpacesTest {
     /** Returns whether the release supports feature level 7. */
     private static boolean hasQueues(String name) {
         return hasClaims(name) && !name.startsWith("96e9383a");
+    }
+
+    /** Returns whether the release supports feature level 8. */
+    private static boolean hasTurns(String name) {
+        return hasQueues(name) && !name.startsWith("65908c02");
     }
 
     private static boolean hasRisen(Path data) throws IOException {
@@ -146,7 +165,9 @@ class StoredSpacesTest {
         "96e9383a-snapshot, data",
         "96e9383a-log, backup",
         "65908c02-snapshot, data",
-        "65908c02-log, backup"
+        "65908c02-log, backup",
+        "82ec8ff6e-snapshot, data",
+        "82ec8ff6e-log, backup"
     })
     void anotherSpace_beginsWithWhatAnEarlierReleaseHasLeft(String name, String source) throws Exception {
         unpack(name);
@@ -161,6 +182,10 @@ class StoredSpacesTest {
             }
             if (hasQueues(name)) {
                 StoredQueues.require(space);
+            }
+            if (hasTurns(name)) {
+                StoredBacklog.require(space);
+                StoredNamedObjects.requireKeptInANewProcess(uriOf("another"));
             }
             space.client().close();
         }
@@ -210,7 +235,7 @@ class StoredSpacesTest {
     }
 
     private void requireSharedObject() {
-        try (Grid grid = Grid.connect("jini://" + tracker.address() + "/stored")) {
+        try (Grid grid = Grid.connect(uriOf("stored"))) {
             var shared = grid.handle(StoredSpaceMaker.HELD, long[].class, () -> new long[0]);
             assertThat(shared.<long[]>read(long[]::clone)).containsExactly(StoredSpaceMaker.CHANGED);
         }

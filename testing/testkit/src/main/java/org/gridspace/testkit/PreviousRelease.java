@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PreviousRelease {
     /** The git commit of the previous release. Update it with each new release. */
-    public static final String COMMIT = "65908c02614409fb42452f8f4b4aeb59fdf23a4a";
+    public static final String COMMIT = "82ec8ff6edeac878963d1152b9d8623ae934e988";
 
     private static final Path DIST = Path.of("app", "cli", "target", "dist");
     private static final int SHOWN_LINES = 25;

@@ -5,17 +5,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import org.gridspace.server.engine.command.Outcome;
 
 /**
  * Formats records as text, including the contents of their arrays, so that the output of two engines can be compared.
  */
 final class Deep {
     private Deep() {}
-
-    /** The components that {@link Outcome.Found} has in earlier releases. */
-    @SuppressWarnings({"ArrayRecordComponent", "UnusedVariable"}) // only read by reflection
-    private record Found(long entryId, int typeId, byte[] fields, long transaction) {}
 
     static String text(Object value) {
         if (value instanceof byte[] bytes) {
@@ -26,8 +21,6 @@ final class Deep {
             var texts = new ArrayList<String>();
             list.forEach(each -> texts.add(text(each)));
             return texts.toString();
-        } else if (value instanceof Outcome.Found found) {
-            return record(new Found(found.entryId(), found.typeId(), found.fields(), found.transaction()));
         }
         return value instanceof Record ? record(value) : String.valueOf(value);
     }

@@ -56,7 +56,7 @@ class PreviousReleaseIT {
     }
 
     /** The highest feature level that the previous release supports. */
-    private static final int ITS_LEVEL = 7;
+    private static final int ITS_LEVEL = 8;
 
     /** A current and a previous engine that receive the same commands. */
     private final class Pair {
@@ -109,12 +109,12 @@ class PreviousReleaseIT {
     @Test
     void randomCommands_haveTheOutcomesOfThePreviousRelease() {
         for (int run = 0; run < RUNS; run++) {
-            compareRandomCommands(run, raisedLevel(run / 6), run % 2 == 1 ? 0 : STEPS / 2);
+            compareRandomCommands(run, raisedLevel(run / 5), run % 2 == 1 ? 0 : STEPS / 2);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {6, ITS_LEVEL})
+    @ValueSource(ints = {6, 7, ITS_LEVEL})
     void claims_areThoseOfThePreviousRelease(int level) {
         int releases = 0;
         for (int run = RUNS; run < RUNS + CLAIM_RUNS; run++) {
@@ -208,7 +208,7 @@ class PreviousReleaseIT {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, ITS_LEVEL})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, ITS_LEVEL})
     void everythingThatAnImageCanHold_isTheSame(int level) {
         var pair = new Pair("rich state", 7, EngineLimits.DEFAULT);
         long now = 1_000;

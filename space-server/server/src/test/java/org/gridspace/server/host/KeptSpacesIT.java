@@ -44,21 +44,21 @@ class KeptSpacesIT {
 
     @Test
     void previousRelease_inADirectoryAtItsNewestLevel_findsTheSpace() throws Exception {
-        UUID id = spaceAtLevel(7);
+        UUID id = spaceAtLevel(8);
 
         assertThat(openWithPreviousRelease()).contains(id.toString());
     }
 
     @Test
     void previousRelease_inADirectoryWhoseSpaceHasRisen_saysWhatItNeeds() throws Exception {
-        UUID id = spaceAtLevel(8);
+        UUID id = spaceAtLevel(9);
         String before = Files.readString(directory.resolve("spaces"));
 
         assertThatThrownBy(this::openWithPreviousRelease)
                 .isInstanceOf(InvocationTargetException.class)
                 .cause()
-                .hasMessage(directory + ": space " + id + " in this directory requires feature level 8, but this"
-                        + " release of Gridspace supports levels 1 to 7. Nothing was changed; use a newer release");
+                .hasMessage(directory + ": space " + id + " in this directory requires feature level 9, but this"
+                        + " release of Gridspace supports levels 1 to 8. Nothing was changed; use a newer release");
         assertThat(directory.resolve("spaces")).hasContent(before);
     }
 }

@@ -22,6 +22,7 @@ import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.Grid;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.testkit.BuiltDistribution;
 import org.gridspace.testkit.PreviousRelease;
 import org.junit.jupiter.api.AfterEach;
@@ -117,13 +118,13 @@ class ReplicatedBacklogIT {
         }
 
         for (int i = 0; i < names.size(); i++) {
-            assertThat(replicas()).contains("feature level 7");
+            assertThat(replicas()).contains("feature level 8");
             hosts.get(i).signal("TERM");
             hosts.get(i).awaitExit(KeptGrid.SOON);
             write(BATCH);
             host(names.get(i));
         }
-        await().atMost(KeptGrid.SOON).until(() -> replicas().contains("feature level 8"));
+        await().atMost(KeptGrid.SOON).until(() -> replicas().contains("feature level " + FeatureLevel.NEWEST));
         while (written.get() < MORE_THAN_A_HEAP) {
             write(BATCH);
         }
