@@ -35,7 +35,7 @@ install -D -m 644 "$here/debian/user.service" "$stage/usr/lib/systemd/user/grids
 install -D -m 644 "$here/apparmor/gridspace" "$share/apparmor/gridspace"
 sed -n '/^groups:$/,/^```$/{/^```$/!p}' "$root/docs/operations/monitoring.md" > "$share/alerts.yml"
 mkdir -p "$doc"
-cp -r "$root/README.md" "$root/docs" "$doc/"
+cp -r "$root/README.md" "$root/CHANGELOG.md" "$root/docs" "$doc/"
 [ -z "${GRIDSPACE_MANUAL:-}" ] || cp -r "$GRIDSPACE_MANUAL" "$doc/manual"
 cat "$root/NOTICE" - <<< $'\nThe Apache License 2.0 is in /usr/share/common-licenses/Apache-2.0.' > "$doc/copyright"
 chmod -R u=rwX,go=rX "$stage"

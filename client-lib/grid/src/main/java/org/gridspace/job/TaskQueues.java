@@ -1,6 +1,8 @@
 package org.gridspace.job;
 
+import java.util.Map;
 import org.gridspace.annotation.Internal;
+import org.gridspace.wire.WireLimits;
 
 /**
  * Defines the names of task queues, for the field {@link QueuedTaskEntry#queue}. A secured space lets a worker lease a
@@ -23,13 +25,18 @@ public final class TaskQueues {
     @Deprecated
     public static final String LEGACY = "legacy";
 
-    /** The worker registration attribute that workers of the level 3 release lack, because they know no queues. */
+    /** The worker registration attribute that tells which release's tasks the worker runs. */
     public static final String ATTRIBUTE = "task-protocol";
 
     /** The value of {@link #ATTRIBUTE}. */
-    public static final String VERSION = "2";
+    public static final String VERSION = String.valueOf(WireLimits.OLDEST_VERSION_FOR_JOBS);
 
     private TaskQueues() {}
+
+    /** Returns whether the worker with the given registration attributes runs the tasks of this release. */
+    public static boolean isCurrent(Map<String, String> worker) {
+        return VERSION.equals(worker.get(ATTRIBUTE));
+    }
 
     /**
      * Returns the queue for the subtasks that workers of an untrusted owner submit in a secured grid. Only that owner's

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type as part of the supported API. A program compiled against the type, its public members and its public
- * nested types keeps working with every later release. New methods on interfaces are default methods.
+ * Marks a type as part of the supported API. A program that uses the type as the manual shows keeps working with later
+ * releases, unless the changelog names an upgrade step. Interfaces that are not functional may gain methods.
  */
 @PublicApi
 @Documented

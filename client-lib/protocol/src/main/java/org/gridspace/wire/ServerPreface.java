@@ -8,21 +8,32 @@ import org.gridspace.keys.PlaintextRejection;
  *
  * @param version the protocol version to use; 0 if there is no common version, in which case the server closes the
  *     connection
+ * @param newestVersion the newest protocol version that the host supports; 0 if the host or the client is older than
+ *     {@link #NEWEST_VERSION_SINCE}
  * @param maxFrameBytes the maximum frame size that the server accepts
  * @param maxEntryBytes the maximum entry size that the server accepts
  * @param spaceId the ID of the space
  */
-public record ServerPreface(int version, int maxFrameBytes, int maxEntryBytes, UUID spaceId) {
+public record ServerPreface(int version, int newestVersion, int maxFrameBytes, int maxEntryBytes, UUID spaceId) {
     /** Size of the preface in bytes. */
     public static final int BYTES = 32;
 
+    /** The first protocol version whose clients accept a {@link #newestVersion} other than 0. */
+    public static final int NEWEST_VERSION_SINCE = 9;
+
     static final int MAGIC = 'G' << 24 | 'S' << 16 | 'P' << 8 | 'S';
+
+    /** Returns the preface that this release sends to a client that supports the versions up to {@code clientVersion}. */
+    public static ServerPreface current(int version, int clientVersion, UUID spaceId) {
+        int newest = clientVersion >= NEWEST_VERSION_SINCE ? WireLimits.VERSION : 0;
+        return new ServerPreface(version, newest, WireLimits.FRAME_BYTES, WireLimits.ENTRY_BYTES, spaceId);
+    }
 
     /** Appends the preface's bytes. */
     public void write(WireWriter out) {
         out.u32(MAGIC);
         out.u16(version);
-        out.u16(0);
+        out.u16(newestVersion);
         out.u32(maxFrameBytes);
         out.u32(maxEntryBytes);
         out.u64(spaceId.getMostSignificantBits());
@@ -38,12 +49,7 @@ public record ServerPreface(int version, int maxFrameBytes, int maxEntryBytes, U
                             ? PlaintextRejection.REASON
                             : "the peer is not a Gridspace server");
         }
-        int version = in.u16();
-        if (in.u16() != 0) {
-            throw new WireFormatException(
-                    "the server's first message has protocol flags that this release does not know");
-        }
-        var preface = new ServerPreface(version, in.u32(), in.u32(), new UUID(in.u64(), in.u64()));
+        var preface = new ServerPreface(in.u16(), in.u16(), in.u32(), in.u32(), new UUID(in.u64(), in.u64()));
         in.finish();
         return preface;
     }

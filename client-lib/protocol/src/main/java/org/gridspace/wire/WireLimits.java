@@ -8,10 +8,10 @@ import org.gridspace.entry.PackedFields;
 public final class WireLimits {
     /** The oldest supported protocol version. */
     public static final int OLDEST_VERSION = 1;
-    /** The version that a master or worker must support in order to use jobs. */
-    public static final int OLDEST_VERSION_FOR_JOBS = 5;
+    /** The version that a job's master, its workers and the host between them must support, at any feature level. */
+    public static final int OLDEST_VERSION_FOR_JOBS = 9;
     /** The newest supported protocol version. A space uses the version of its feature level with all clients. */
-    public static final int VERSION = 8;
+    public static final int VERSION = 9;
     /** Maximum size of a frame in bytes, excluding its length field: 16 MiB. */
     public static final int FRAME_BYTES = 16 << 20;
     /** Maximum size of a frame on a connection that has no session yet, in bytes. */

@@ -74,7 +74,7 @@ class WireFormatTest {
         ClientPreface.writeSpace(new UUID(1, 2), prefaces);
         actual.put("client preface", HEX.formatHex(prefaces.toByteArray()));
         prefaces.reset(64);
-        new ServerPreface(1, WireLimits.FRAME_BYTES, WireLimits.ENTRY_BYTES, new UUID(1, 2)).write(prefaces);
+        new ServerPreface(1, 0, WireLimits.FRAME_BYTES, WireLimits.ENTRY_BYTES, new UUID(1, 2)).write(prefaces);
         actual.put("server preface", HEX.formatHex(prefaces.toByteArray()));
         assertThat(lines(actual)).isEqualTo(golden("golden-v1.txt"));
     }

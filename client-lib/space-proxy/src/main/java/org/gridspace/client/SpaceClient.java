@@ -429,6 +429,11 @@ public final class SpaceClient implements AutoCloseable {
         return session().version();
     }
 
+    /** Returns whether the space's host runs an earlier release, and so admits the masters and workers of that release. */
+    public boolean isHostTooOldForJobs() {
+        return session().isHostTooOldForJobs();
+    }
+
     /** Allows the space, if so configured, to call a registration's listener directly after this session ends. */
     void deliverDirectly(long registration, byte[] listener, byte[] handback) {
         session()

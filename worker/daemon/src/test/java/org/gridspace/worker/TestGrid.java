@@ -29,7 +29,6 @@ import org.gridspace.job.LogEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.job.TimingEntry;
 import org.gridspace.testkit.BuiltDistribution;
-import org.gridspace.testkit.PreviousRelease;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
@@ -115,17 +114,6 @@ public final class TestGrid implements AutoCloseable {
         for (Process worker : fresh) {
             assertThat(firstLine(worker)).startsWith("READY worker ");
         }
-    }
-
-    /** Starts a worker process of the previous release with one slot, and waits until it is ready. */
-    public void startPreviousWorker() throws Exception {
-        Path dist = PreviousRelease.dist();
-        startWorkers(
-                1,
-                SourceCheckout.file(POLICY),
-                "-cp",
-                dist.resolve("lib") + "/*",
-                "-Dgridspace.sandbox.image=" + dist.resolve("runtime-image"));
     }
 
     /** Starts a JVM with the test class path and redirects its standard error to a file. */

@@ -81,8 +81,7 @@ public final class VerifyProcessesCommand extends BaseCommand implements HelpFoo
             paramLabel = "DIR",
             description = {
                 "Directory with the unpacked previous release, on which the hosts and half of the"
-                        + " clients start. The first round upgrades the hosts one by one while workers and"
-                        + " masters of both releases are running. Default: no upgrade."
+                        + " clients start. The first round upgrades the hosts one by one. Default: no upgrade."
             })
     private @Nullable Path previousRelease;
 

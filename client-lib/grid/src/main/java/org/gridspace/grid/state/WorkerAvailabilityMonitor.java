@@ -15,6 +15,7 @@ import org.gridspace.discovery.MemberInfo;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.grid.space.WorkerDirectory;
 import org.gridspace.job.JobNeeds;
+import org.gridspace.job.TaskQueues;
 import org.gridspace.vocabulary.Timeout;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ public final class WorkerAvailabilityMonitor {
     private final WorkerDirectory directory;
     private final boolean areWorkersLocal;
     private final Set<WorkerRequirement> watched = ConcurrentHashMap.newKeySet();
+    private volatile boolean hasSeenOwnRelease;
 
     @GuardedBy("this")
     private List<MemberInfo> recent = List.of();
@@ -78,6 +80,25 @@ public final class WorkerAvailabilityMonitor {
         if (action != null && workers(MemberQuery.WORKERS.sample(1)).isEmpty()) {
             action.run();
         }
+    }
+
+    /** Runs an action on another thread if the grid has workers, and all of them run another release than this program. */
+    public void ifOnlyOtherReleases(Runnable action) {
+        if (hasSeenOwnRelease) {
+            return;
+        }
+        DaemonThreads.start("gridspace-check-release", () -> {
+            List<MemberInfo> workers = directory.sufficient(WorkerAvailabilityMonitor::includesOwnRelease);
+            if (includesOwnRelease(workers)) {
+                hasSeenOwnRelease = true;
+            } else if (!workers.isEmpty()) {
+                action.run();
+            }
+        });
+    }
+
+    private static boolean includesOwnRelease(List<MemberInfo> workers) {
+        return workers.stream().map(MemberInfo::attributes).anyMatch(TaskQueues::isCurrent);
     }
 
     /** Returns whether the grid has a suitable worker. A negative answer is at most two seconds old. */

@@ -44,14 +44,9 @@ public record WorkerRequirement(
     /** Returns whether the worker with the given attributes currently takes tasks of the job. */
     public boolean isMetNowBy(Map<String, String> worker) {
         return acceptsTasks(worker)
-                && isCurrent(worker)
+                && TaskQueues.isCurrent(worker)
                 && !worker.containsKey(JobNeeds.RESTING)
                 && (needs == null || needs.lackOf(forJob(worker)).isEmpty());
-    }
-
-    /** Returns whether a worker runs a release that can take this program's tasks. */
-    static boolean isCurrent(Map<String, String> worker) {
-        return worker.containsKey(TaskQueues.ATTRIBUTE);
     }
 
     /** Returns the warning to log if none of the given workers can take the job's tasks, otherwise empty. */
@@ -67,11 +62,11 @@ public record WorkerRequirement(
             return Optional.of(wait + "for a worker that runs this owner's tasks at the sandbox level " + sandbox
                     + " or above, but the grid has none");
         }
-        fit = fit.stream().filter(WorkerRequirement::isCurrent).toList();
+        fit = fit.stream().filter(TaskQueues::isCurrent).toList();
         if (fit.isEmpty()) {
             return Optional.of(
                     wait
-                            + "because the workers run an earlier release than this program; upgrade the grid's services first, then the programs");
+                            + "because the workers run another release than this program; upgrade the grid's services first, then the programs");
         }
         TrustedWorkers only = trusted;
         if (only != null) {

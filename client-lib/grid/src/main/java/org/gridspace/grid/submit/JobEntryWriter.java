@@ -134,6 +134,12 @@ public final class JobEntryWriter {
         synchronized (sendLock) {
             uploadedJars.register(task.code());
             if (spec == null) {
+                if (connection.get().client().isHostTooOldForJobs()) {
+                    throw new RequestDenied(
+                            "cannot start the job " + name + ": the space's host runs an earlier release of Gridspace"
+                                    + " than this program, and jobs need one release; upgrade the hosts and the workers",
+                            null);
+                }
                 WorkerAvailabilityMonitor monitor = session.workerMonitor();
                 if (monitor != null) {
                     monitor.jobBegins();

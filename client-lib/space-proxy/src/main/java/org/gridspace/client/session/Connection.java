@@ -5,6 +5,7 @@ import java.util.List;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireFormatException;
+import org.gridspace.wire.WireLimits;
 
 /**
  * A two-way connection to a space, over which a session sends requests and receives replies. Any thread may call
@@ -12,6 +13,11 @@ import org.gridspace.wire.WireFormatException;
  * selects it. An interrupt ends a wait but never closes the connection.
  */
 interface Connection {
+    /** Returns the newest protocol version that the host supports, or 0 if it is too old to tell. */
+    default int hostVersion() {
+        return WireLimits.VERSION;
+    }
+
     /** Buffers a request for sending. */
     void add(Request request);
 

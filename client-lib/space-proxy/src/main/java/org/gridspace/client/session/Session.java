@@ -79,6 +79,7 @@ public final class Session {
 
     private volatile boolean refusing;
     private volatile int version = WireLimits.OLDEST_VERSION;
+    private volatile int hostVersion = WireLimits.VERSION;
 
     /** The secret name of a session. Anyone who knows it can act for the session. */
     public record Name(long high, long low) {
@@ -208,6 +209,15 @@ public final class Session {
 
     void setVersion(int newVersion) {
         version = newVersion;
+    }
+
+    /** Returns whether the host that has last answered runs a release whose jobs differ from those of this one. */
+    public boolean isHostTooOldForJobs() {
+        return hostVersion < WireLimits.OLDEST_VERSION_FOR_JOBS;
+    }
+
+    void setHostVersion(int newest) {
+        hostVersion = newest;
     }
 
     /**

@@ -61,6 +61,7 @@ final class SessionOpener {
         Connection connection = null;
         try {
             connection = connector.open(place, timeoutMillis);
+            session.setHostVersion(connection.hostVersion());
             requestedAt = environment.now();
             connection.add(opening);
             connection.flush();

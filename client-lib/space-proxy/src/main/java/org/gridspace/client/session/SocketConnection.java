@@ -42,6 +42,7 @@ final class SocketConnection implements Connection {
     private final Outbox outbox;
     private final FrameBuffer frames = new FrameBuffer();
     private final Transport transport;
+    private int hostVersion;
     private volatile long heardAtNanos;
     /** Whether the outbox has left unwritten bytes for the reading thread to send. */
     private volatile boolean hasUnwrittenBytes;
@@ -135,6 +136,12 @@ final class SocketConnection implements Connection {
         if (!server.spaceId().equals(address.spaceId())) {
             throw new WrongSpaceException(address, server.spaceId());
         }
+        hostVersion = server.newestVersion();
+    }
+
+    @Override
+    public int hostVersion() {
+        return hostVersion;
     }
 
     @Override

@@ -360,7 +360,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
 
     private void greet(int version, UUID space) {
         greeted = true;
-        new ServerPreface(version, WireLimits.FRAME_BYTES, WireLimits.ENTRY_BYTES, space).write(pendingReplies);
+        ServerPreface.current(version, newestVersion(), space).write(pendingReplies);
         markDirty();
     }
 

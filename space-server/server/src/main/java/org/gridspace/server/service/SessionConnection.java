@@ -3,8 +3,10 @@ package org.gridspace.server.service;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.ToIntFunction;
-import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
+import org.gridspace.job.JobEntry;
+import org.gridspace.job.QueuedTaskEntry;
+import org.gridspace.job.ResultEntry;
 import org.gridspace.keys.Member;
 import org.gridspace.server.access.AccessRefusedException;
 import org.gridspace.server.access.AccessRules;
@@ -12,6 +14,7 @@ import org.gridspace.server.access.MemberSessionIds;
 import org.gridspace.server.access.RequestAuthorizer;
 import org.gridspace.server.access.Right;
 import org.gridspace.server.access.StepWithoutData;
+import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.Completions;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -24,6 +27,7 @@ import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.ChunkRequest;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.CloseReason;
+import org.gridspace.wire.Operation;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireFormatException;
@@ -49,6 +53,9 @@ public final class SessionConnection {
     /** The time for which a claim stays open if the space has no memory to record its release. */
     private static final long RELEASE_PAUSE_MILLIS = 1_000;
 
+    private static final Set<String> TASKS_AND_RESULTS =
+            Set.of(QueuedTaskEntry.class.getName(), ResultEntry.class.getName());
+
     private final SpaceService service;
     private final ReplyChannel port;
     private final ReplyQueue replies;
@@ -70,6 +77,9 @@ public final class SessionConnection {
 
     /** Null until the session is open, and in a grid without credentials. */
     private @Nullable RequestAuthorizer authorizer;
+
+    /** The view of the open session if its client is too old for jobs, otherwise null. */
+    private @Nullable SessionView obsoleteClient;
 
     SessionConnection(SpaceService service, ReplyChannel port) {
         this(service, port, Request::since);
@@ -186,12 +196,12 @@ public final class SessionConnection {
             refuse(request.sequence(), Refusal.BAD_REQUEST, detail);
             return;
         }
-        if (request instanceof Request.DefineType define && isObsoleteUseOfJobs(define.type())) {
+        if (obsoleteClient != null && usesJobs(request, obsoleteClient)) {
             refuse(
                     request.sequence(),
-                    Refusal.BAD_REQUEST,
-                    "this process uses a release of Gridspace whose jobs this grid no longer runs;"
-                            + " start it with the current jars, with which a program runs unchanged");
+                    Refusal.DENIED, // unlike other refusals, this one ends a master's wait for results
+                    "this process uses an earlier release of Gridspace than the space, and jobs need one release;"
+                            + " start it with the current jars");
             return;
         }
         if (request instanceof Request.Ask || request instanceof Request.Introduce) {
@@ -246,10 +256,19 @@ public final class SessionConnection {
         return refusal != null;
     }
 
-    /** Every master and worker defines the class of jobs first. Without this refusal, an old master would wait forever. */
-    private boolean isObsoleteUseOfJobs(EntryType type) {
-        return port.newestVersion() < WireLimits.OLDEST_VERSION_FOR_JOBS
-                && type.className().equals("org.gridspace.job.JobEntry");
+    /**
+     * Returns whether a request comes from a master or a worker. Both define the class of jobs first. A session that
+     * has outlasted the upgrade of its host has done that already, and shows itself by asking for tasks or results.
+     */
+    private static boolean usesJobs(Request request, SessionView view) {
+        if (request instanceof Request.DefineType define) {
+            return define.type().className().equals(JobEntry.class.getName());
+        }
+        return request instanceof Operation.Selecting selecting
+                && selecting.templates().stream()
+                        .map(template -> view.type(template.typeIdWithoutFlags()))
+                        .anyMatch(defined -> defined != null
+                                && TASKS_AND_RESULTS.contains(defined.type().className()));
     }
 
     /** Handles a request that matters only for inspection. A name enters the log if a later leader may need it. */
@@ -461,6 +480,9 @@ public final class SessionConnection {
                 if (member != null) {
                     rights = service.permits().of(member);
                     authorizer = service.authorizer(session, member, rights);
+                }
+                if (port.newestVersion() < WireLimits.OLDEST_VERSION_FOR_JOBS) {
+                    obsoleteClient = service.viewOf(session);
                 }
                 leaseMillis = opened.leaseMillis();
                 renewedAtMillis = now;

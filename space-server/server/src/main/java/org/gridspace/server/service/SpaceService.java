@@ -163,7 +163,12 @@ public final class SpaceService {
         if (authorizers == null) {
             authorizers = new RequestAuthorizer.Factory(permits, this::nowMillis);
         }
-        return authorizers.create(member, rights, new SessionView(engine, session));
+        return authorizers.create(member, rights, viewOf(session));
+    }
+
+    /** Returns the view of a session, which must exist. */
+    SessionView viewOf(long session) {
+        return new SessionView(engine, session);
     }
 
     /** Returns a view of the jobs as they are now. */

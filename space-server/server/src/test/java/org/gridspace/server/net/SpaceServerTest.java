@@ -32,8 +32,10 @@ import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.contract.Bag;
 import org.gridspace.server.contract.Note;
@@ -87,10 +89,10 @@ class SpaceServerTest {
     }
 
     @Test
-    void jobs_ofAClientTwoReleasesOld_areRefusedWithTheRemedy() throws Exception {
+    void jobs_ofAClientOfThePreviousRelease_areRefusedWithTheRemedy() throws Exception {
         SpaceServer server = start(ConnectionLimits.standard());
         var define = new Request.DefineType(2, new EntryCodec().typeOf(JobEntry.class));
-        try (var old = new RawClient(server.address()).greet(4)) {
+        try (var old = new RawClient(server.address()).greet(WireLimits.OLDEST_VERSION_FOR_JOBS - 1)) {
             old.send(new Request.OpenSession(1, 1, 1, 30_000), define, new Request.DefineType(3, BLOB));
             Reply reply = old.next();
             while (reply.sequence() != define.sequence()) {
@@ -99,6 +101,25 @@ class SpaceServerTest {
 
             assertThat(((Reply.Refused) reply).detail()).contains("current jars");
             assertThat(old.next()).isInstanceOf(Reply.TypeDefined.class);
+        }
+    }
+
+    /** A session that has outlasted the upgrade of its host knows the IDs of its types, and defines none. */
+    @Test
+    void takeOfATask_byAClientOfThePreviousRelease_isRefusedWithTheRemedy() throws Exception {
+        SpaceServer server = start(ConnectionLimits.standard());
+        PackedEntry any = new EntryCodec().pack(new QueuedTaskEntry());
+        try (var old = new RawClient(server.address()).greet(WireLimits.OLDEST_VERSION_FOR_JOBS - 1)) {
+            old.send(new Request.OpenSession(1, 1, 1, 30_000), new Request.DefineType(2, any.type()));
+            Reply reply = old.next();
+            while (reply.sequence() != 2) {
+                reply = old.next();
+            }
+            var template = new Template(((Reply.TypeDefined) reply).typeId(), any.fields());
+
+            old.send(new Request.Match(3, MatchKind.TAKE, 0, template, 0, 0));
+
+            assertThat(((Reply.Refused) old.next()).detail()).contains("current jars");
         }
     }
 
@@ -171,7 +192,7 @@ class SpaceServerTest {
         SpaceServer server = start(ConnectionLimits.standard());
         for (int newest = 1; newest <= WireLimits.VERSION; newest++) {
             try (var client = new RawClient(server.address()).greet(newest)) {
-                assertThat(client.version()).isEqualTo(newest);
+                assertThat(client.version()).isEqualTo(Math.min(newest, FeatureLevel.NEWEST));
             }
         }
     }

@@ -79,7 +79,7 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
             return ofAll;
         }
         List<GridWorker> current = admitted.stream()
-                .filter(worker -> worker.attributes().containsKey(TaskQueues.ATTRIBUTE))
+                .filter(worker -> TaskQueues.isCurrent(worker.attributes()))
                 .toList();
         TaskWaitReason ofCurrent =
                 current.size() == admitted.size() ? ofAll : among(current, wait, running, demand, obstacle);

@@ -1,28 +1,24 @@
 package org.gridspace.verify.processes;
 
 import java.io.IOException;
-import java.util.List;
 
 /**
- * Upgrades the hosts from the previous release one at a time, while clients, workers and masters of both releases keep
- * running. Afterwards the space must be at the feature level of the new release.
+ * Upgrades the hosts from the previous release one at a time, while clients of both releases keep running.
+ * Afterwards the space must be at the feature level of the new release.
  */
 final class RollingUpgradeFault implements Fault {
     private final ProcessCluster cluster;
-    private final MixedReleaseJobs jobs;
     private final ProductRelease initialRelease;
     private final ProductRelease release;
 
     RollingUpgradeFault(ProcessCluster cluster, RunContext context) {
         this.cluster = cluster;
-        this.jobs = new MixedReleaseJobs(context, cluster.tracker());
         this.initialRelease = context.initialRelease();
         this.release = context.release();
     }
 
     @Override
     public long inject() throws IOException, InterruptedException {
-        jobs.start(List.of(initialRelease, release));
         long last = System.nanoTime();
         for (int number = 1; number <= ProcessCluster.HOSTS; number++) {
             if (cluster.level() > initialRelease.level()) {
@@ -39,12 +35,6 @@ final class RollingUpgradeFault implements Fault {
     public void heal() throws IOException, InterruptedException {
         ProcessCluster.await(
                 "the space is at feature level " + release.level(), () -> cluster.level() == release.level());
-        for (long tasks : jobs.stop()) {
-            if (tasks == 0) {
-                throw new ServiceFailureException(
-                        "a master program received no task results during the rolling upgrade");
-            }
-        }
     }
 
     @Override

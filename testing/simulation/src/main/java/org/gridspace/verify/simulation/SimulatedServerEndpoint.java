@@ -65,8 +65,7 @@ final class SimulatedServerEndpoint implements SimulatedConnection.Endpoint, Rep
         UUID wanted = ClientPreface.readSpace(Objects.requireNonNull(received.nextBytes(ClientPreface.SPACE_BYTES)));
         prefaceReceived = true;
         var out = new WireWriter(ServerPreface.BYTES);
-        new ServerPreface(
-                        client.commonVersion(service.version()), WireLimits.FRAME_BYTES, WireLimits.ENTRY_BYTES, wanted)
+        ServerPreface.current(client.commonVersion(service.version()), client.highestVersion(), wanted)
                 .write(out);
         link.sendToClient(out.toByteArray());
         if (!service.isOpen()) {

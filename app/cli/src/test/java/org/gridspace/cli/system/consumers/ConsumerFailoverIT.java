@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,7 +20,6 @@ import org.gridspace.client.Claim;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.keys.Role;
-import org.gridspace.testkit.PreviousRelease;
 import org.junit.jupiter.api.Test;
 
 /** Runs consuming programs on a secured grid of separate processes, and kills those processes. */
@@ -142,30 +140,5 @@ class ConsumerFailoverIT extends SecuredShop {
                 claim.commit(List.of());
             }
         }
-    }
-
-    @Test
-    void poolConsumer_workerRunsThePreviousRelease_handlesEntries() throws Exception {
-        host("shop", "").awaitReady();
-        Files.writeString(folder.resolve("tasks.policy"), POLICY);
-        join("attic", Role.WORKER, "ada");
-        Path previous = PreviousRelease.dist();
-        Launched old = Launched.gridspaceOn(
-                previous.resolve("lib") + "/*",
-                List.of(
-                        "-Dgridspace.keys=" + folder.resolve("attic"),
-                        "-Dgridspace.sandbox.image=" + previous.resolve("runtime-image")),
-                "worker",
-                "--policy",
-                folder.resolve("tasks.policy").toString(),
-                "--slots",
-                "1");
-        all.add(old);
-        TypedSpace space = connect();
-        space.write(Work.of(1, "solve"), TypedSpace.FOREVER);
-        Launched program = consumer("pool");
-
-        assertThat(space.take(DONE, LONG)).isPresent();
-        assertThat(program.err()).noneMatch(line -> line.contains("failed attempt"));
     }
 }

@@ -149,28 +149,6 @@ class TaskFileIT {
         }
     }
 
-    @Test
-    void submit_toAWorkerOfThePreviousRelease_getsTheSameResults(@TempDir Path folder) throws Exception {
-        try (TestGrid testGrid = TestGrid.start();
-                Grid grid = testGrid.connect();
-                GridExecutor pool = grid.executor("previous")) {
-            testGrid.startPreviousWorker();
-            assertThat(submitSum(pool, 0).get()).isEqualTo(sum(0));
-            GridFile file = newFile(folder, 0);
-
-            List<Object> result = pool.submit(
-                            () -> List.<Object>of(file.content().hasBytes(), checksumOf(file), file))
-                    .get();
-
-            assertThat(result).containsExactly(true, checksumOf(file), file);
-            assertThat(((GridFile) result.get(2)).path()).isEqualTo(file.path());
-            assertThat(isCarried(pool, newFile(folder, 1)))
-                    .as("the worker has accepted the task's file")
-                    .isTrue();
-            assertThat(submitSum(pool, 1).get()).isEqualTo(sum(1));
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"", "permission org.gridspace.policy.SandboxPermission \"everythingInside\";"})
     void submit_fileInsideItsFirstTask_countsTowardNoLimit(String grant, @TempDir Path folder) throws Exception {

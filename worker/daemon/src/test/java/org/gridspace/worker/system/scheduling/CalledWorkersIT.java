@@ -1,12 +1,10 @@
 package org.gridspace.worker.system.scheduling;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.gridspace.worker.TestGrid.PATIENCE;
 
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -14,15 +12,12 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
-import org.gridspace.testkit.PortReservations;
-import org.gridspace.testkit.PreviousRelease;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.gridspace.worker.TestGrid;
@@ -31,7 +26,6 @@ import org.gridspace.worker.WorkerNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a real worker with one slot comes to the spaces that have demand, and leaves them. */
 class CalledWorkersIT {
@@ -197,30 +191,5 @@ class CalledWorkersIT {
                 kept(new PlainDiscoveryProxy(tracker.address())).address());
 
         requireWorkerToFindDemand();
-    }
-
-    @Test
-    void worker_withATrackerOfThePreviousRelease_findsTheDemand(@TempDir Path home) throws Exception {
-        int port = PortReservations.reserve();
-        Process previous = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Dgridspace.home=" + home,
-                        "-cp",
-                        PreviousRelease.dist().resolve("lib") + "/*",
-                        "org.gridspace.console.Gridspace",
-                        "tracker",
-                        "--port=" + port,
-                        "--http=0",
-                        "--groups=" + groups.get(0))
-                .redirectErrorStream(true)
-                .start();
-        try {
-            assertThat(previous.inputReader(UTF_8).lines().anyMatch(line -> line.startsWith("READY ")))
-                    .isTrue();
-            network = GridNetwork.loopback(new TrackerAddress(GridNetwork.LOOPBACK, port));
-            requireWorkerToFindDemand();
-        } finally {
-            previous.destroyForcibly().waitFor();
-        }
     }
 }
