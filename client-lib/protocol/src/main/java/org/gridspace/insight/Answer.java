@@ -39,6 +39,9 @@ public sealed interface Answer {
             int locks,
             List<TypeFigures> types)
             implements Answer {
+        /** The part of {@link #heapMost} from which a space counts as almost full. */
+        public static final double ALMOST_FULL_RATIO = 0.9;
+
         /** Copies the list. */
         public Figures {
             types = List.copyOf(types);

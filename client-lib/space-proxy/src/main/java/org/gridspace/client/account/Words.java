@@ -14,7 +14,7 @@ import org.gridspace.insight.Cell;
 /** Turns the values, queries and names in an account into bounded text without control characters. Stateless. */
 final class Words {
     /** The length of a text that is quoted in a title. */
-    static final int SHORT = 96;
+    static final int SHORT = 80;
 
     static final int LONG = 300;
 
@@ -78,8 +78,7 @@ final class Words {
     }
 
     static String program(AccountFigures.Consumer consumer) {
-        String program = name(consumer).program();
-        return program.isEmpty() ? "a client" : program;
+        return name(consumer).shownProgram();
     }
 
     /** Returns a description such as {@code packer (process 4711 on pike)}. */

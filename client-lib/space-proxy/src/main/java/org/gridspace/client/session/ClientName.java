@@ -76,6 +76,11 @@ public final class ClientName {
                     count.matches("[0-9]{1,2}") ? Integer.parseInt(count) : 0,
                     start.endsWith(ASIDE));
         }
+
+        /** Returns the program's name, or "a client" if the space does not know it. */
+        public String shownProgram() {
+            return program.isEmpty() ? "a client" : program;
+        }
     }
 
     private static String of(String program, String machine) {

@@ -9,6 +9,7 @@ import org.gridspace.insight.AccountFigures;
 import org.gridspace.insight.AccountFigures.Part;
 import org.gridspace.insight.AccountFigures.State;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.FlowFigures;
 import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -83,6 +84,24 @@ class EngineAccountTest extends EngineScenario {
         assertThat(accounts.classes().get(0).parts())
                 .extracting(Part::state)
                 .containsExactlyInAnyOrder(State.RUNNING, State.BUSY);
+    }
+
+    @Test
+    void flows_inANewTerm_leaveOutUnnamedWritersUntilTheyWriteAgain() {
+        write(base, "replayed", "b");
+        assertThat(inflows()).hasSize(1);
+
+        apply(new ServiceCommand.BeginTerm(1));
+        assertThat(inflows()).isEmpty();
+
+        write(base, "new", "b");
+        assertThat(inflows()).extracting(FlowFigures.Inflow::count).containsExactly(1L);
+    }
+
+    private List<FlowFigures.Inflow> inflows() {
+        var flows = (Answer.Flows)
+                engine.inspect(new Question.Flows(), InsightsTest.NOTES).immediateAnswer();
+        return flows.types().get(0).inflows();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.gridspace.server.memory;
 
 import java.util.function.LongSupplier;
+import org.gridspace.insight.Answer;
 
 /**
  * Decides whether the Java heap has enough capacity for more data in a space. The heap is shared with the rest of the
@@ -35,9 +36,6 @@ public final class JvmHeapBudget {
      * the time spent on these collections to about 1%.
      */
     private static final int GC_INTERVAL_FACTOR = 100;
-
-    /** The part of the limit for writes from which the console and the alert rules report a space as almost full. */
-    private static final double ALARMING_RATIO = 0.9;
 
     private final HeapProbe heap;
     private final long capacity;
@@ -181,7 +179,7 @@ public final class JvmHeapBudget {
         boolean mayBeWrong = !exact
                 || Math.abs(kept - storedAtMeasurement) > step
                 || estimate >= bound && heap.nanoTime() - collectedNanos > pauseNanos;
-        if (estimate >= bound * ALARMING_RATIO && mayBeWrong) {
+        if (estimate >= bound * Answer.Figures.ALMOST_FULL_RATIO && mayBeWrong) {
             collect(kept, growth, tables);
             trusted = trustedUpTo(bound);
         }

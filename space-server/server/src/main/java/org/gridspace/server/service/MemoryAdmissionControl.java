@@ -27,12 +27,6 @@ final class MemoryAdmissionControl {
     private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long MEBIBYTE = 1 << 20;
 
-    /**
-     * After a refusal, the space is reported as full until the limit for writes divided by this number is free. With less room it
-     * would count as almost full, and the report would alternate between the two.
-     */
-    private static final int MARGIN_DIVISOR = 10;
-
     private final String name;
     private final JvmHeapBudget heapBudget;
     private final SpaceMemory memory;
@@ -107,7 +101,8 @@ final class MemoryAdmissionControl {
     /** Returns what the space has just refused for lack of room, or would refuse now. */
     Answer.Shortage shortage() {
         Answer.Shortage ofDisk = disk.shortage();
-        long margin = heapBudget.boundBytes() / MARGIN_DIVISOR;
+        // With less room the space would count as almost full, and the report would alternate between the two.
+        long margin = Math.round(heapBudget.boundBytes() * (1 - Answer.Figures.ALMOST_FULL_RATIO));
         return ofDisk.refusesWrites() || memory.hasCapacity(refused.neededBytes(false, margin), false)
                 ? ofDisk
                 : new Answer.Shortage(

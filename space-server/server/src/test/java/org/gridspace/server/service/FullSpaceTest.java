@@ -186,6 +186,26 @@ class FullSpaceTest {
     }
 
     @Test
+    void report_justAfterARefusal_staysFullUntilTheSpaceIsNotEvenAlmostFull() throws Exception {
+        heap.isFilled(0.8);
+        assertFull(write(0, LARGE));
+
+        for (int percent = 76; percent >= 60; percent--) {
+            heap.isFilled(percent / 100.0);
+            var figures = (Answer.Figures) answerTo(new Question.Figures());
+            var accounts = (Answer.Accounts) answerTo(new Question.Accounts());
+
+            assertThat(accounts.shortage().refusesWrites())
+                    .as("full at %d %% of the heap", percent)
+                    .isEqualTo(figures.heapUsed() >= figures.heapMost() * Answer.Figures.ALMOST_FULL_RATIO);
+        }
+    }
+
+    private Answer answerTo(Question question) throws Exception {
+        return ((Reply.Told) ask(new Request.Ask(++sequence, question))).answer();
+    }
+
+    @Test
     void result_ofWhoHasTaken_isWrittenIntoFullSpace() throws Exception {
         write(0, LARGE);
         heap.isFilled(0.8);

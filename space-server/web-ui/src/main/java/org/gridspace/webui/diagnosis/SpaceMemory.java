@@ -6,8 +6,6 @@ import org.gridspace.insight.Answer;
 
 /** The heap of a space that refuses writes, or soon will. Immutable. */
 public record SpaceMemory(long usedBytes, long limitBytes) {
-    private static final double ALMOST_FULL_RATIO = 0.9;
-
     /** The usage that counts as full. It is below 1 because a host measures its heap in steps of about 2%. */
     private static final double FULL_RATIO = 0.97;
 
@@ -15,7 +13,7 @@ public record SpaceMemory(long usedBytes, long limitBytes) {
     public static Optional<SpaceMemory> shortageOf(Answer.Figures figures) {
         return figures.lastEntry() == 0
                         || figures.heapMost() == 0
-                        || figures.heapUsed() < figures.heapMost() * ALMOST_FULL_RATIO
+                        || figures.heapUsed() < figures.heapMost() * Answer.Figures.ALMOST_FULL_RATIO
                 ? Optional.empty()
                 : Optional.of(new SpaceMemory(figures.heapUsed(), figures.heapMost()));
     }

@@ -62,13 +62,15 @@ final class FillForecast {
      *
      * @param heapBytes the heap that the space's data takes
      * @param withProblems the names of the classes that have a problem. When a problem ends, its class's earlier growth is forgotten
+     * @param isFull whether the space is full, which is a problem of every class
      */
     void add(
             long nowMillis,
             long heapBytes,
             long diskFree,
             List<SpaceOverview.ClassFigures> classes,
-            Set<String> withProblems) {
+            Set<String> withProblems,
+            boolean isFull) {
         Map<String, Long> sizes = classes.stream()
                 .collect(Collectors.toMap(
                         SpaceOverview.ClassFigures::className,
@@ -76,18 +78,14 @@ final class FillForecast {
                         Long::sum,
                         HashMap::new));
         latestFirst.removeIf(sample -> nowMillis - sample.atMillis > KEPT_MILLIS);
+        Set<String> troubledNow = isFull ? Set.copyOf(sizes.keySet()) : withProblems;
         for (String name : troubled) {
-            if (!withProblems.contains(name)) {
+            if (!troubledNow.contains(name)) {
                 latestFirst.forEach(sample -> sample.classBytes.put(name, sizes.getOrDefault(name, 0L)));
             }
         }
-        troubled = withProblems;
+        troubled = troubledNow;
         latestFirst.push(new Sample(nowMillis, heapBytes, diskFree, sizes));
-    }
-
-    /** Forgets all growth so far. The samples of a full space say nothing about what fills it. */
-    void clear() {
-        latestFirst.clear();
     }
 
     /** Returns an alert if the space will be full within an hour, and a doubt if within a day. */

@@ -16,8 +16,6 @@ import org.gridspace.insight.Story;
  * at a time.
  */
 final class FlowTotals {
-    private static final Origin UNNAMED = new Origin("a client", true);
-
     private Map<String, Long> reported = new HashMap<>();
     private Map<Origin, Long> inflows = Map.of();
 
@@ -48,7 +46,6 @@ final class FlowTotals {
                 sums.put(origin, sum + weight * increase(key, inflow.count(), before));
             }
         }
-        sums.remove(UNNAMED, 0L); // a restarted host counts its log's writes again, and knows no names for them
         inflows = sums;
         unreported =
                 state.types().stream().map(Answer.TypeFigures::type).collect(Collectors.toCollection(HashSet::new));
@@ -65,8 +62,8 @@ final class FlowTotals {
             return new Origin(types.getOrDefault(inflow.type(), EntryType.ANY).className(), false);
         }
         String program =
-                JobInspector.shown(ClientName.Parsed.parse(inflow.name()).program());
-        return new Origin(inflow.client() == Story.TASK ? "tasks" : program.isEmpty() ? UNNAMED.name : program, true);
+                JobInspector.shown(ClientName.Parsed.parse(inflow.name()).shownProgram());
+        return new Origin(inflow.client() == Story.TASK ? "tasks" : program, true);
     }
 
     /** Returns the number of entries from each origin that the space still reports. Later polls do not change the map. */

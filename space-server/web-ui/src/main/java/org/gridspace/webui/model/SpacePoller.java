@@ -388,10 +388,11 @@ public final class SpacePoller implements AutoCloseable {
         List<ScheduleSummary> schedules = ScheduleSummary.read(space, types.values(), timeOfDay);
         // A schedule can follow its program's clock, so it is not late by the host's clock alone.
         problems.addAll(ScheduleSummary.alerts(schedules, Math.min(timeOfDay, System.currentTimeMillis())));
-        forecast.add(figures.nowMillis(), room.stored(), figures.diskFree(), classes, queued.classesWithProblems());
-        if (problems.stream().anyMatch(alert -> alert.cause().equals(Problem.Cause.FULL.word()))) {
+        boolean isFull = problems.stream().anyMatch(alert -> alert.cause().equals(Problem.Cause.FULL.word()));
+        forecast.add(
+                figures.nowMillis(), room.stored(), figures.diskFree(), classes, queued.classesWithProblems(), isFull);
+        if (isFull) {
             problems.removeIf(alert -> alert.cause().equals(SpaceOverview.Alert.FILLING));
-            forecast.clear();
         } else {
             forecast.of(name, sums).ifPresent(notice -> notice.addTo(problems, doubts));
         }

@@ -16,6 +16,7 @@ class FillForecastTest {
     private long pollMillis = 20_000;
     private int copies = 1;
     private Set<String> troubled = Set.of();
+    private boolean isFull;
 
     private static SpaceOverview.ClassFigures sized(String name, long bytes) {
         return new SpaceOverview.ClassFigures(1, name, "acme." + name, 1, 0, 0, 0, bytes, 0, 0, "", false);
@@ -31,7 +32,8 @@ class FillForecastTest {
             long free = Math.max(0, disk - copies * size);
             var figures = new SpaceOverview.Figures(
                     0, 0, 0, 0, 0, 0, heap, 160 * MB, free, disk, disk / 6, 0, 0, 0, 0, 0, 0, 0);
-            forecast.add(nowMillis, heap, free, List.of(sized("Document", 60 * MB), sized("Page", size)), troubled);
+            forecast.add(
+                    nowMillis, heap, free, List.of(sized("Document", 60 * MB), sized("Page", size)), troubled, isFull);
             last = forecast.of("docs", figures);
         }
         return last;
@@ -97,9 +99,11 @@ class FillForecastTest {
     void growth_beforeTheSpaceWasFull_causesNoForecast() {
         assertThat(afterPages(false, 2 * MB, 4 * MB, 6 * MB, 8 * MB, 10 * MB)).isPresent();
 
-        forecast.clear();
+        isFull = true;
+        afterPages(false, 12 * MB);
+        isFull = false;
 
-        assertThat(afterPages(false, 12 * MB)).isEmpty();
+        assertThat(afterPages(false, 14 * MB)).isEmpty();
     }
 
     @Test
@@ -116,7 +120,7 @@ class FillForecastTest {
     void tinyClass_isNotBlamedForOtherGrowthOfTheHeap() {
         for (long poll = 1; poll < 6; poll++) {
             var classes = List.of(sized("Document", poll * 1_000), sized("Page", poll % 2 * MB));
-            forecast.add(poll * 20_000, poll * MB, 0, classes, troubled);
+            forecast.add(poll * 20_000, poll * MB, 0, classes, troubled, false);
         }
 
         var figures = new SpaceOverview.Figures(0, 0, 0, 0, 0, 0, 60 * MB, 160 * MB, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);

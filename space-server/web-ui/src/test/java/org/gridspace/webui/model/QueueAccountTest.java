@@ -449,9 +449,7 @@ class QueueAccountTest {
 
     @Test
     void entry_thatExceedsASandboxsLimit_hasTheLimitInItsTitle() throws Exception {
-        claim(ORDERS)
-                .reject(
-                        "the task did not finish: the sandbox process terminated after exceeding the limit memory: 256 MB");
+        claim(ORDERS).reject("the sandbox process exceeded the limit memory: 256 MB");
 
         assertThat(after(LONG).problems().get(0).title()).contains("the limit memory");
     }

@@ -33,7 +33,6 @@ class QueueMonitorTest {
     private List<Notice> findings = List.of();
     private final List<Boolean> alerted = new ArrayList<>();
     private FlowFigures.BlockedGroups blocked = FlowFigures.BlockedGroups.NONE;
-    private List<FlowFigures.Inflow> inflows = List.of();
     private long term = 900_000;
     private long readySince;
     private long shortestAlertedWait = Long.MAX_VALUE;
@@ -55,7 +54,7 @@ class QueueMonitorTest {
                 0,
                 failed,
                 dead,
-                inflows,
+                List.of(),
                 slots,
                 false,
                 FlowFigures.Failures.NONE,
@@ -269,17 +268,6 @@ class QueueMonitorTest {
         failed = 902;
 
         assertThat(poll(3, 0, 0, 0).totals()).isEqualTo(new QueueSummary.Totals(0, 0, 7, 0));
-    }
-
-    @Test
-    void writer_withoutAName_isShownOnlyOnceItIsSeenWriting() {
-        inflows = List.of(new FlowFigures.Inflow(0, 4, "", 900));
-        assertThat(poll(0, 900, 0, 0).sources()).isEmpty();
-
-        inflows = List.of(new FlowFigures.Inflow(0, 4, "", 901));
-        assertThat(poll(1, 901, 0, 0).sources())
-                .extracting(QueueSummary.Source::name)
-                .containsExactly("a client");
     }
 
     @Test

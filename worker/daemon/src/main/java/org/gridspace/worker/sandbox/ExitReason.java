@@ -26,13 +26,11 @@ record ExitReason(
 
     /** Creates a reason for a limit that the worker observed. The limit's name is prepended to the description. */
     static ExitReason measured(Resource limit, String reason) {
-        return new ExitReason(
-                "terminated after exceeding the limit " + limit.label() + ": " + reason, limit, true, null);
+        return new ExitReason("exceeded the limit " + limit.label() + ": " + reason, limit, true, null);
     }
 
     /** Creates a reason for a limit that the sandbox process or its JVM reported. */
     static ExitReason reported(Resource limit, String reason, @Nullable String trace) {
-        return new ExitReason(
-                "terminated after exceeding the limit " + limit.label() + ": " + reason, limit, false, trace);
+        return new ExitReason("exceeded the limit " + limit.label() + ": " + reason, limit, false, trace);
     }
 }

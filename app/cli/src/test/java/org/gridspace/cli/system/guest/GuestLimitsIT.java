@@ -55,7 +55,7 @@ class GuestLimitsIT {
     void tasks_fillingMemoryOnAllSlots_failWithTheLimitsName(String kind) throws Exception {
         assertThat(outcomesOf(kind, kind, kind))
                 .hasSize(3)
-                .allMatch(line -> line.matches(".*exceeding the limit (native-)?memory: .*"));
+                .allMatch(line -> line.matches(".*exceeded the limit (native-)?memory: .*"));
         assertThat(guest.run("grep '^oom ' " + GROUP + "/memory.events.local"))
                 .as("the times that the node's own limit was reached")
                 .isEqualTo("oom 0");
@@ -69,7 +69,7 @@ class GuestLimitsIT {
         try {
             assertThat(outcomesOf("scratch", "scratch", "scratch"))
                     .hasSize(3)
-                    .allMatch(line -> line.contains("exceeding the limit native-memory: "));
+                    .allMatch(line -> line.contains("exceeded the limit native-memory: "));
             assertThat(guest.run("dmesg")).doesNotContain("global_oom");
         } finally {
             guest.run("rm /dev/shm/others");

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
+import org.gridspace.insight.Story;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,6 +117,11 @@ public final class FlowStatistics {
         }
         source.count++;
         source.lastMillis = nowMillis;
+    }
+
+    /** Forgets the clients without a name, such as the writers that a restarted host has counted from its log. */
+    public void forgetUnnamedClients() {
+        clients.values().removeIf(source -> source.name.isEmpty() && source.id != Story.TASK);
     }
 
     /** Returns the types that have most recently been sources. */

@@ -68,6 +68,7 @@ public final class LeaderTermHandler {
             }
         }
         heaps.beginTerm();
+        types.nodes().forEach(type -> type.statistics().flow().forgetUnnamedClients());
         terminations.expireLeases(); // first, so that the aborts below do not return expired entries
         externalParticipant.beginTerm();
     }

@@ -194,7 +194,7 @@ class GridJobIT {
 
             assertThat(failureOf(hungry))
                     .isInstanceOf(TaskFailed.class)
-                    .hasMessageContaining("the sandbox process terminated");
+                    .hasMessageContaining("the sandbox process exceeded the limit memory");
             assertThat(get(pool.submit(Tasks.text("alive")))).isEqualTo("alive");
         }
     }
