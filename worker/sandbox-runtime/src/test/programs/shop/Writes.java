@@ -14,8 +14,8 @@ import org.graphs.Graph;
 import org.gridspace.task.StageTask;
 
 /**
- * Each public method creates a task. A task with a lost write has a comment on the line that the warning must name: the
- * name of the method, and the start of the label. All other tasks must cause no warning.
+ * Each public method creates a task. A task with a lost write has a comment on the line that the failure must name: the
+ * name of the method, and the start of the label. All other tasks must succeed.
  */
 public class Writes {
     private static final Graph SHARED = new Graph();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.awt.image.BufferedImage;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.gridspace.grid.GridExecutor;
 import org.gridspace.task.GridCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +51,15 @@ class OnGridIT {
     @AfterAll
     static void stop() {
         grid.close();
+    }
+
+    /** Starts without a scene, as a master does. Other tests render in this process. */
+    @BeforeEach
+    void forgetScene() throws ReflectiveOperationException {
+        Field latest =
+                Class.forName("org.gridspace.examples.raytracer.SceneCache").getDeclaredField("latest");
+        latest.setAccessible(true);
+        latest.set(null, null);
     }
 
     private static String run(String name, ProgressListener progress, String... words) throws Exception {

@@ -199,12 +199,17 @@ final class GraphReader {
     }
 
     /** Resolves an object whose content has been read, and returns the object to use in its place. */
+    @SuppressWarnings("ReferenceEquality")
     private @Nullable Object complete(ClassLayout layout, Object object) throws IOException {
         if (object instanceof StaticValue value) {
             if (staticValues == null) {
                 staticValues = new StaticValueResolver(classes.loader(), null, readHooks.sharesStaticFields());
             }
-            return staticValues.resolve(value);
+            Object resolved = staticValues.resolve(value);
+            if (resolved != null && resolved != value.copy) {
+                readHooks.onStaticValue(resolved);
+            }
+            return resolved;
         } else if (object instanceof StandIn standIn) {
             return standIn.original(classes.loader());
         }

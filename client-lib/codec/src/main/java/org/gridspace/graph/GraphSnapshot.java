@@ -103,6 +103,11 @@ public final class GraphSnapshot {
         return value == null || isConstant(value, MemoryLayout.of(value.getClass()));
     }
 
+    /** Returns whether an object is shared between processes, so that no snapshot records its state. */
+    public static boolean isShared(Object object) {
+        return MemoryLayout.of(object.getClass()).kind == MemoryLayout.Kind.SHARED;
+    }
+
     /** Returns whether every instance of exactly this class is a {@linkplain #isConstant constant}. */
     public static boolean hasOnlyConstants(Class<?> type) {
         return MemoryLayout.of(type).kind == MemoryLayout.Kind.CONSTANT;
@@ -170,7 +175,7 @@ public final class GraphSnapshot {
                 || holder != null
                         && !ClassLayout.isJdk(holder.getClass())
                         && !(holder instanceof Object[] || holder instanceof Collection || holder instanceof Map)
-                        && scope.isLibrary(holder.getClass());
+                        && scope.isLibrary(MemoryLayout.of(holder.getClass()).stateClass);
     }
 
     private long recordFrom(int first, Scope scope, @Nullable List<Object> incidental) {
@@ -208,7 +213,7 @@ public final class GraphSnapshot {
 
     private static boolean isLibraryClass(Object object, Scope scope) {
         Class<?> type = object.getClass();
-        return !type.isArray() && !ClassLayout.isJdk(type) && scope.isLibrary(type);
+        return !type.isArray() && !ClassLayout.isJdk(type) && scope.isLibrary(MemoryLayout.of(type).stateClass);
     }
 
     private @Nullable Object record(@Nullable Object reference) {
@@ -307,10 +312,9 @@ public final class GraphSnapshot {
         return change;
     }
 
-    /** Recognizes the fields that compilers fill on first use: Scala's lazy values and Groovy's metaclass. */
+    /** Recognizes the fields that Scala's compiler fills on first use. */
     private static boolean isCache(SerializedField field) {
-        return field.name().contains("$lzy")
-                || field.isTransient() && field.name().equals("metaClass");
+        return field.name().contains("$lzy");
     }
 
     /** Returns whether a field holds another value. The identity of strings and boxed primitives does not matter. */

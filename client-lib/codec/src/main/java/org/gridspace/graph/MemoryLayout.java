@@ -75,6 +75,9 @@ final class MemoryLayout {
     final SerializedField[] numbers;
     final SerializedField[] references;
 
+    /** The class that decides whether the state is a library's. It skips subclasses that only override methods. */
+    final Class<?> stateClass;
+
     /** Whether a field may hold the address of native memory, judging by its name. */
     final boolean hasAddress;
 
@@ -99,6 +102,7 @@ final class MemoryLayout {
             found = Kind.CONSTANT;
         }
         this.kind = found;
+        this.stateClass = found == Kind.FIELDS ? stateClass(type) : type;
         this.numbers = primitive.toArray(new SerializedField[0]);
         this.references = other.toArray(new SerializedField[0]);
         boolean isAnyAddress = false;
@@ -147,6 +151,19 @@ final class MemoryLayout {
         return isReplaced ? Kind.UNREADABLE : Kind.CONSTANT;
     }
 
+    private static Class<?> stateClass(Class<?> type) {
+        Class<?> parent = type.getSuperclass();
+        if (parent == null || ClassLayout.isJdk(parent)) {
+            return type;
+        }
+        for (Field field : DeclaredFields.of(type)) {
+            if (!Modifier.isStatic(field.getModifiers())) {
+                return type;
+            }
+        }
+        return stateClass(parent);
+    }
+
     private static boolean isConstant(Class<?> type) {
         boolean includesSubtypes = ClassLayout.isJdk(type);
         for (String name : CONSTANT_TYPES) {
@@ -182,7 +199,7 @@ final class MemoryLayout {
         Class<?> owner = field.getDeclaringClass();
         if (!Modifier.isTransient(field.getModifiers()) || Modifier.isFinal(field.getModifiers())) {
             return false;
-        } else if (owner == StringBuffer.class) {
+        } else if (owner == StringBuffer.class || field.getType().getName().equals("groovy.lang.MetaClass")) {
             return true;
         }
         return VIEWS.contains(field.getName())

@@ -24,6 +24,9 @@ public interface ReadHooks {
         return false;
     }
 
+    /** Called for the content of a static field that takes the place of its copy. */
+    default void onStaticValue(Object own) {}
+
     /** Called for a class whose instances were written field by field, because they may hold untrusted data. */
     default void onUntrustedClass(Class<?> type) {}
 }

@@ -7,7 +7,6 @@ import java.lang.invoke.VarHandle;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,20 +63,15 @@ final class RecordFactory {
     }
 
     /**
-     * Creates a record with its canonical constructor, and warns if that changes a component.
+     * Creates a record with its canonical constructor.
      *
-     * @param changed the classes for which the current graph has caused the warning
+     * @throws RefusedClassException if the constructor changes a component, which would be a wrong value
      */
-    static Object constructUntrusted(Class<?> type, Map<String, @Nullable Object> values, Set<Class<?>> changed)
-            throws IOException {
+    static Object constructUntrusted(Class<?> type, Map<String, @Nullable Object> values) throws IOException {
         Object record = construct(type, values);
         for (SerializedField field : fields(type)) {
-            Object given = values.get(field.name());
-            if (values.containsKey(field.name()) && !changed.contains(type) && !holds(record, field, given)) {
-                changed.add(type);
-                DifferenceWarnings.report("The constructor of " + type.getName() + " has changed the component `"
-                        + field.name() + "` of a record from an untrusted worker, although it has already run in the"
-                        + " task. Move the conversion to a static factory method, or use trustedWorkersOnly()");
+            if (values.containsKey(field.name()) && !holds(record, field, values.get(field.name()))) {
+                throw RefusedClassException.ofChangedComponent(type, field.name());
             }
         }
         return record;

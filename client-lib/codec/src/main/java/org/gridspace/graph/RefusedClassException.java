@@ -32,6 +32,14 @@ public final class RefusedClassException extends ObjectStreamException {
                         + " has a Kryo serializer, which never reads the bytes of an untrusted worker. Return its content instead, or use the job option trustedWorkersOnly()");
     }
 
+    /** Returns the refusal of a record whose constructor changes a component each time it runs. */
+    static RefusedClassException ofChangedComponent(Class<?> type, String component) {
+        return new RefusedClassException("The constructor of " + type.getName() + " would change the component `"
+                + component
+                + "` of a record from an untrusted worker, although it has already run in the task. Move the"
+                + " conversion to a static factory method, or use trustedWorkersOnly()");
+    }
+
     /** Returns the message without the job option, for data that belongs to no job. */
     public String problem() {
         return problem;

@@ -9,10 +9,8 @@ import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +32,6 @@ final class UntrustedGraphReader {
     private final UntrustedKeyChecker keys;
     private final JdkHookGuard guard;
     private final StaticValueResolver staticValues;
-    private final Set<Class<?>> changedRecords = new HashSet<>();
     private final List<@Nullable Object> objects = new ArrayList<>();
 
     /** The numbers of the classes that the checker has approved. */
@@ -129,8 +126,7 @@ final class UntrustedGraphReader {
             case ENUM -> descriptor.enumConstant(StringEncoding.read(in));
             case NUMBERS -> PrimitiveArrayEncoding.read(in, type.getComponentType(), length);
             case ARRAY -> array(type);
-            case RECORD ->
-                resolve(layout, RecordFactory.constructUntrusted(type, components(descriptor), changedRecords));
+            case RECORD -> resolve(layout, RecordFactory.constructUntrusted(type, components(descriptor)));
             default -> {
                 Object object = allocate(layout);
                 fill(descriptor, object);

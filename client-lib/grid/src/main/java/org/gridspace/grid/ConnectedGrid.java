@@ -23,6 +23,7 @@ import net.jini.space.JavaSpace05;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.consumer.RunningAttempt;
+import org.gridspace.code.CodeJar;
 import org.gridspace.code.TaskPacker;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.common.ExitDrain;
@@ -89,7 +90,7 @@ final class ConnectedGrid implements HostedGrid {
     ConnectedGrid(
             CurrentSpace space,
             @Nullable OwnerSecret secret,
-            BiConsumer<String, ClassLoader> onCode,
+            BiConsumer<CodeJar, ClassLoader> onCode,
             @Nullable WorkerDirectory workers,
             WorkerPlacement placement) {
         this.space = space;

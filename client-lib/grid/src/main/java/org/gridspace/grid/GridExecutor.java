@@ -244,7 +244,7 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
     /**
      * Sends a value to the workers once, for any number of this executor's tasks. The value is serialized now, so tasks
      * do not see later changes. Each sandbox process deserializes it at the first {@code get()} and keeps it as long as
-     * it has enough memory. The tasks of a process share that copy and must not change it.
+     * it has enough memory. The tasks of a process share that copy, and fail if they change it.
      *
      * <pre>{@code
      * Supplier<Index> index = pool.broadcast(bigIndex);

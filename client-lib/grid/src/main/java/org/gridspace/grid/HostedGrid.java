@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.code.CodeJar;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.failure.GridException;
@@ -52,12 +53,12 @@ public interface HostedGrid extends Grid {
      * Returns a grid for the given space whose tasks run only in this process.
      *
      * @param space the space of the grid
-     * @param onCode called before each task is sent, with the hash of the task's code and the class loader of the
+     * @param onCode called before each task is sent, with the task's jar and the class loader of the
      *     program's classes
      * @return the connected grid
      * @throws GridUnavailable if the space cannot be reached
      */
-    static HostedGrid around(RemoteSpace space, BiConsumer<String, ClassLoader> onCode) {
+    static HostedGrid around(RemoteSpace space, BiConsumer<CodeJar, ClassLoader> onCode) {
         try {
             SpaceClient client = space.client();
             OwnerSecret secret = OwnerSecret.loadOrGenerate(client.identity());

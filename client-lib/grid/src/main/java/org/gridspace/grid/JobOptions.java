@@ -26,6 +26,7 @@ import org.gridspace.job.SandboxDemand;
 import org.gridspace.job.Scheduling;
 import org.gridspace.keys.Member;
 import org.gridspace.travel.allow.ClassPatterns;
+import org.gridspace.travel.value.MutationDetector;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -534,7 +535,18 @@ public record JobOptions(
         }
 
         /**
-         * Turns every warning about a difference from threads, such as a lost write to a captured list, into a failure.
+         * Lets tasks change their copies of captured values, static fields and broadcast values, as a cache or as scratch
+         * space. The program never sees these changes. By default, a task that makes such a change fails.
+         *
+         * @return this builder
+         */
+        public Builder allowLocalChanges() {
+            resources.put(MutationDetector.ALLOWED_FILE, new byte[0]);
+            return this;
+        }
+
+        /**
+         * Turns every warning about a possible difference from threads, such as a withheld file, into a failure.
          * A difference that shows at submission makes {@code submit} throw an {@code IllegalArgumentException}, and any
          * other fails the task. This is meant for tests. Disabled by default.
          *

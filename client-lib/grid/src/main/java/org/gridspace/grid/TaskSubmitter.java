@@ -165,7 +165,7 @@ final class TaskSubmitter {
             state.onStatefulTask();
             sender.broadcasts().keepDropped();
         }
-        context.grid().onCode().accept(packed.code().sha256(), future.loader());
+        context.grid().onCode().accept(packed.code(), future.loader());
 
         SubmittedTask submitted = lifecycle.admit(future);
         submitted.retain(packed.code(), captured, mentions);

@@ -10,7 +10,6 @@ import org.gridspace.client.session.Session;
 import org.gridspace.code.SharedValues;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.failure.LeaseExpired;
-import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.keys.Identity;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.HeapFailure.Reason;
@@ -234,11 +233,6 @@ public final class HeapCalls implements HeapPort {
     @Override
     public Object session() {
         return present;
-    }
-
-    @Override
-    public void warn(String warning) {
-        DifferenceWarnings.report(warning);
     }
 
     @Override

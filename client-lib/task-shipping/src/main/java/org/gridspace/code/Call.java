@@ -48,6 +48,9 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
             }
             return result;
         }
+        if (hasReceiver && !isJdk() && owner.endsWith("Pool")) {
+            return Result.NONE; // a library's pool of reusable objects is a cache
+        }
         Relation receiver = hasReceiver && isRelated ? arguments.get(0) : Relation.NONE;
         List<Relation> others = hasReceiver && isRelated ? arguments.subList(1, arguments.size()) : arguments;
         VariableUse use = libraryDepth == 0 ? useOfArguments(others) : VariableUse.QUERY;

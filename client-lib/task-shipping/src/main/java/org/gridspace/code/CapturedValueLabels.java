@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 
 /**
- * Lists the variables that a task may change, for the warning about a lost write. Each label has the name that the
+ * Lists the variables that a task may change, for the message about a lost write. Each label has the name that the
  * variable has in the program's source code, and the line that writes to it. Single-use.
  */
 final class CapturedValueLabels {

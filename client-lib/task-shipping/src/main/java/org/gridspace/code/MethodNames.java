@@ -24,7 +24,7 @@ final class MethodNames {
             words("forEach print println printf check validate verify require wait notify");
 
     private static final List<String> CREATING =
-            words("create new read parse to copy deepCopy clone build from collect");
+            words("create new read parse to copy deepCopy clone build from collect getConnection");
 
     private static final Set<String> RUNNING = Set.of("run", "call", "accept");
 

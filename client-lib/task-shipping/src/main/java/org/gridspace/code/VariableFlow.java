@@ -20,7 +20,7 @@ import org.objectweb.asm.tree.MethodNode;
  * Follows the value of one variable through a task's code, into the methods that it is passed to and the fields that it
  * is stored in, to find out what the code does with it. Single-use and confined to one thread.
  *
- * <p>A task works on copies of its variables, so the program should be warned when the task changes one. Comparing a
+ * <p>A task works on copies of its variables, so it must fail if it changes one. Comparing a
  * value before and after the task is not enough for that, because a library's object also changes when it merely fills a
  * cache. This analysis supplies the missing fact: whether the code only queries the value, calls a method of unknown
  * purpose on it, or writes to it (see {@link VariableUse}).

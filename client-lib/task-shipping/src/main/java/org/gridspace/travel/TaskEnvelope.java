@@ -41,9 +41,6 @@ public record TaskEnvelope(byte[] environment, byte[] constant, byte[] body, boo
     /** The place of the elements of a mapping. */
     public static final String ELEMENTS = "*";
 
-    /** The start of the warning about a task that changes its copy of a value. */
-    public static final String CHANGE_WARNING = "This task changes ";
-
     private static final int MAGIC = 'G' << 24 | 'P' << 16 | 1 << 8;
     private static final int HEADER_BYTES = 3 * Integer.BYTES;
 

@@ -56,10 +56,12 @@ public final class Pool implements AutoCloseable {
         }
         Grid grid = Grid.connect(uri);
         String accepted = System.getProperty("parity.acceptResults", "");
-        JobOptions options = JobOptions.builder()
-                .acceptResults(accepted.isEmpty() ? new String[0] : accepted.split(","))
-                .build();
-        return new Pool(grid.executor("parity", options), grid);
+        JobOptions.Builder options =
+                JobOptions.builder().acceptResults(accepted.isEmpty() ? new String[0] : accepted.split(","));
+        if (Boolean.getBoolean("parity.allowLocalChanges")) {
+            options.allowLocalChanges();
+        }
+        return new Pool(grid.executor("parity", options.build()), grid);
     }
 
     /**

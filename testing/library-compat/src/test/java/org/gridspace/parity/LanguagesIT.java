@@ -40,8 +40,5 @@ class LanguagesIT {
         assertThat(onThreads.values()).as("on threads").noneMatch(answer -> answer.startsWith("!"));
 
         assertThat(program.onGrid(grid.uri())).containsExactlyEntriesOf(onThreads);
-        if (language != Language.GROOVY) { // the manual describes its needless warning
-            assertThat(program.errorOutput()).doesNotContain("This task changes");
-        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.example.parity.programs.AllPrograms;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import org.gridspace.grid.LocalOptions;
 import org.gridspace.local.EmbeddedGrid;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,12 @@ class ProgramsIT {
         try (EmbeddedGrid grid = EmbeddedGrid.start(options)) {
             Map<String, String> onGrid = programs.onGrid(grid.uri());
             assertThat(new Differences("programs.txt").surprises("", onThreads, onGrid))
+                    .isEmpty();
+
+            Map<String, String> changing = new TreeMap<>(onThreads);
+            changing.keySet().removeIf(part -> !String.valueOf(onGrid.get(part)).contains("This task changes"));
+            Map<String, String> allowed = programs.onGrid(grid.uri(), "-Dparity.allowLocalChanges=true");
+            assertThat(new Differences("local-changes.txt").surprises("", changing, allowed))
                     .isEmpty();
         }
     }

@@ -13,6 +13,7 @@ import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
 import org.gridspace.task.heap.EmptyObjectFactory;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.travel.TaskLineage;
+import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     private final Consumer<Message> queue;
     private final ClassLoader program;
     private final PerProcessValueCache processValues;
+    private final @Nullable ProgramScope scope;
     private final AtomicLong numbers = new AtomicLong();
     private final PendingTaskRequests open = new PendingTaskRequests();
     private final TaskLineage lineage;
@@ -42,13 +44,16 @@ final class InProcessTaskChannel implements TaskRequestChannel {
      *
      * @param queue passes messages to the worker's thread
      * @param program the class loader for the job's classes
+     * @param scope null if the job allows local changes
      */
     InProcessTaskChannel(
             TaskRequestHandler worker,
             TaskLineage lineage,
             Consumer<Message> queue,
             ClassLoader program,
-            PerProcessValueCache processValues) {
+            PerProcessValueCache processValues,
+            @Nullable ProgramScope scope) {
+        this.scope = scope;
         this.processValues = processValues;
         this.worker = worker;
         this.lineage = lineage;
@@ -137,6 +142,17 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     @Override
     public <T extends @Nullable Object> T call(Callable<T> ofJob) throws Exception {
         return ofJob.call();
+    }
+
+    @Override
+    public <T extends @Nullable Object> T callSubtask(Callable<T> subtask) throws Exception {
+        MutationDetector mutations = scope == null ? null : MutationDetector.ofSubtask(subtask, scope);
+        T value = subtask.call();
+        String lostChanges = mutations == null ? null : mutations.changes(value);
+        if (lostChanges != null) {
+            throw new IllegalStateException(lostChanges);
+        }
+        return value;
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.LargeValueCopyCache;
+import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.gridspace.travel.value.ProcessValue;
 import org.gridspace.travel.value.StoredPart;
@@ -35,6 +36,7 @@ final class TaskObjectCodec {
      * @param stored the calling thread's copies of large values
      * @param values the program's broadcast and per-process values
      * @param generators receives the task's random number generators
+     * @param mutations is told which variables to watch; null if none are watched
      */
     static @Nullable Object read(
             byte[] task,
@@ -42,7 +44,8 @@ final class TaskObjectCodec {
             int number,
             LargeValueCopyCache stored,
             PerProcessValueCache values,
-            GeneratorCopies generators)
+            GeneratorCopies generators,
+            @Nullable MutationDetector mutations)
             throws IOException, ClassNotFoundException {
         TaskEnvelope parts = TaskEnvelope.of(task);
         if (!parts.isBodyInBlob() && FlatObjectSerializer.isFormatOf(parts.body())) {
@@ -65,12 +68,22 @@ final class TaskObjectCodec {
             public boolean sharesStaticFields() {
                 return true;
             }
+
+            @Override
+            public void onStaticValue(Object own) {
+                if (mutations != null) {
+                    mutations.ignore(own);
+                }
+            }
         };
         try (InputStream in = parts.isBodyInBlob()
                 ? Files.newInputStream(JobSpace.current().input(new String(parts.body(), StandardCharsets.UTF_8)))
                 : new ByteArrayInputStream(parts.body())) {
             if (ObjectGraph.read(in, program, copies) instanceof Object[] body && body.length > 1) {
                 generators.reseed(body, number);
+                if (mutations != null && body.length > 3) {
+                    mutations.watchTask(body[1], (String[]) body[2]);
+                }
                 return body[1];
             }
             return null;

@@ -28,6 +28,8 @@ import org.gridspace.travel.TaskLineage;
 import org.gridspace.travel.batch.BatchHost;
 import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.value.GeneratorCopies;
+import org.gridspace.travel.value.LargeValueCopyCache;
+import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.worker.sandbox.TaskReply;
 import org.gridspace.worker.sandbox.TaskRequestHandler;
 import org.gridspace.worker.sandbox.TaskRunner;
@@ -41,6 +43,7 @@ final class ThreadTaskRunner implements TaskRunner {
     private final InProcessTaskPool threads;
     private final QueuedTaskEntry entry;
     private final ClassLoader program;
+    private final boolean allowsLocalChanges;
     private final @Nullable FaultPlan faults;
     private final Runnable giveBack;
     private final BlockingQueue<InProcessTaskChannel.Message> messages = new LinkedBlockingQueue<>();
@@ -57,27 +60,34 @@ final class ThreadTaskRunner implements TaskRunner {
     /**
      * Creates a runner for one task.
      *
-     * @param program the loader of the program's own classes, the same classes that its debugger and tests see
+     * @param program has the loader of the program's own classes, the same classes that its debugger and tests see
      * @param faults decides whether the task is lost; null if it never is
      * @param giveBack closes this runner and returns the task to its queue
      */
     ThreadTaskRunner(
             InProcessTaskPool threads,
             QueuedTaskEntry entry,
-            ClassLoader program,
+            InProcessTaskPool.Program program,
             @Nullable FaultPlan faults,
             Runnable giveBack) {
         this.faults = faults;
         this.giveBack = giveBack;
         this.threads = threads;
         this.entry = entry;
-        this.program = program;
+        this.program = program.loader();
+        this.allowsLocalChanges = program.allowsLocalChanges();
     }
 
     @Override
     public TaskReply run(byte[] task, TaskRequestHandler worker) throws InterruptedException {
         TaskLineage lineage = TaskLineage.of(task);
-        var port = new InProcessTaskChannel(worker, lineage, messages::add, program, threads.processValues(program));
+        var port = new InProcessTaskChannel(
+                worker,
+                lineage,
+                messages::add,
+                program,
+                threads.processValues(program),
+                allowsLocalChanges ? null : threads.scope(program));
         worker.begin(answers(port));
         try {
             threads.execute(() -> runHere(lineage.removeFrom(task), port));
@@ -162,8 +172,14 @@ final class ThreadTaskRunner implements TaskRunner {
     private TaskReply executeTask(byte[] task, InProcessTaskChannel port) {
         Object body;
         var generators = new GeneratorCopies();
+        LargeValueCopyCache stored = threads.storedCopies(program);
+        MutationDetector mutations = allowsLocalChanges ? null : new MutationDetector(threads.scope(program), stored);
+        port.processValues().beginTask();
         try {
-            body = read(task, port, generators);
+            body = read(task, port, generators, mutations);
+            if (mutations != null) {
+                mutations.start();
+            }
         } catch (IOException | ClassNotFoundException | RuntimeException | LinkageError e) {
             return new TaskReply.NotLoadable(String.valueOf(e.getMessage()), e.toString());
         }
@@ -173,7 +189,7 @@ final class ThreadTaskRunner implements TaskRunner {
             if (body instanceof MapBatch batch) {
                 IntConsumer beforeElement = faults == null
                         ? index -> {}
-                        : guarded(faults.lostRunsOf(batch, () -> read(task, port, new GeneratorCopies())));
+                        : guarded(faults.lostRunsOf(batch, () -> read(task, port, new GeneratorCopies(), null)));
                 beforeElement.accept(0);
                 value = batch.call(hostOf(batch, port, beforeElement));
             } else if (body instanceof Callable<?> callable) {
@@ -182,8 +198,13 @@ final class ThreadTaskRunner implements TaskRunner {
                 runnable.run();
             }
             loseIfPlanned(Point.BEFORE_COMMIT, body);
-            generators.reportDraws(threads.warnings());
-            port.processValues().reportDraws(threads.warnings());
+            if (mutations != null) {
+                stored.endTask();
+                String lostChanges = mutations.changes(value, generators, port.processValues());
+                if (lostChanges != null) {
+                    throw new IllegalStateException(lostChanges);
+                }
+            }
             return new TaskReply.Returned(bytes(value, body));
         } catch (Throwable thrown) {
             return replyFor(thrown, body);
@@ -212,17 +233,19 @@ final class ThreadTaskRunner implements TaskRunner {
         };
     }
 
-    private @Nullable Object read(byte[] task, InProcessTaskChannel port, GeneratorCopies generators)
+    private @Nullable Object read(
+            byte[] task, InProcessTaskChannel port, GeneratorCopies generators, @Nullable MutationDetector mutations)
             throws IOException, ClassNotFoundException {
-        return TaskEnvelope.isEnvelope(task)
-                ? TaskObjectCodec.read(
-                        task,
-                        program,
-                        entry.number == null ? 0 : entry.number,
-                        threads.storedCopies(program),
-                        port.processValues(),
-                        generators)
-                : port.read(task);
+        if (TaskEnvelope.isEnvelope(task)) {
+            int number = entry.number == null ? 0 : entry.number;
+            return TaskObjectCodec.read(
+                    task, program, number, threads.storedCopies(program), port.processValues(), generators, mutations);
+        }
+        Object subtask = port.read(task);
+        if (mutations != null && subtask != null) {
+            mutations.watchSubtask(subtask);
+        }
+        return subtask;
     }
 
     private void loseIfPlanned(Point point, @Nullable Object body) throws InterruptedException {

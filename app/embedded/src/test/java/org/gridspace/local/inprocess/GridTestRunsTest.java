@@ -32,6 +32,7 @@ import org.gridspace.client.TypedSpace;
 import org.gridspace.failure.TransactionEnded;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
 import org.gridspace.junit.GridClock;
 import org.gridspace.junit.GridTest;
 import org.gridspace.task.JobSpace;
@@ -204,7 +205,8 @@ class GridTestRunsTest {
     @GridTest(faultRuns = 3)
     void faults_workThatChangesItsInputOrKeepsALock_startAfresh(Grid grid) throws Exception {
         GridAtomicLong runs = grid.atomicLong("runs");
-        try (GridExecutor pool = grid.executor("afresh")) {
+        var options = JobOptions.builder().allowLocalChanges().build();
+        try (GridExecutor pool = grid.executor("afresh", options)) {
             assertThat(pool.map(IntStream.range(0, 50).mapToObj(n -> new int[] {n}), cell -> ++cell[0])
                             .toList())
                     .isEqualTo(IntStream.rangeClosed(1, 50).boxed().toList());

@@ -76,7 +76,8 @@ class InProcessGridTest {
     @Test
     void submit_lambda_usesTheProgramsOwnClassesOnACopyOfWhatItCaptured() throws Exception {
         List<String> texts = new ArrayList<>(List.of("a"));
-        try (GridExecutor pool = grid.executor("own")) {
+        var options = JobOptions.builder().allowLocalChanges().build();
+        try (GridExecutor pool = grid.executor("own", options)) {
             GridFuture<Integer> future = pool.submit(() -> {
                 SEEN.incrementAndGet();
                 texts.add("b");
@@ -340,7 +341,8 @@ class InProcessGridTest {
         var other = new Account("other");
         one.friends.add(other);
         other.friends.add(one);
-        try (GridExecutor pool = grid.executor("accounts")) {
+        var options = JobOptions.builder().allowLocalChanges().build();
+        try (GridExecutor pool = grid.executor("accounts", options)) {
             assertThat(one.grown(pool).get()).isEqualTo(12);
             assertThat(pool.submit(() -> one.friends.get(0).name).get()).isEqualTo("other");
         }

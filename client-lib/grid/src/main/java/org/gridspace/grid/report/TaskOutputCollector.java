@@ -34,9 +34,7 @@ import org.gridspace.job.OutputEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.travel.LibrarySetting;
 import org.gridspace.travel.ProgramEnvironment;
-import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.WithheldNames;
-import org.gridspace.travel.value.GeneratorCopies;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -296,9 +294,7 @@ public final class TaskOutputCollector {
         return (line.startsWith(WithheldNames.NOTICE)
                         || line.startsWith(ProgramEnvironment.NOT_APPLIED)
                         || line.startsWith(ProgramEnvironment.SANDBOX_NOTICE)
-                        || line.startsWith(LibrarySetting.WARNING)
-                        || line.startsWith(GeneratorCopies.WARNING)
-                        || line.startsWith(TaskEnvelope.CHANGE_WARNING))
+                        || line.startsWith(LibrarySetting.WARNING))
                 && (notices.size() < MAX_NOTICES ? !notices.add(line.hashCode()) : notices.contains(line.hashCode()));
     }
 

@@ -5,6 +5,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.code.CodeJar;
 import org.gridspace.code.TaskPacker;
 import org.gridspace.grid.space.CurrentSpace;
 import org.gridspace.grid.upload.UploadedClassPathCache;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param secret proves who owns a job; null if there is no secret
  * @param timer the lease thread
  * @param callbacks runs the actions that programs attach to futures
- * @param onCode called with the code hash and class loader of each task; see {@code HostedGrid.around}
+ * @param onCode called with the jar and class loader of each task; see {@code HostedGrid.around}
  * @param workerMonitor warns if no worker meets the requirements of tasks; null if all tasks run in this process
  * @param placement where the workers run
  * @param classPathCache the class path entries that have already been uploaded
@@ -32,7 +33,7 @@ public record GridContext(
         @Nullable OwnerSecret secret,
         ScheduledExecutorService timer,
         Executor callbacks,
-        BiConsumer<String, ClassLoader> onCode,
+        BiConsumer<CodeJar, ClassLoader> onCode,
         @Nullable WorkerAvailabilityMonitor workerMonitor,
         WorkerPlacement placement,
         UploadedClassPathCache classPathCache,

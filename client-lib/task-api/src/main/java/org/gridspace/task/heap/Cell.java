@@ -267,7 +267,9 @@ public final class Cell extends HeapObject implements Woven {
     @Override
     void onCaptured(HeapPort port) {
         if (own instanceof ValueWatcher watcher && !port.isOfTask()) {
-            watcher.checkLatest(difference -> port.warn("This program " + difference));
+            watcher.checkLatest(difference -> {
+                throw new IllegalArgumentException("This program " + difference);
+            });
         }
     }
 

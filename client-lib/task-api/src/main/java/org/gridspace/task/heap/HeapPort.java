@@ -101,9 +101,4 @@ public interface HeapPort {
     default boolean isOfTask() {
         return false;
     }
-
-    /** Warns a program that it behaves differently than it would with threads. */
-    default void warn(String warning) {
-        System.getLogger(HeapPort.class.getName()).log(System.Logger.Level.WARNING, warning);
-    }
 }

@@ -75,7 +75,7 @@ public abstract class AttachedState implements Serializable {
             return !isNull && value() == null;
         }
 
-        /** Returns whether to warn if a task changes the value. */
+        /** Returns whether a task fails if it changes the value. */
         public boolean isWatched() {
             return isWatched;
         }

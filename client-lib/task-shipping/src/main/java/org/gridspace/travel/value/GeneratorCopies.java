@@ -8,7 +8,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.ObjectGraph;
@@ -21,11 +20,9 @@ import org.jspecify.annotations.Nullable;
  * tasks share, and detects draws from those that cannot be reseeded. Confined to one thread until it has been set up.
  */
 public final class GeneratorCopies implements ReadHooks {
-    /** The start of the warning about a shared generator that is not reseeded. */
-    public static final String WARNING = "Random samples repeat: ";
-
     private static final String REMEDY = ", and all copies yield the same numbers. Create the generator inside the"
-            + " task, with its own seed for each element or task (docs/guides/map.md#draw-random-numbers)";
+            + " task, with its own seed for each element or task (docs/guides/map.md#draw-random-numbers). If the"
+            + " numbers may repeat, set the job option allowLocalChanges()";
 
     private final List<Object> copies = new ArrayList<>(0);
     private final List<Watched> watched = new ArrayList<>(0);
@@ -127,18 +124,19 @@ public final class GeneratorCopies implements ReadHooks {
         return value;
     }
 
-    /** Returns whether {@link #reportDraws} has anything to check. */
+    /** Returns whether {@link #repeatedDraws} has anything to check. */
     public boolean isWatching() {
         return !watched.isEmpty();
     }
 
-    /** Passes on a warning if a task has drawn from a shared generator that was not reseeded. */
-    public void reportDraws(Consumer<String> warnings) {
+    /** Returns why a task must fail if it has drawn from a shared generator that was not reseeded, or else null. */
+    @Nullable
+    String repeatedDraws() {
         for (Watched each : watched) {
             if (each.hasRepeated()) {
-                warnings.accept(WARNING + "tasks draw from copies of one " + each.what + REMEDY);
-                return;
+                return "Random samples repeat: tasks draw from copies of one " + each.what + REMEDY;
             }
         }
+        return null;
     }
 }

@@ -2,6 +2,7 @@ package org.gridspace.travel.value;
 
 import java.io.IOException;
 import java.lang.ref.SoftReference;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
@@ -9,9 +10,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.ReadHooks;
 import org.jspecify.annotations.Nullable;
 
@@ -21,17 +22,14 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class PerProcessValueCache implements ReadHooks {
-    /** Stands for a broadcast value that is null. */
-    private static final Object NULL = new Object();
-
     private final Reader reader;
     private final Map<UUID, Entry> entries = new ConcurrentHashMap<>();
 
     /** The number of entries from which the next new value causes a search for deleted ones. */
     private volatile int nextSweepSize;
 
-    /** The values that tasks have asked for since the last call of {@link #reportDraws}. */
-    private final Set<Entry> used = ConcurrentHashMap.newKeySet();
+    /** Supplies the values that the calling thread's task has asked for. */
+    private final Supplier<Set<Entry>> used;
 
     /** Implemented by the {@code JobSpace} of a running task. */
     public interface Owner {
@@ -45,6 +43,10 @@ public final class PerProcessValueCache implements ReadHooks {
         @Nullable
         Object read(String input, GeneratorCopies generators) throws IOException, ClassNotFoundException;
 
+        /** Records the state of a broadcast value that has just been read, or returns null if tasks may change it. */
+        @Nullable
+        GraphSnapshot snapshot(@Nullable Object value);
+
         /** Returns whether the file of an input that has been read is gone, because its job no longer uses it. */
         default boolean isDeleted(String input) {
             return false;
@@ -55,38 +57,53 @@ public final class PerProcessValueCache implements ReadHooks {
     }
 
     /** One value of the process. It stays the same object for as long as anything refers to it. */
-    private final class Entry implements Callable<@Nullable Object> {
+    final class Entry implements Callable<@Nullable Object> {
+        private final UUID id;
         private final String input;
         private final boolean isFactory;
         private volatile GeneratorCopies generators = new GeneratorCopies();
-        private volatile @Nullable SoftReference<Object> broadcast; // written under this
+        private volatile @Nullable SoftReference<BroadcastCopy> broadcast; // written under this
         private final Supplier<@Nullable Object> created = new LazyValue<@Nullable Object>(this);
 
         Entry(ProcessValue handle) {
+            this.id = handle.id();
             this.input = handle.input();
             this.isFactory = handle.isFactory();
         }
 
         @Override
         public @Nullable Object call() throws Exception {
-            if (!isFactory) {
-                return broadcastValue();
-            }
             Object value = ((Callable<?>) Objects.requireNonNull(read())).call();
             reader.onCreated();
             return value;
         }
 
-        @SuppressWarnings("ReferenceEquality")
-        private synchronized @Nullable Object broadcastValue() {
-            Object value = broadcast == null ? null : broadcast.get();
-            if (value == null) {
+        UUID id() {
+            return id;
+        }
+
+        /** Returns null for a per-process value, and for a broadcast value that is not in memory. */
+        @Nullable
+        BroadcastCopy broadcastCopy() {
+            SoftReference<BroadcastCopy> known = broadcast;
+            return known == null ? null : known.get();
+        }
+
+        /** See {@link GeneratorCopies#repeatedDraws}. */
+        @Nullable
+        String repeatedDraws() {
+            return generators.repeatedDraws();
+        }
+
+        private synchronized BroadcastCopy loadBroadcast() {
+            BroadcastCopy copy = broadcastCopy();
+            if (copy == null) {
                 forgetDeleted(this);
-                Object read = read();
-                value = read == null ? NULL : read;
-                broadcast = new SoftReference<>(value);
+                Object value = read();
+                copy = new BroadcastCopy(value, reader.snapshot(value));
+                broadcast = new SoftReference<>(copy);
             }
-            return value == NULL ? null : value;
+            return copy;
         }
 
         private @Nullable Object read() {
@@ -94,7 +111,7 @@ public final class PerProcessValueCache implements ReadHooks {
                 var found = new GeneratorCopies();
                 Object value = reader.read(input, found);
                 generators = found;
-                used.add(this);
+                used().add(this);
                 return value;
             } catch (IOException | ClassNotFoundException e) {
                 throw new IllegalStateException(
@@ -105,17 +122,27 @@ public final class PerProcessValueCache implements ReadHooks {
         }
     }
 
-    /** Creates an empty set of values. */
-    public PerProcessValueCache(Reader reader) {
+    /**
+     * Creates an empty set of values.
+     *
+     * @param hasConcurrentTasks whether several tasks may run at a time, each on a thread of its own
+     */
+    public PerProcessValueCache(Reader reader, boolean hasConcurrentTasks) {
         this.reader = reader;
+        Set<Entry> ofOnlyTask = ConcurrentHashMap.newKeySet();
+        this.used = hasConcurrentTasks ? ThreadLocal.<Set<Entry>>withInitial(HashSet::new)::get : () -> ofOnlyTask;
     }
 
     /** Returns a supplier that refers to the value strongly from its first use on. */
     Supplier<@Nullable Object> find(ProcessValue handle) {
         Entry fresh = new Entry(handle);
         Entry entry = Objects.requireNonNullElse(entries.putIfAbsent(handle.id(), fresh), fresh);
-        used.add(entry);
-        return entry.isFactory ? entry.created : new LazyValue<@Nullable Object>(entry);
+        used().add(entry);
+        if (entry.isFactory) {
+            return entry.created;
+        }
+        var copy = new LazyValue<BroadcastCopy>(entry::loadBroadcast);
+        return () -> copy.get().value();
     }
 
     /**
@@ -131,7 +158,7 @@ public final class PerProcessValueCache implements ReadHooks {
                         && !entry.isFactory
                         && entry.broadcast != null
                         && (reader.isDeleted(entry.input)
-                                || entry.input.equals(wanted.input) && !used.contains(entry))) {
+                                || entry.input.equals(wanted.input) && !used().contains(entry))) {
                     all.remove();
                 }
             }
@@ -139,17 +166,20 @@ public final class PerProcessValueCache implements ReadHooks {
         }
     }
 
-    /** Returns whether {@link #reportDraws} has anything to check. */
-    public boolean areInUse() {
-        return !used.isEmpty();
+    /** Forgets which values the calling thread's previous task has used. */
+    public void beginTask() {
+        if (areInUse()) {
+            used().clear();
+        }
     }
 
-    /** Passes on a warning if a task has drawn from a random number generator in a value that it has just used. */
-    public void reportDraws(Consumer<String> warnings) {
-        for (Entry entry : used) {
-            used.remove(entry);
-            entry.generators.reportDraws(warnings);
-        }
+    /** Returns whether the calling thread's task has asked for a value. */
+    public boolean areInUse() {
+        return !used().isEmpty();
+    }
+
+    Set<Entry> used() {
+        return used.get();
     }
 
     /** Binds a deserialized handle to these values, so that it also works on threads that belong to no task. */

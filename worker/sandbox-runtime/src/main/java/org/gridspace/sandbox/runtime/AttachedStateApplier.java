@@ -11,6 +11,7 @@ import java.util.UUID;
 import org.gridspace.graph.FieldReader;
 import org.gridspace.travel.VariableUse;
 import org.gridspace.travel.value.AttachedState;
+import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.ThreadLocalSlot;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +26,10 @@ final class AttachedStateApplier {
     /** The fields of each object that were null in the program when they were last sent. */
     private final Map<Object, Set<Field>> nullFields = new IdentityHashMap<>();
 
-    private final MutationDetector mutations;
+    private final @Nullable MutationDetector mutations;
 
-    AttachedStateApplier(MutationDetector mutations) {
+    /** @param mutations null if tasks may change their copies */
+    AttachedStateApplier(@Nullable MutationDetector mutations) {
         this.mutations = mutations;
     }
 
@@ -40,6 +42,11 @@ final class AttachedStateApplier {
                 set(state);
             }
         }
+    }
+
+    /** Makes the next task get the program's null in each field, in place of what a task has stored there. */
+    void discardStoredValues() {
+        nullFields.clear();
     }
 
     /** Gives a task's copy of a variable the inherited value, or else the value that the previous copy had. */
@@ -71,7 +78,7 @@ final class AttachedStateApplier {
             field.setAccessible(true);
             if (!staysNull(holder, field, state.value())) {
                 field.set(holder, state.value());
-                if (state.isWatched()) {
+                if (mutations != null && state.isWatched()) {
                     mutations.watch(state.description(), VariableUse.WRITE, new FieldReader(field), holder);
                 }
             }

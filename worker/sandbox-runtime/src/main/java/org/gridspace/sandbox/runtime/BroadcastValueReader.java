@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.task.JobSpace;
 import org.gridspace.travel.value.GeneratorCopies;
@@ -19,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * permissions. Thread-safe.
  */
 final class BroadcastValueReader implements PerProcessValueCache.Reader {
-    private final ClassLoader loader;
+    private final JobClassLoader loader;
     private final JobSpaceProvider door;
     private final Map<String, Path> files = new ConcurrentHashMap<>();
 
-    BroadcastValueReader(ClassLoader loader, JobSpaceProvider door) {
+    BroadcastValueReader(JobClassLoader loader, JobSpaceProvider door) {
         this.door = door;
         this.loader = loader;
     }
@@ -37,6 +38,11 @@ final class BroadcastValueReader implements PerProcessValueCache.Reader {
                 return generators.readShared(in, loader, ReadHooks.TRUSTING);
             }
         });
+    }
+
+    @Override
+    public @Nullable GraphSnapshot snapshot(@Nullable Object value) {
+        return loader.allowsLocalChanges() ? null : Privileged.get(() -> GraphSnapshot.of(value, loader.libraries()));
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.gridspace.travel.RewrittenClasses;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.WarningReceiver;
 import org.gridspace.travel.allow.TaskCodeClasses;
+import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,7 @@ final class JobClassLoader extends URLClassLoader {
     private final TaskDataGuard guard;
 
     private final boolean hasQuorum;
+    private final boolean allowsLocalChanges;
     private final PerProcessValueCache processValues;
 
     private volatile @Nullable String lastInvalidClass;
@@ -65,7 +67,7 @@ final class JobClassLoader extends URLClassLoader {
             byte @Nullable [] taskDataKey) {
         super("job", program, parent);
         this.exposed = parent;
-        this.processValues = new PerProcessValueCache(new BroadcastValueReader(this, parent.door()));
+        this.processValues = new PerProcessValueCache(new BroadcastValueReader(this, parent.door()), false);
         this.code = code;
         this.files = new JobClassFiles(code);
         this.domain = domain;
@@ -76,6 +78,7 @@ final class JobClassLoader extends URLClassLoader {
         this.advisor = new AccessAdvisor(warnings, domain.getPermissions());
         this.woven = code.entry(ClassPathListCodec.SHARES) == null ? null : new JobClassWeaver(this);
         this.hasQuorum = code.entry(TaskDataKey.QUORUM_FILE) != null;
+        this.allowsLocalChanges = code.entry(MutationDetector.ALLOWED_FILE) != null;
         EnvironmentApplier.setAssertions(code, this);
         this.guard = TaskDataGuard.of(code, this, taskDataKey);
     }
@@ -127,6 +130,11 @@ final class JobClassLoader extends URLClassLoader {
 
     boolean hasQuorum() {
         return hasQuorum;
+    }
+
+    /** Returns whether the job's tasks may change their copies of values. */
+    boolean allowsLocalChanges() {
+        return allowsLocalChanges;
     }
 
     /** Returns the hooks with which results and exceptions are written. */

@@ -20,6 +20,7 @@ import org.gridspace.task.heap.EmptyObjectFactory;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.HeapPort;
 import org.gridspace.travel.TaskLineage;
+import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.PerProcessValueCache;
 import org.jspecify.annotations.Nullable;
 
@@ -205,6 +206,20 @@ final class PipeRequestChannel implements TaskRequestChannel {
         } catch (PrivilegedActionException e) {
             throw e.getException();
         }
+    }
+
+    @Override
+    public <T extends @Nullable Object> T callSubtask(Callable<T> subtask) throws Exception {
+        if (loader.allowsLocalChanges()) {
+            return call(subtask);
+        }
+        MutationDetector mutations = Privileged.get(() -> MutationDetector.ofSubtask(subtask, loader.libraries()));
+        T value = call(subtask);
+        String lostChanges = mutations.isWatching() ? Privileged.get(() -> mutations.changes(value)) : null;
+        if (lostChanges != null) {
+            throw new IllegalStateException(lostChanges);
+        }
+        return value;
     }
 
     @Override

@@ -25,10 +25,10 @@ import org.gridspace.travel.LibrarySetting;
 import org.gridspace.travel.SettingHashCache;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.VariableUse;
-import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.value.AttachedState;
 import org.gridspace.travel.value.GeneratorCopies;
 import org.gridspace.travel.value.LargeValueCopyCache;
+import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.StoredPart;
 import org.gridspace.travel.value.ValueFiles;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +43,7 @@ final class ProgramStateRestorer {
     private static final String SIDE_EFFECT_PREFIX = "gridspace$begin$";
     private static final int PARTS = 4;
     private static final Object[] NONE = {};
+    private static final String[] NO_TEXTS = {};
 
     private final JobClassLoader loader;
     private final EnvironmentApplier process = new EnvironmentApplier();
@@ -70,9 +71,8 @@ final class ProgramStateRestorer {
         LibraryClasses libraries = loader.libraries();
         this.flatObjects = new FlatObjectSerializer.Reader(loader);
         this.copies = new LargeValueCopyCache(loader, libraries, inputs, ReadHooks.TRUSTING);
-        this.mutations =
-                new MutationDetector(libraries, copies, loader.warnings().fails());
-        this.attached = new AttachedStateApplier(mutations);
+        this.mutations = new MutationDetector(libraries, copies);
+        this.attached = new AttachedStateApplier(loader.allowsLocalChanges() ? null : mutations);
     }
 
     /**
@@ -84,6 +84,7 @@ final class ProgramStateRestorer {
     OpenedTask open(byte[] task, int number) throws IOException, ClassNotFoundException {
         TaskEnvelope parts = TaskEnvelope.of(task);
         copies.beginTask();
+        loader.processValues().beginTask();
         generators = new GeneratorCopies();
         mutations.beginTask(parts.isBodyInBlob() ? Integer.MAX_VALUE : parts.body().length);
         process.apply(parts.environment(), loader);
@@ -109,11 +110,17 @@ final class ProgramStateRestorer {
         if (opened instanceof byte[] serialized) {
             opened = SharedValueSerializer.read(serialized, loader);
         }
-        if (body.length > 3 && opened != null) {
-            watch(opened, (String[]) body[2], changing);
+        String[] variables = body.length > 3 && !loader.allowsLocalChanges() ? (String[]) body[2] : NO_TEXTS;
+        if (opened != null && !loader.allowsLocalChanges()) {
+            if (isSubtask) {
+                mutations.watchSubtask(opened);
+            } else {
+                mutations.watchTask(opened, variables);
+            }
+            watchStaticFields(variables, changing);
         }
         mutations.start();
-        return new OpenedTask(opened, parts, others, body.length > 3 ? (Object[]) body[3] : NONE);
+        return new OpenedTask(opened, parts, others, variables, body.length > 3 ? (Object[]) body[3] : NONE);
     }
 
     /** Returns whether another task has submitted the task that was opened last. */
@@ -126,9 +133,16 @@ final class ProgramStateRestorer {
         private final @Nullable Object task;
         private final TaskEnvelope parts;
         private final Object[] others;
+        private final String[] variables;
         private final Object[] librarySettings;
 
-        OpenedTask(@Nullable Object task, TaskEnvelope parts, Object[] others, Object[] librarySettings) {
+        OpenedTask(
+                @Nullable Object task,
+                TaskEnvelope parts,
+                Object[] others,
+                String[] variables,
+                Object[] librarySettings) {
+            this.variables = variables;
             this.librarySettings = librarySettings;
             this.task = task;
             this.parts = parts;
@@ -148,16 +162,17 @@ final class ProgramStateRestorer {
                     || loader.processValues().areInUse();
         }
 
-        /**
-         * Compares the task's values with their initial state. Returns a warning about modifications that the program
-         * will not see, or null if there are no new ones.
-         */
+        /** Compares the task's values with their initial state. Returns why the task must fail, or null. */
         @Nullable
         String changes(@Nullable Object result) {
-            generators.reportDraws(loader.warnings());
-            loader.processValues().reportDraws(loader.warnings());
             copies.endTask();
-            return mutations.changes(result);
+            String failure =
+                    loader.allowsLocalChanges() ? null : mutations.changes(result, generators, loader.processValues());
+            if (failure != null) { // A value in a field that was null must not pass for a cache in the next attempt.
+                assignedFields.addAll(shippedFields);
+                attached.discardStoredValues();
+            }
+            return failure;
         }
 
         boolean hasLibrarySettings() {
@@ -183,7 +198,9 @@ final class ProgramStateRestorer {
         byte[] pack(byte[] subtask) {
             try {
                 byte[] body = ObjectGraph.write(
-                        new Object[] {others, subtask},
+                        variables.length == 0
+                                ? new Object[] {others, subtask}
+                                : new Object[] {others, subtask, variables, NO_TEXTS},
                         new SubtaskWriteHooks(others.length == 0 ? Map.of() : copies.unchangedParts()));
                 return new TaskEnvelope(parts.environment(), parts.constant(), body, false).toByteArray();
             } catch (IOException e) {
@@ -212,24 +229,14 @@ final class ProgramStateRestorer {
         }
     }
 
-    private void watch(Object task, String[] variables, FieldSetter[] changing) {
+    private void watchStaticFields(String[] variables, FieldSetter[] changing) {
         for (int i = 0; i < variables.length; i += 3) {
-            String place = variables[i];
-            VariableUse use = VariableUse.valueOf(variables[i + 1]);
-            String label = variables[i + 2];
-            if (place.startsWith("/")) {
-                mutations.watchCaptured(label, use, task, place);
-            } else if (place.equals(TaskEnvelope.ELEMENTS) && task instanceof MapBatch batch) {
-                mutations.watchElements(label, use, batch.elements());
-            } else {
-                FieldSetter setter = find(place, changing);
-                setter = setter == null ? find(place, constants) : setter;
-                FieldReader field = setter == null || setter.holdsCache()
-                        ? null
-                        : FieldReader.of(setter.owner, setter.field.getName());
-                if (field != null) {
-                    mutations.watch(label, use, field, null);
-                }
+            FieldSetter setter = find(variables[i], changing);
+            setter = setter == null ? find(variables[i], constants) : setter;
+            FieldReader field =
+                    setter == null || setter.holdsCache() ? null : FieldReader.of(setter.owner, setter.field.getName());
+            if (field != null) {
+                mutations.watch(variables[i + 2], VariableUse.valueOf(variables[i + 1]), field, null);
             }
         }
     }

@@ -1,8 +1,11 @@
 package org.gridspace.sandbox.runtime;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.task.heap.TaskHeaps;
+import org.gridspace.travel.value.MutationDetector;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +20,21 @@ final class SharedHeapBridge {
         TaskHeaps.install(door::heap);
     }
 
-    /** Settles the permits of a task whose code has ended, and reports its differences from a thread. */
-    static void leave() {
-        TaskHeaps.leave(DifferenceWarnings::report);
+    /**
+     * Settles the permits of a task whose code has ended, and reports its differences from a thread.
+     *
+     * @return the message about a change that the task has made to a stored value and would lose, or null
+     */
+    static @Nullable String leave() {
+        List<String> lost = new ArrayList<>(0);
+        TaskHeaps.leave(difference -> {
+            if (difference.startsWith(MutationDetector.CHANGES)) {
+                lost.add(difference);
+            } else {
+                DifferenceWarnings.report(difference);
+            }
+        });
+        return lost.isEmpty() ? null : lost.get(0);
     }
 
     /** Serializes a task's result and publishes the task's changes to shared objects. */

@@ -104,7 +104,10 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
             }
         }
         if (loader.usesSharedObjects()) {
-            SharedHeapBridge.leave();
+            String lostChange = SharedHeapBridge.leave();
+            if (lostChange != null && !loader.allowsLocalChanges()) {
+                throw new IllegalStateException(lostChange);
+            }
             SharedHeapBridge.finish(jobHigh, jobLow, () -> {
                 write(value, result);
                 return null;
@@ -114,7 +117,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         }
         String lostChanges = opened.isWatched() ? Privileged.get(() -> opened.changes(value)) : null;
         if (lostChanges != null) {
-            DifferenceWarnings.report(lostChanges);
+            throw new IllegalStateException(lostChanges);
         }
     }
 

@@ -34,6 +34,7 @@ import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.allow.ClassPatterns;
 import org.gridspace.travel.allow.DeserializationHookPolicy;
 import org.gridspace.travel.allow.ResultAllowList;
+import org.gridspace.travel.value.MutationDetector;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,7 +112,8 @@ class CopyFidelityTest {
     @SuppressWarnings("try") // the route only has to be open
     private Object run(Object task, boolean isTrusted) throws Exception {
         try (var route = DifferenceWarnings.sendTo(warnings::add)) {
-            PackedTask packed = new TaskPacker(true).pack(task, program, Map.of(), BlobStore.NONE);
+            var files = Map.of(MutationDetector.ALLOWED_FILE, new byte[0]); // the tasks count in static fields
+            PackedTask packed = new TaskPacker(true).pack(task, program, files, BlobStore.NONE);
             SimulatedSandbox sandbox = SimulatedSandbox.of(packed, loader, isTrusted);
             sandbox.run(packed.bytes());
             byte[] result = sandbox.run(packed.bytes());
@@ -292,11 +294,12 @@ class CopyFidelityTest {
     }
 
     @Test
-    void record_fromAnUntrustedWorker_passesItsConstructorAndWarnsOnlyOfAChange() throws Exception {
+    void record_fromAnUntrustedWorker_passesItsConstructorAndIsRefusedIfThatChangesIt() throws Exception {
         assertThat(run(call("task", "defensive copy"), false)).hasToString("Names[all=[a, b]]");
         assertThat(warnings).isEmpty();
 
-        assertThat(run(call("task", "returned record"), false)).hasToString("Rate[value=0.005]");
-        assertThat(warnings).singleElement().asString().contains("Rate", "`value`", "trustedWorkersOnly");
+        assertThatThrownBy(() -> run(call("task", "returned record"), false))
+                .isInstanceOf(RefusedClassException.class)
+                .hasMessageContainingAll("Rate", "`value`", "trustedWorkersOnly");
     }
 }

@@ -58,7 +58,7 @@ class LargeValueRegistryTest {
     private final LargeValueRegistry values = new LargeValueRegistry(this::storeFile);
     private final Map<String, byte[]> resources = Map.of();
     private final Map<String, ProgramStateRestorer> processes = new HashMap<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
     private long storedBytes;
     private int loads;
     private int lastTaskBytes;
@@ -183,9 +183,9 @@ class LargeValueRegistryTest {
         }
         ProgramStateRestorer.OpenedTask opened = process.open(packed.bytes(), tasks++);
         Object result = ((Callable<?>) opened.task()).call();
-        String warning = opened.changes(result);
-        if (warning != null) {
-            warnings.add(warning);
+        String failure = opened.changes(result);
+        if (failure != null) {
+            failures.add(failure);
         }
         return result;
     }
@@ -222,7 +222,7 @@ class LargeValueRegistryTest {
         assertThat(lastTaskBytes).isLessThan(SMALL_TASK_BYTES);
         assertThat(storedBytes).isEqualTo(stored);
         assertThat(loads).isEqualTo(loaded);
-        assertThat(warnings).isEmpty();
+        assertThat(failures).isEmpty();
     }
 
     @Test
@@ -314,7 +314,7 @@ class LargeValueRegistryTest {
         GridCallable<String> task = () -> "" + ((Random) model.get(1)).nextLong();
 
         assertThat(List.of(run(task), run(task), run(task))).doesNotHaveDuplicates();
-        assertThat(warnings).isEmpty();
+        assertThat(failures).isEmpty();
     }
 
     @Test
@@ -340,16 +340,16 @@ class LargeValueRegistryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2_000_000})
-    void run_onlyLaterTasksWrite_warnsOnceAndNoTaskSeesTheWrites(int length) throws Exception {
+    void run_onlyLaterTasksWrite_failAndNoTaskSeesTheWrites(int length) throws Exception {
         long[] counts = new long[length];
         for (int i = 0; i < 5; i++) {
             int added = i / 2;
             GridCallable<String> task = () -> "saw " + (counts[length - 1] += added);
             assertThat(run(task)).isEqualTo("saw " + added);
-            assertThat(warnings).hasSize(Math.min(1, added));
+            assertThat(failures).hasSize(Math.max(0, i - 1));
         }
 
-        assertThat(warnings.get(0)).contains("`counts` (LargeValueRegistryTest.java:");
+        assertThat(failures.get(0)).contains("`counts` (LargeValueRegistryTest.java:");
     }
 
     @Test
@@ -369,7 +369,7 @@ class LargeValueRegistryTest {
     }
 
     @Test
-    void run_taskFillsAMapAndReturnsAnObject_warns() throws Exception {
+    void run_taskFillsAMapAndReturnsAnObject_fails() throws Exception {
         Map<Integer, String> rest = new ConcurrentHashMap<>();
 
         run(() -> {
@@ -377,18 +377,18 @@ class LargeValueRegistryTest {
             return List.of("a whole line");
         });
 
-        assertThat(warnings).singleElement().asString().contains("`rest`");
+        assertThat(failures).singleElement().asString().contains("`rest`");
     }
 
     @Test
-    void run_taskAssignsAStaticNumber_warns() throws Exception {
+    void run_taskAssignsAStaticNumber_fails() throws Exception {
         run(() -> "number " + ++Statics.counter);
 
-        assertThat(warnings).singleElement().asString().contains("the static field `counter`");
+        assertThat(failures).singleElement().asString().contains("the static field `counter`");
     }
 
     @Test
-    void run_taskReturnsTheValueThatItChanged_doesNotWarn() throws Exception {
+    void run_taskReturnsTheValueThatItChanged_succeeds() throws Exception {
         int[] numbers = {2, 1};
 
         run(() -> {
@@ -396,7 +396,7 @@ class LargeValueRegistryTest {
             return List.of(numbers);
         });
 
-        assertThat(warnings).isEmpty();
+        assertThat(failures).isEmpty();
     }
 
     @Test
@@ -473,38 +473,38 @@ class LargeValueRegistryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5_000})
-    void map_functionChangesOneElement_warnsOnce(int count) throws Exception {
+    void map_functionChangesOneElement_fails(int count) throws Exception {
         GridFunction<int[], Integer> function = element -> element[0] == count - 1 ? element[0]++ : 0;
 
         map(function, null, count);
         map(function, null, count);
 
-        assertThat(warnings).singleElement().asString().contains("an element", "`map`");
+        assertThat(failures).hasSize(2).allSatisfy(each -> assertThat(each).contains("an element", "`map`"));
     }
 
     @Test
-    void map_functionReturnsOnlyOneOfTheChangedElements_warns() throws Exception {
+    void map_functionReturnsOnlyOneOfTheChangedElements_fails() throws Exception {
         map(element -> element[0]++ == 0 ? element : null, null, 10);
 
-        assertThat(warnings).hasSize(1);
+        assertThat(failures).hasSize(1);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5_000})
-    void map_functionReadsOrReturnsTheElementsThatItChanges_doesNotWarn(int count) throws Exception {
+    void map_functionReadsOrReturnsTheElementsThatItChanges_succeeds(int count) throws Exception {
         map(element -> element[0], null, count);
         map(element -> element[0] % 7 == 0 && ++element[0] > 0 ? List.of(element) : null, null, count);
 
-        assertThat(warnings).isEmpty();
+        assertThat(failures).isEmpty();
     }
 
     @Test
-    void map_reducerChangesACapturedValue_warns() throws Exception {
+    void map_reducerChangesACapturedValue_fails() throws Exception {
         int[] calls = {0};
         BinaryOperator<Integer> reducer = (one, other) -> ++calls[0];
 
         map(element -> element[0], reducer, 2);
 
-        assertThat(warnings).singleElement().asString().contains("reducer");
+        assertThat(failures).singleElement().asString().contains("reducer");
     }
 }

@@ -18,6 +18,7 @@ import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.WarningReceiver;
+import org.gridspace.travel.value.MutationDetector;
 import org.jspecify.annotations.Nullable;
 
 /** A program with a class loader of its own, whose tasks run in simulated sandboxes and fail on warnings. */
@@ -27,7 +28,7 @@ final class StrictJob implements AutoCloseable {
     private final Map<String, byte[]> files = Map.of(WarningReceiver.FAILS_FILE, new byte[0]);
     private final Map<String, SimulatedSandbox> sandboxes = new HashMap<>();
 
-    /** @param warning null if the task has returned the value without one */
+    /** @param warning the warning or lost change for which the task has failed, or null */
     record Outcome(@Nullable Object value, @Nullable String warning) {}
 
     StrictJob(List<Path> classPath) throws IOException {
@@ -63,7 +64,8 @@ final class StrictJob implements AutoCloseable {
             var in = new ByteArrayInputStream(result, ResultHeader.BYTES, result.length);
             return new Outcome(ObjectGraph.read(in, loader, ReadHooks.TRUSTING), null);
         } catch (IllegalStateException e) {
-            if (!String.valueOf(e.getMessage()).contains("failOnWarnings")) {
+            String message = String.valueOf(e.getMessage());
+            if (!message.contains("failOnWarnings") && !message.startsWith(MutationDetector.CHANGES)) {
                 throw e;
             }
             return new Outcome(null, e.getMessage());

@@ -209,7 +209,8 @@ class GridFileIT {
     @ParameterizedTest
     @MethodSource("kinds")
     void tempFolder_ofAnElement_isGoneBeforeTheNextOne(String kind) {
-        try (GridExecutor pool = grids.get(kind).executor("elements")) {
+        var options = JobOptions.builder().allowLocalChanges().build();
+        try (GridExecutor pool = grids.get(kind).executor("elements", options)) {
             Path[] last = new Path[1];
             List<Boolean> wasGone = pool.map(IntStream.range(0, 6).boxed(), n -> {
                         boolean isGone = last[0] == null || !last[0].toFile().exists();

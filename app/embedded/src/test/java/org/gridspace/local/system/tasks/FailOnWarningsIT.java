@@ -6,12 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -52,27 +48,6 @@ class FailOnWarningsIT {
     }
 
     @Test
-    void submit_lostWrite_failsEveryTaskAndRetry() {
-        List<String> found = new ArrayList<>();
-
-        for (int i = 0; i < 2; i++) {
-            assertThatThrownBy(strict.submit(() -> found.add("needle"))::get)
-                    .cause()
-                    .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContainingAll(OPTION, "`found`");
-        }
-    }
-
-    @Test
-    void map_lostWrite_fails() {
-        List<Integer> seen = new ArrayList<>();
-
-        assertThatThrownBy(() ->
-                        strict.map(Stream.of(1, 2, 3), each -> seen.add(each)).toList())
-                .hasStackTraceContaining("`seen`");
-    }
-
-    @Test
     void submit_noDifference_succeeds() {
         List<String> words = new ArrayList<>(List.of("a"));
 
@@ -95,24 +70,10 @@ class FailOnWarningsIT {
     }
 
     @Test
-    void submit_valueOfANamedMapModifiedByTheTask_fails() {
-        Map<String, AtomicLong> visits = grid.map("visits");
+    void submit_warningInTheSandbox_failsTheTask() {
+        Lock reading = grid.readWriteLock("kept").readLock();
 
-        assertThatThrownBy(strict.submit(() ->
-                        visits.computeIfAbsent("home", key -> new AtomicLong()).incrementAndGet())::get)
-                .hasMessageContainingAll(OPTION, "This task changes", "AtomicLong");
-    }
-
-    @Test
-    void submit_valueOfANamedMapModifiedByTheProgram_isRefused() {
-        Map<String, List<Integer>> lists = grid.map("lists");
-        lists.put("a", new ArrayList<>());
-        Callable<Integer> size = () -> lists.get("a").size();
-        assertThat(strict.submit(size).join()).isZero();
-
-        lists.get("a").add(1);
-
-        assertThatThrownBy(() -> strict.submit(size)).hasMessageContainingAll(OPTION, "This program changes");
+        assertThatThrownBy(strict.submit(() -> reading.tryLock())::get).hasMessageContainingAll(OPTION, "holds");
     }
 
     @Test

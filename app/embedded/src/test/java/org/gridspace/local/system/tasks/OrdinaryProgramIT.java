@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
-import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.grid.Mapping;
 import org.gridspace.grid.Outcome;
@@ -208,21 +207,6 @@ class OrdinaryProgramIT {
                             .get())
                     .isEqualTo(2.0 * round);
         }
-    }
-
-    @Test
-    void largeCapturedMatrix_changedByATask_causesAWarningAndReachesNoOtherTask() throws Exception {
-        double[][] matrix = new double[600][1000];
-        List<GridFuture<String>> futures = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
-            int added = i == 3 ? 1 : 0;
-            futures.add(pool.submit(() -> "saw " + (matrix[5][5] += added)));
-        }
-
-        assertThat(futures)
-                .map(GridFuture::join)
-                .containsExactly("saw 0.0", "saw 0.0", "saw 0.0", "saw 1.0", "saw 0.0", "saw 0.0");
-        assertThat(futures.get(3).output()).singleElement().asString().contains("This task changes `matrix`");
     }
 
     @Test

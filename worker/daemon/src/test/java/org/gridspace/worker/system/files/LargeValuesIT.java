@@ -1,6 +1,7 @@
 package org.gridspace.worker.system.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -70,18 +71,19 @@ class LargeValuesIT {
     private static void assertCopyIsReusedUntilChanged(GridExecutor pool) throws Exception {
         double[][] matrix = new double[600][1000];
         List<Integer> copies = new ArrayList<>();
-        List<String> output = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             int added = i == 3 ? 1 : 0;
             GridFuture<int[]> task =
                     pool.submit(() -> new int[] {System.identityHashCode(matrix), (int) (matrix[1][1] += added)});
-            assertThat(task.get()[1]).isEqualTo(added);
-            copies.add(task.get()[0]);
-            output.addAll(task.output());
+            if (added == 0) {
+                assertThat(task.get()[1]).isZero();
+                copies.add(task.get()[0]);
+            } else {
+                assertThatThrownBy(task::get).hasMessageContaining("This task changes `matrix`");
+            }
         }
 
-        assertThat(copies.subList(0, 4)).containsOnly(copies.get(0));
-        assertThat(output).singleElement().asString().contains("This task changes `matrix`");
+        assertThat(copies.subList(0, 3)).containsOnly(copies.get(0));
     }
 
     private static void assertStaticValueReachesSubtasks(GridExecutor pool) throws Exception {

@@ -2,6 +2,7 @@ package org.gridspace.worker.system.mapping;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class MappingWorkersIT {
     private static final int LAST_JAVA_WITH_SECURITY_MANAGER = 23;
-    private static final String WARNING = "Random samples repeat";
+    private static final String REPEATS = "Random samples repeat";
     private static final long[] ONE = {1};
 
     private static Stream<Integer> upTo(int end) {
@@ -237,28 +238,34 @@ class MappingWorkersIT {
         }
 
         @Test
-        void map_drawsFromGeneratorsThatAreNotReseeded_warnsOnceForEach() {
+        void map_drawsFromGeneratorsThatAreNotReseeded_fails() {
             try (GridExecutor pool = executor()) {
                 var captured = new LibraryGenerator(1);
                 Supplier<List<Random>> model = pool.broadcast(List.of(new Random(1)));
-                pool.map(upTo(20), n -> captured.nextLong()).toList();
-                pool.map(upTo(20), n -> model.get().get(0).nextLong()).toList();
-            }
 
-            assertThat(printed.toString(UTF_8).lines().filter(line -> line.contains(WARNING)))
-                    .satisfiesExactly(
-                            line -> assertThat(line).contains("LibraryGenerator", "own seed"),
-                            line -> assertThat(line).contains("java.util.Random", "broadcast", "own seed"));
+                assertThatThrownBy(() -> pool.map(upTo(20), n -> captured.nextLong())
+                                .batch(5)
+                                .toList())
+                        .rootCause()
+                        .hasMessageContainingAll(REPEATS, "LibraryGenerator", "own seed");
+                assertThatThrownBy(
+                                () -> pool.map(upTo(20), n -> model.get().get(0).nextLong())
+                                        .toList())
+                        .rootCause()
+                        .hasMessageContainingAll(REPEATS, "java.util.Random", "broadcast", "own seed");
+            }
         }
 
         @Test
-        void map_subclassOfRandomIgnoresItsSeed_warns() {
+        void map_subclassOfRandomIgnoresItsSeed_fails() {
             try (GridExecutor pool = executor()) {
                 var captured = new XorShift();
-                pool.map(upTo(20), n -> captured.nextLong()).toList();
-            }
 
-            assertThat(printed.toString(UTF_8)).contains(WARNING, "XorShift");
+                assertThatThrownBy(() ->
+                                pool.map(upTo(20), n -> captured.nextLong()).toList())
+                        .rootCause()
+                        .hasMessageContainingAll(REPEATS, "XorShift");
+            }
         }
 
         @Test
@@ -281,7 +288,7 @@ class MappingWorkersIT {
         }
 
         @Test
-        void map_generatorsAreNotDrawnFromOrNotShared_doesNotWarn() {
+        void map_generatorsAreNotDrawnFromOrNotShared_succeeds() {
             try (GridExecutor pool = executor()) {
                 var captured = new LibraryGenerator(1);
                 Supplier<List<Random>> model = pool.broadcast(List.of(new Random(1)));
@@ -294,8 +301,6 @@ class MappingWorkersIT {
                         .isEqualTo(upTo(20).map(n -> new LibraryGenerator(n).nextLong())
                                 .toList());
             }
-
-            assertThat(printed.toString(UTF_8)).doesNotContain(WARNING);
         }
 
         @Test

@@ -1,6 +1,8 @@
 package org.gridspace.worker.system.shipping;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.gridspace.worker.system.shipping.ChangingValues.KINDS;
 import static org.gridspace.worker.system.shipping.ChangingValues.VARIABLES;
 
@@ -36,7 +38,7 @@ import org.gridspace.job.TaskBatch;
 import org.gridspace.job.TaskEntry;
 import org.gridspace.task.GridCallable;
 import org.gridspace.testkit.CompiledSources;
-import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.wire.WireLimits;
 import org.gridspace.worker.TestGrid;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +54,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Changes captured and static values between submissions, on both sides of each threshold at which a value is treated
- * differently, and compares the results with those of a thread pool. The only permitted difference is that a task's
- * write is lost, and that needs a warning. {@code -Dgridspace.model.seed=N} changes the seed.
+ * differently, and compares the results with those of a thread pool. The only permitted difference is that a task
+ * fails if it writes. {@code -Dgridspace.model.seed=N} changes the seed.
  */
 class CapturedValuesIT {
     private static final long SEED = Long.getLong("gridspace.model.seed", 20_260_101L);
@@ -237,7 +239,7 @@ class CapturedValuesIT {
 
     @Test
     void submit_fewOrManyTinyObjects_behaveAsOnThreads() throws Exception {
-        int limit = constant("sandbox.runtime.MutationDetector", "MAX_UNSENT_OBJECTS");
+        int limit = constant("travel.value.MutationDetector", "MAX_UNSENT_OBJECTS");
 
         compare(0, () -> ChangingValues.matrix(limit - limit / 10, 1));
         compare(1, () -> ChangingValues.matrix(limit + limit / 10, 1));
@@ -293,9 +295,10 @@ class CapturedValuesIT {
             steps.addAll(List.of(Step.READ_REPEATEDLY, Step.WRITE_IN_TASK, Step.CHANGE_IN_PLACE));
             run(steps, each, factory);
             assertThat(assertResults())
-                    .as("seed %d, warnings for %s after %s", SEED, VARIABLES.get(each), steps)
-                    .anyMatch(line -> line.contains(TaskEnvelope.CHANGE_WARNING)
-                            && line.contains("`" + VARIABLES.get(each) + "`"));
+                    .as("seed %d, failures for %s after %s", SEED, VARIABLES.get(each), steps)
+                    .isNotEmpty()
+                    .allMatch(line ->
+                            line.contains(MutationDetector.CHANGES) && line.contains("`" + VARIABLES.get(each) + "`"));
         }
     }
 
@@ -337,19 +340,19 @@ class CapturedValuesIT {
                 "seed " + SEED + ", " + VARIABLES.get(variable) + ", " + description, future, expected, place != null));
     }
 
-    /** Compares the results of the tasks submitted since the last call, and returns the output of those that write. */
+    /** Compares the results of the tasks submitted since the last call, and returns the failures of those that write. */
     private List<String> assertResults() {
-        List<String> output = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
         for (Submission each : submissions) {
-            assertThat(each.future().join()).as(each.description()).isEqualTo(each.expected());
             if (each.writes()) {
-                output.addAll(each.future().output());
+                failures.add(each.description() + ": " + catchThrowable(each.future()::join));
             } else {
+                assertThat(each.future().join()).as(each.description()).isEqualTo(each.expected());
                 assertThat(each.future().output()).as(each.description()).isEmpty();
             }
         }
         submissions.clear();
-        return output;
+        return failures;
     }
 
     private static int bytesOf(Object value) throws IOException {
@@ -361,15 +364,18 @@ class CapturedValuesIT {
         byte[] input = new byte[MIN_NEW_BYTES];
         byte[] output = new byte[MIN_NEW_BYTES];
 
-        for (int i = 0; i < 3; i++) {
-            GridFuture<String> task = pool.submit(() -> ++output[0] + " and " + input[0]);
+        try (GridExecutor lenient = grid.executor(
+                "lenient", JobOptions.builder().allowLocalChanges().build())) {
+            for (int i = 0; i < 3; i++) {
+                GridFuture<String> task = lenient.submit(() -> ++output[0] + " and " + input[0]);
 
-            assertThat(task.join()).isEqualTo("1 and 0");
+                assertThat(task.join()).isEqualTo("1 and 0");
+            }
         }
     }
 
     @Test
-    void submit_taskFillsAConcurrentMapAndReturnsAnObject_warns() {
+    void submit_taskFillsAConcurrentMapAndReturnsAnObject_fails() {
         Map<Integer, String> rest = new ConcurrentHashMap<>();
 
         GridFuture<List<String>> task = pool.submit(() -> {
@@ -377,8 +383,7 @@ class CapturedValuesIT {
             return List.of("a whole line");
         });
 
-        assertThat(task.join()).containsExactly("a whole line");
-        assertThat(task.output()).singleElement().asString().contains(TaskEnvelope.CHANGE_WARNING + "`rest`");
+        assertThatThrownBy(task::join).hasMessageContaining(MutationDetector.CHANGES + "`rest`");
     }
 
     @Test

@@ -143,7 +143,7 @@ final class PipeSubtask<T extends @Nullable Object> implements Subtask<T> {
                 space.guard().beforeRunning(id);
             }
             TaskRequestChannel port = space.link().requester().port();
-            Object value = port.call((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(task, port));
+            Object value = port.callSubtask((GridCallable<?>) CheckpointAndSubtaskSerializer.readSubtask(task, port));
             Object copy = value == null
                     ? null
                     : object(

@@ -115,6 +115,15 @@ public interface TaskRequestChannel {
     /** Runs job code with exactly the job's permissions, regardless of the caller. */
     <T extends @Nullable Object> T call(Callable<T> jobCode) throws Exception;
 
+    /**
+     * Like {@link #call}, for the copy of a subtask.
+     *
+     * @throws IllegalStateException if the subtask makes a change that would be lost
+     */
+    default <T extends @Nullable Object> T callSubtask(Callable<T> subtask) throws Exception {
+        return call(subtask);
+    }
+
     /** Serializes one of the job's objects with Java serialization and the job's permissions. */
     byte[] write(Object object) throws Exception;
 

@@ -1,4 +1,4 @@
-package org.gridspace.sandbox.runtime;
+package org.gridspace.travel.value;
 
 import java.io.OutputStream;
 import java.nio.Buffer;
@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -15,26 +16,41 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import org.gridspace.graph.FieldReader;
 import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.GraphSnapshot.Change;
+import org.gridspace.graph.TaskRandomSeeder;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.VariableUse;
+import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.batch.PackedValues;
-import org.gridspace.travel.value.LargeValueCopy;
-import org.gridspace.travel.value.LargeValueCopyCache;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects whether a task modifies its copy of a captured list, an array, a static field or an input element of a
- * {@code map} call. With a thread pool, the program would see such changes; on the grid it does not, so a warning is
- * printed once for each variable. Serves all tasks of a process, and is confined to the task thread.
+ * Detects whether a task modifies its copy of a captured list, an array, a static field, a broadcast value or an input
+ * element of a {@code map} call. With a thread pool, the program would see such changes; on the grid it does not, so the
+ * task must fail. Serves successive tasks, and is confined to their thread.
  */
-final class MutationDetector {
-    private static final String REMEDY = ", but each task has its own copy, so the program and other tasks do not"
-            + " see the change. Return the data as the task's result instead, or"
-            + " use a shared object (docs/guides/from-a-thread-pool.md)";
+public final class MutationDetector {
+    /** A marker file in the jar of a job whose tasks may change their copies. */
+    public static final String ALLOWED_FILE = "META-INF/gridspace/allow-local-changes";
+
+    /** The start of the message about a task that changes its copy of a value. */
+    public static final String CHANGES = "This task changes ";
+
+    private static final String OPTION = " set the job option allowLocalChanges() (docs/guides/captured-values.md)";
+
+    private static final String REMEDY =
+            ", but each task has its own copy, so the change would be lost. Return the data"
+                    + " as the task's result, or share it in a GridAtomicLong, a GridMap or a SharedObject. If the value is only"
+                    + " a cache or scratch space, create it in the task or with perProcess, or" + OPTION;
+
+    private static final String BROADCAST_REMEDY =
+            ", or an earlier task of its process has done so. Each process has its"
+                    + " own copy, so results would depend on where tasks run. Change a copy of the value, keep a cache in"
+                    + " perProcess, or" + OPTION;
 
     /** A value with so many objects beyond those that its task has carried is a library's constant, not a copy. */
     private static final int MAX_UNSENT_OBJECTS = 10_000;
@@ -43,21 +59,23 @@ final class MutationDetector {
     private static final int MAX_ELEMENT_GROUPS = 256;
 
     private final GraphSnapshot.Scope libraries;
-    private final LargeValueCopyCache stored;
-    private final boolean repeatsWarnings;
+    private final @Nullable LargeValueCopyCache stored;
 
     /** The labels of the variables that are no longer watched. */
     private final Set<String> settled = new HashSet<>();
 
     private final List<Watched> watched = new ArrayList<>();
 
-    /** The objects whose fields are watched one by one. */
+    /** The objects that no snapshot records, because their fields are watched one by one, or they are no copies. */
     private final Set<Object> holders = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** The values of the variables, so that a change is blamed on the variable that refers to the object directly. */
     private final Map<Object, VariableUse> values = new IdentityHashMap<>();
 
-    private long maxObjects;
+    /** The variables that hold the supplier of a broadcast value, by the value's ID. */
+    private final Map<UUID, Watched> suppliers = new HashMap<>();
+
+    private long maxObjects = Long.MAX_VALUE;
 
     /** Something that the task may modify, with its initial state. */
     private abstract class Watched implements GraphSnapshot.Scope {
@@ -77,11 +95,14 @@ final class MutationDetector {
 
         @Override
         public boolean includes(Object object) {
-            LargeValueCopy copy = stored.copyWith(object);
+            if (holders.contains(object)) {
+                return false;
+            }
+            LargeValueCopy copy = stored == null ? null : stored.copyWith(object);
             if (copy != null && !copies.contains(copy)) {
                 copies.add(copy);
             }
-            return copy == null;
+            return copy == null && libraries.includes(object);
         }
 
         @Override
@@ -129,7 +150,7 @@ final class MutationDetector {
         @SuppressWarnings("ReferenceEquality")
         public boolean includes(Object object) {
             VariableUse direct = object == before ? null : values.get(object);
-            return (direct == null || direct.compareTo(use) < 0) && !holders.contains(object) && super.includes(object);
+            return (direct == null || direct.compareTo(use) < 0) && super.includes(object);
         }
 
         @Override
@@ -187,12 +208,19 @@ final class MutationDetector {
 
     /**
      * @param libraries recognizes the classes of libraries
-     * @param repeatsWarnings whether a variable is still watched after a warning about it
+     * @param stored the copies of large values; null if the tasks get none
      */
-    MutationDetector(GraphSnapshot.Scope libraries, LargeValueCopyCache stored, boolean repeatsWarnings) {
-        this.repeatsWarnings = repeatsWarnings;
+    public MutationDetector(GraphSnapshot.Scope libraries, @Nullable LargeValueCopyCache stored) {
         this.libraries = libraries;
         this.stored = stored;
+    }
+
+    /** Returns a detector that has recorded the values of a subtask which its parent is about to run. */
+    public static MutationDetector ofSubtask(Object subtask, GraphSnapshot.Scope libraries) {
+        var detector = new MutationDetector(libraries, null);
+        detector.watchSubtask(subtask);
+        detector.start();
+        return detector;
     }
 
     /**
@@ -200,7 +228,7 @@ final class MutationDetector {
      *
      * @param bytes the size of the next task's serialized objects
      */
-    void beginTask(long bytes) {
+    public void beginTask(long bytes) {
         forget();
         maxObjects = MAX_UNSENT_OBJECTS + 2 * bytes;
     }
@@ -209,9 +237,43 @@ final class MutationDetector {
         if (!watched.isEmpty()) {
             watched.clear();
         }
-        if (!values.isEmpty() || !holders.isEmpty()) {
+        if (!values.isEmpty() || !holders.isEmpty() || !suppliers.isEmpty()) {
+            suppliers.clear();
             values.clear();
             holders.clear();
+        }
+    }
+
+    /**
+     * Watches the variables that a task holds, which are all except static fields.
+     *
+     * @param variables in the layout of {@link TaskEnvelope#body}
+     */
+    public void watchTask(Object task, String[] variables) {
+        for (int i = 0; i < variables.length; i += 3) {
+            String place = variables[i];
+            VariableUse use = VariableUse.valueOf(variables[i + 1]);
+            if (place.startsWith("/")) {
+                watchCaptured(variables[i + 2], use, task, place);
+            } else if (place.equals(TaskEnvelope.ELEMENTS) && task instanceof MapBatch batch) {
+                watchElements(variables[i + 2], use, batch.elements());
+            }
+        }
+    }
+
+    /** Watches the fields of a subtask. No analysis says how its code uses them, so only changes to data count. */
+    public void watchSubtask(Object subtask) {
+        Class<?> type = subtask.getClass();
+        List<FieldReader> fields = FieldReader.instanceFields(type);
+        for (int i = 0; i < fields.size(); i++) {
+            FieldReader field = fields.get(i);
+            if (!field.isFinal() || !GraphSnapshot.isConstant(field.get(subtask))) {
+                String name = type.isHidden()
+                        ? "the captured " + field.field().getType().getSimpleName() + " number " + (i + 1)
+                        : "`" + field.name().replace("val$", "") + "`";
+                String home = (type.isHidden() ? type.getNestHost() : type).getName();
+                watch(name + " of a subtask in " + home, VariableUse.QUERY, field, subtask);
+            }
         }
     }
 
@@ -220,7 +282,7 @@ final class MutationDetector {
      *
      * @param path the names of the fields that lead from the task to the variable, each after a slash
      */
-    void watchCaptured(String label, VariableUse use, Object task, String path) {
+    private void watchCaptured(String label, VariableUse use, Object task, String path) {
         Object holder = task;
         String[] names = path.split("/", -1);
         for (int i = 1; holder != null && i < names.length; i++) {
@@ -235,8 +297,14 @@ final class MutationDetector {
     }
 
     /** Watches a field from the call of {@link #start} on. The holder is null for a static field. */
-    void watch(String label, VariableUse use, FieldReader field, @Nullable Object holder) {
+    public void watch(String label, VariableUse use, FieldReader field, @Nullable Object holder) {
+        if (holder != null && GraphSnapshot.isShared(holder)) {
+            return;
+        }
         WatchedField each = new WatchedField(label, use, field, holder);
+        if (each.before instanceof ProcessValue supplier) {
+            suppliers.put(supplier.id(), each);
+        }
         if (each.before != null && !GraphSnapshot.isConstant(each.before) && canCarryResults(each.before)) {
             values.put(each.before, use);
         }
@@ -245,8 +313,13 @@ final class MutationDetector {
         }
     }
 
+    /** Leaves out an object that the task shares with its program, so that a change to it is not lost. */
+    public void ignore(Object original) {
+        holders.add(original);
+    }
+
     /** Watches the elements of a mapping's batch. */
-    void watchElements(String label, VariableUse use, PackedValues elements) {
+    private void watchElements(String label, VariableUse use, PackedValues elements) {
         if (!elements.hasObjects() || settled.contains(label)) {
             return;
         }
@@ -267,41 +340,68 @@ final class MutationDetector {
     }
 
     /** Records the state of all watched variables, just before the task runs. */
-    void start() {
+    public void start() {
         for (Iterator<Watched> all = watched.iterator(); all.hasNext(); ) {
-            Watched each = all.next();
-            if (!each.start()) {
+            if (!all.next().start()) {
                 all.remove();
-            } else if (each.snapshot != null && each.snapshot.size() > maxObjects) {
-                settled.add(each.label);
             }
         }
     }
 
-    boolean isWatching() {
+    public boolean isWatching() {
         return !watched.isEmpty();
     }
 
     /**
-     * Returns the warning to print after the task has finished, or null if there is none. A changed value that is part
-     * of the result gets no warning, because the program receives it. Nor does a change that the
-     * task's code does not {@linkplain VariableUse#explains explain}, which is taken for the filling of a cache.
+     * Returns why a task that has returned must fail, or null if it has lost no change. The {@linkplain
+     * LargeValueCopyCache#endTask stored values} must have been compared before.
      */
-    @Nullable
-    String changes(@Nullable Object result) {
+    public @Nullable String changes(@Nullable Object result, GeneratorCopies generators, PerProcessValueCache process) {
+        String failure = generators.repeatedDraws();
+        for (PerProcessValueCache.Entry each : process.used()) {
+            failure = failure == null ? each.repeatedDraws() : failure;
+            failure = failure == null ? changeOfBroadcast(each) : failure;
+        }
+        String ofVariables = changes(result);
+        return failure == null ? ofVariables : failure;
+    }
+
+    /** A change inside a library's object counts only if the code writes to it, because it may be a cache. */
+    private @Nullable String changeOfBroadcast(PerProcessValueCache.Entry entry) {
+        BroadcastCopy copy = entry.broadcastCopy();
+        Object value = copy == null ? null : copy.value();
+        if (copy == null || value == null || !canCarryResults(value)) {
+            return null;
+        }
+        Watched variable = suppliers.get(entry.id());
+        String label = variable == null ? "of the class " + value.getClass().getTypeName() : "in " + variable.label;
+        Change change = copy.afterUse(label);
+        boolean isWritten = variable != null && variable.use == VariableUse.WRITE;
+        return change == Change.DATA || change == Change.LIBRARY && isWritten
+                ? CHANGES + "the broadcast value " + label + BROADCAST_REMEDY
+                : null;
+    }
+
+    /**
+     * Returns why a task must fail because of its variables, or null. A changed value that is part of the result is not
+     * lost, because the program receives it. A change that the task's code does not {@linkplain VariableUse#explains
+     * explain} is taken for the filling of a cache.
+     */
+    public @Nullable String changes(@Nullable Object result) {
         GraphSnapshot received = null;
         List<String> changed = new ArrayList<>(0);
         for (Watched each : watched) {
-            if (!each.use.explains(each.change())) {
-                continue;
-            }
-            received = received == null ? GraphSnapshot.of(result, libraries) : received;
-            if (!each.isIn(received) && (repeatsWarnings ? !changed.contains(each.label) : settled.add(each.label))) {
-                changed.add(each.label);
+            if (each.use.explains(each.change())) {
+                received = received == null ? GraphSnapshot.of(result, libraries) : received;
+                if (!each.isIn(received) && !changed.contains(each.label)) {
+                    changed.add(each.label);
+                }
+            } else if (each.snapshot != null && each.snapshot.size() > maxObjects && each.use != VariableUse.WRITE) {
+                settled.add(each.label);
             }
         }
         forget();
-        return changed.isEmpty() ? null : TaskEnvelope.CHANGE_WARNING + String.join(" and ", changed) + REMEDY;
+        return changed.isEmpty() ? null : CHANGES + String.join(" and ", changed) + REMEDY;
     }
 
     /**
@@ -309,6 +409,9 @@ final class MutationDetector {
      * generators, for example, do not qualify.
      */
     private static boolean canCarryResults(Object value) {
+        if (TaskRandomSeeder.isGenerator(value.getClass())) {
+            return false; // GeneratorCopies watches those that tasks share
+        }
         return value instanceof Collection
                 || value instanceof Map
                 || value instanceof CharSequence

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.gridspace.testkit.CompiledSources;
-import org.gridspace.travel.TaskEnvelope;
+import org.gridspace.travel.value.MutationDetector;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a lost write is reported with the program's variable and line, and that a library's cache is not. */
-class LostWriteWarningsTest {
+class LostWritesTest {
     private static final Path SOURCES = Path.of("src", "test", "programs");
 
     @TempDir
@@ -53,7 +53,7 @@ class LostWriteWarningsTest {
 
     @ParameterizedTest
     @MethodSource("tasks")
-    void run_anyTask_warnsAboutExactlyItsLostWrite(String name) throws Exception {
+    void run_anyTask_failsForExactlyItsLostWrite(String name) throws Exception {
         String label = expectedLabel(name);
 
         String warning = warningOf(name);
@@ -61,12 +61,12 @@ class LostWriteWarningsTest {
         if (label == null) {
             assertThat(warning).as(name).isNull();
         } else {
-            assertThat(warning).as(name).contains(TaskEnvelope.CHANGE_WARNING + label + ", but");
+            assertThat(warning).as(name).contains(MutationDetector.CHANGES + label + ", but");
         }
     }
 
     @Test
-    void run_libraryWrapperFillsTheProgramsList_warns() throws Exception {
+    void run_libraryWrapperFillsTheProgramsList_fails() throws Exception {
         assertThat(warningOf("listInALibraryWrapper")).contains("the List that was passed to org.graphs.Graph");
     }
 
