@@ -344,7 +344,14 @@ public final class EmbeddedGrid extends ForwardingGrid {
         if (host.isDurable()) { // or the running handlers would run again after the next start
             SpaceClients.drain(SpaceClients.consumersOf(address.spaceId()));
         }
-        grid.close();
+        try {
+            grid.close();
+        } finally {
+            stopServices();
+        }
+    }
+
+    private void stopServices() {
         worker.close();
         grid.forgetSpace();
         synchronized (trackerLock) {

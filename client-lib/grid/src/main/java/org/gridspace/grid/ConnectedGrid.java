@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -357,15 +358,22 @@ final class ConnectedGrid implements HostedGrid {
         space.close();
         open.forEach(SpaceExecutor::onGridClosed);
         long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+        var loss = new AtomicReference<@Nullable RuntimeException>();
         try {
             for (SpaceExecutor executor : open) {
-                executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                try {
+                    executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                } catch (GridUnavailable withoutFinalState) {
+                    open.remove(executor);
+                    loss.set(withoutFinalState);
+                }
             }
             if (used != null) {
                 used.synchronizers()
                         .leave(
                                 session.placement() == WorkerPlacement.STANDING,
-                                warning -> LOG.log(System.Logger.Level.WARNING, warning));
+                                warning -> LOG.log(System.Logger.Level.WARNING, warning),
+                                change -> loss.set(new IllegalStateException(change)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // stop waiting; remaining entries expire
@@ -377,6 +385,10 @@ final class ConnectedGrid implements HostedGrid {
         RevocationWatcher watcher = revocations;
         if (watcher != null) {
             watcher.close();
+        }
+        RuntimeException lost = loss.get();
+        if (lost != null) {
+            throw lost;
         }
     }
 

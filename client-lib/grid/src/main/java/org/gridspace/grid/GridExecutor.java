@@ -295,6 +295,9 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
      * Shuts down the executor and waits until all tasks have finished. If the thread is interrupted while waiting, the
      * remaining tasks are cancelled. Afterwards the job's entries have been removed from the space, except for its
      * status and log, which are kept for a limited time.
+     *
+     * @throws org.gridspace.failure.GridUnavailable if the final state of the job's shared objects cannot be fetched;
+     *     {@link #awaitTermination} then throws it too
      */
     @Override
     void close();

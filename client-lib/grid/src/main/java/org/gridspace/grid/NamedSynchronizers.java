@@ -156,21 +156,23 @@ final class NamedSynchronizers {
     }
 
     /**
-     * Ends the program's use of all named objects, and warns of the changes and contents that will be lost.
+     * Ends the program's use of all named objects, and reports the changes and contents that will be lost.
      *
      * @param spaceRemains whether the space outlives the program
      */
-    void leave(boolean spaceRemains, Consumer<String> warnings) throws InterruptedException {
+    void leave(boolean spaceRemains, Consumer<String> warnings, Consumer<String> lostChanges)
+            throws InterruptedException {
         List<SharedHeap> used = heaps.inUse();
         if (!used.isEmpty()) {
-            DaemonThreads.start("gridspace-close", () -> leave(used, spaceRemains, warnings))
+            DaemonThreads.start("gridspace-close", () -> leave(used, spaceRemains, warnings, lostChanges))
                     .join(LEAVE_MILLIS);
         }
     }
 
-    private void leave(List<SharedHeap> used, boolean spaceRemains, Consumer<String> warnings) {
+    private void leave(
+            List<SharedHeap> used, boolean spaceRemains, Consumer<String> warnings, Consumer<String> lostChanges) {
         try {
-            used.forEach(heap -> heap.leave(difference -> warnings.accept("This program " + difference)));
+            used.forEach(heap -> heap.leave(difference -> lostChanges.accept("This program " + difference)));
             List<String> calls = keepables.entrySet().stream()
                     .filter(each -> spaceRemains && each.getValue().hasContentsThatExpire())
                     .limit(MAX_NAMES_SHOWN)

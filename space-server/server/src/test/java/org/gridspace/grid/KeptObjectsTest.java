@@ -53,7 +53,7 @@ class KeptObjectsTest {
 
     private List<String> leave(boolean spaceRemains) throws InterruptedException {
         List<String> warnings = new CopyOnWriteArrayList<>();
-        names.leave(spaceRemains, warnings::add);
+        names.leave(spaceRemains, warnings::add, warnings::add);
         return warnings;
     }
 

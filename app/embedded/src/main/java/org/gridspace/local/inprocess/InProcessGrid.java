@@ -91,12 +91,15 @@ public final class InProcessGrid extends ForwardingGrid {
 
     @Override
     public void close() {
-        grid.close();
-        worker.close();
-        isClosed = true;
-        threads.close();
-        grid.forgetSpace();
-        console.closeWith(this::stopSpace);
+        try {
+            grid.close();
+        } finally {
+            worker.close();
+            isClosed = true;
+            threads.close();
+            grid.forgetSpace();
+            console.closeWith(this::stopSpace);
+        }
     }
 
     private void stopSpace() {

@@ -164,8 +164,11 @@ public final class TestGrid extends ForwardingGrid implements TestControl {
     }
 
     private void closeGrid() {
-        grid.close();
-        SpaceClients.forget(grid.embeddedSpace().address().spaceId());
+        try {
+            grid.close();
+        } finally {
+            SpaceClients.forget(grid.embeddedSpace().address().spaceId());
+        }
     }
 
     private boolean awaitConsumers(long millis) throws InterruptedException {

@@ -1,7 +1,11 @@
 package org.gridspace.local.inprocess;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -27,6 +31,17 @@ class LostChangesTest extends LostChangesContract {
         pool.submit(() -> CALLS.get() + alias.incrementAndGet()).join();
 
         assertThat(CALLS).hasValue(2);
+    }
+
+    @Test
+    void close_afterAChangeToAValueOfAMap_throws() {
+        Grid own = Grid.inProcess();
+        Map<String, List<Integer>> lists = own.map("lists");
+        lists.put("a", new ArrayList<>());
+
+        lists.get("a").add(1);
+
+        assertThatThrownBy(own::close).hasMessageContainingAll("This program changes", "ArrayList", "compute");
     }
 
     @GridTest

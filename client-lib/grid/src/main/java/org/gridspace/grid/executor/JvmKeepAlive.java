@@ -5,6 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.failure.GridUnavailable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,7 @@ public final class JvmKeepAlive implements Executor {
 
     private void await(ExecutorService job) {
         try {
-            job.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+            awaitEnd(job);
             synchronized (this) {
                 while (unfinishedCallbacks > 0) {
                     wait();
@@ -74,6 +75,14 @@ public final class JvmKeepAlive implements Executor {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // released
+        }
+    }
+
+    private static void awaitEnd(ExecutorService job) throws InterruptedException {
+        try {
+            job.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        } catch (GridUnavailable reportedToTheProgram) {
+            return; // the job has ended, and the program's own wait throws this
         }
     }
 

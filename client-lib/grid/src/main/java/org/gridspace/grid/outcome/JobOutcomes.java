@@ -73,6 +73,9 @@ public final class JobOutcomes implements JobTasks.Outcomes {
                 } else {
                     into.fail(state.lost("was unreachable for too long"));
                 }
+            } catch (HeapFailure e) {
+                into.fail(new TaskFailed("the task has finished, but its changes to shared objects cannot be fetched: "
+                        + e.getMessage() + ". Run the job again"));
             } finally {
                 if (!isReady) {
                     then.accept(into);
@@ -87,6 +90,8 @@ public final class JobOutcomes implements JobTasks.Outcomes {
     /**
      * Fetches the changes to shared objects, and waits for the end of an outage if necessary. Returns false if they are
      * lost, in which case the program would see the result without the task's other effects.
+     *
+     * @throws HeapFailure if the space refuses the request
      */
     private boolean catchUp(long arrivedNanos) {
         try {
@@ -94,6 +99,9 @@ public final class JobOutcomes implements JobTasks.Outcomes {
                 try {
                     return heap.catchUp(arrivedNanos);
                 } catch (HeapFailure e) {
+                    if (e.reason() != HeapFailure.Reason.UNREACHABLE) {
+                        throw e;
+                    }
                     outage.report(e);
                 }
             } while (outage.awaitEnd());

@@ -4,11 +4,14 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.gridspace.client.HeapCalls;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.code.PackedTask;
 import org.gridspace.code.SharedValues;
+import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.MemoryOrder;
@@ -23,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * objects never creates a heap. Thread-safe.
  */
 public final class JobSharedHeap {
-    private static final System.Logger LOG = System.getLogger(JobSharedHeap.class.getName());
-
     private final UUID job;
     private final long leaseMillis;
     private final Function<TaskFuture<?>, SharedValues> codecs;
@@ -40,6 +41,9 @@ public final class JobSharedHeap {
 
     @GuardedBy("this")
     private boolean closed;
+
+    /** Why the program's shared objects lack their final state, or null if they do not. */
+    private volatile @Nullable String missingState;
 
     @GuardedBy("this")
     private final List<SharedHeap> withoutWaits = new ArrayList<>();
@@ -126,7 +130,7 @@ public final class JobSharedHeap {
      * arrived.
      *
      * @return false if the space no longer has the heap
-     * @throws HeapFailure if the space is unreachable
+     * @throws HeapFailure if the changes cannot be fetched
      */
     public boolean catchUp(long arrivedNanos) {
         SharedHeap opened = heapIfOpen();
@@ -149,16 +153,10 @@ public final class JobSharedHeap {
                 MemoryOrder.acquire();
             }
         } catch (HeapFailure e) {
-            if (e.reason() == HeapFailure.Reason.UNREACHABLE) {
-                throw e;
-            } else if (opened != null && opened.isOver()) {
+            if (e.reason() != HeapFailure.Reason.UNREACHABLE && opened != null && opened.isOver()) {
                 return false;
             }
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Cannot fetch the changes that a task made to shared objects;"
-                            + " its result is delivered without them: {0}",
-                    e.getMessage());
+            throw e;
         }
         synchronized (this) {
             caughtUpNanos = now;
@@ -183,22 +181,39 @@ public final class JobSharedHeap {
      * Closes the heap when the job has finished. The program's shared objects become local objects with their final
      * state.
      */
-    public void close() {
+    public CompletableFuture<Void> close(Executor background) {
         SharedHeap opened;
         synchronized (this) {
             opened = heapIfOpen();
             closed = true;
             withoutWaits.forEach(each -> each.setLostPartner(null));
         }
-        if (opened != null) {
-            try {
-                opened.finish();
-            } catch (HeapFailure e) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "Cannot fetch the final state of the job''s shared objects: {0}",
-                        e.getMessage());
-            }
+        boolean hasState = opened != null && opened.isInUse();
+        missingState = hasState ? "the space has not answered" : null;
+        return opened == null
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.runAsync(() -> finish(opened, hasState), background);
+    }
+
+    private void finish(SharedHeap opened, boolean hasState) {
+        try {
+            opened.finish();
+            missingState = null;
+        } catch (HeapFailure | IllegalArgumentException e) {
+            missingState = hasState ? e.getMessage() : null;
+        }
+    }
+
+    /**
+     * Checks that {@link #close} has fetched the final state of the shared objects.
+     *
+     * @throws GridUnavailable if it has not
+     */
+    public void requireFinalState(String jobName) {
+        String why = missingState;
+        if (why != null) {
+            throw new GridUnavailable("job " + jobName + " has ended without the final state of its shared objects: "
+                    + why + ". Their fields may be outdated or missing, so do not use them, and run the job again");
         }
     }
 }

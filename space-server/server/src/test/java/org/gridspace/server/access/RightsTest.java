@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +29,11 @@ import org.gridspace.client.SpaceLocks;
 import org.gridspace.client.SpaceTransactions;
 import org.gridspace.client.piece.BlobOutputStream;
 import org.gridspace.client.piece.BlobReference;
+import org.gridspace.code.SharedValues;
+import org.gridspace.failure.GridUnavailable;
+import org.gridspace.grid.result.JobSharedHeap;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobIds;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.MemberCredentials;
@@ -185,6 +190,28 @@ class RightsTest {
             heap.forget();
             same.forget();
         }
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // the codec does not depend on the task
+    void jobHeap_whoseMasterHasLostItsRights_neverPassesForUpToDate() throws Exception {
+        start("127.0.0.2");
+        allowAllBut();
+        SpaceClient client = keyed.connect(ada);
+        keyed.closing(keyed.proxy(ada).client());
+        var values = new SharedValues(Set.of(), getClass().getClassLoader());
+        var heap = new JobSharedHeap(JobIds.create(ada), client, LONG, task -> values);
+        heap.ensureCreated(null);
+        assertThat(heap.catchUp(System.nanoTime())).isTrue();
+
+        allowAllBut(Right.READ, Right.WRITE, Right.SUBMIT_JOBS, Right.RUN_JOBS);
+
+        await().untilAsserted(() ->
+                assertThatThrownBy(() -> heap.catchUp(System.nanoTime())).hasMessageContaining("lacks the right"));
+        heap.close(Runnable::run).get();
+        assertThatThrownBy(() -> heap.requireFinalState("sums"))
+                .isInstanceOf(GridUnavailable.class)
+                .hasMessageContainingAll("job sums", "final state", "lacks the right");
     }
 
     private HeapCalls heapCalls(MemberCredentials member) throws Exception {
