@@ -1,6 +1,7 @@
 package org.gridspace.weaving;
 
 import java.util.Set;
+import org.gridspace.task.heap.ThreadSafeCollections;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -28,9 +29,8 @@ final class MethodWeaver {
      * Name prefix of the methods that are added when a class is packaged for a task, such as the one that restores its
      * static fields.
      */
-    private static final String GENERATED_PREFIX = "gridspace$";
-
     private final ClassNode classNode;
+
     private final SharedObjectUsage usage;
     private final ClassHierarchy hierarchy;
     private final SharedFieldRules types;
@@ -77,9 +77,8 @@ final class MethodWeaver {
             } else if (each instanceof InvokeDynamicInsnNode site) {
                 checkReferences(method, site);
             } else if (isSynchronizing(each)) {
-                diagnostics.warnings.add(diagnostics.at(method.name, each)
-                        + " creates a synchronized collection, which synchronizes the threads of one"
-                        + " process only. Access it from synchronized methods of the shared class");
+                diagnostics.refusals.add(diagnostics.at(method.name, each) + " creates a synchronized collection: "
+                        + ThreadSafeCollections.REMEDY);
             } else if (frame != null && each instanceof MethodInsnNode call) {
                 isChanged |= weaveCall(method, call, frame);
             } else if (frame != null && each.getOpcode() == Opcodes.MONITORENTER) {
@@ -93,7 +92,16 @@ final class MethodWeaver {
         return usage.isShared()
                 && each instanceof MethodInsnNode call
                 && call.owner.equals("java/util/Collections")
-                && call.name.startsWith("synchronized");
+                && call.name.startsWith("synchronized")
+                && !(each.getNext() instanceof FieldInsnNode target && isOfOneProcess(target));
+    }
+
+    /** Returns whether an instruction assigns a static or transient field. */
+    private boolean isOfOneProcess(FieldInsnNode field) {
+        return field.getOpcode() == Opcodes.PUTSTATIC
+                || field.getOpcode() == Opcodes.PUTFIELD
+                        && hierarchy.isShared(field.owner)
+                        && hierarchy.declaring(field.owner, field.name, field.desc) == null;
     }
 
     private static boolean isConstructor(MethodNode method) {
@@ -116,16 +124,6 @@ final class MethodWeaver {
 
     private boolean weaveField(MethodNode method, FieldInsnNode field, @Nullable Frame<BasicValue> frame) {
         boolean isWritten = field.getOpcode() == Opcodes.PUTFIELD;
-        if (field.getOpcode() == Opcodes.PUTSTATIC) {
-            boolean isInitializer = method.name.equals("<clinit>") || method.name.startsWith(GENERATED_PREFIX);
-            if (!isInitializer && hierarchy.isShared(field.owner)) {
-                diagnostics.warnings.add("static " + new WeavingDiagnostics(field.owner).field(field.name)
-                        + " is written by " + diagnostics.method(method.name)
-                        + ", but each process has its own static fields. To share the value,"
-                        + " make it an instance field of a shared object");
-            }
-            return false;
-        }
         if (field.getOpcode() != Opcodes.GETFIELD && !isWritten) {
             return false;
         }
@@ -194,7 +192,7 @@ final class MethodWeaver {
         BasicValue entered = value(frame, 0);
         if (entered instanceof StaticTypeInterpreter.KnownClass known
                 && (usage.isShared() || hierarchy.isShared(known.literal))) {
-            diagnostics.warnings.add(diagnostics.at(method.name, enter) + " synchronizes on the class "
+            diagnostics.refusals.add(diagnostics.at(method.name, enter) + " synchronizes on the class "
                     + known.literal.getClassName() + ", which locks only within one process. Synchronize on a"
                     + " shared object to exclude other processes");
         }
@@ -218,8 +216,8 @@ final class MethodWeaver {
         if (hierarchy.isShared(entered.getType())) {
             diagnostics.refusals.add(message + "; use a synchronized method of the shared class instead");
         } else if (usage.usesSharedFields()) {
-            diagnostics.warnings.add(message
-                    + "; the block excludes only threads of the same process, even if it locks a shared object");
+            diagnostics.refusals.add(
+                    message + ", and which may lock a shared object; use a synchronized method instead");
         }
         return false;
     }

@@ -3,9 +3,11 @@ package org.gridspace.weaving;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.gridspace.task.heap.ProcessLocalTypes;
+import org.gridspace.task.heap.ThreadSafeCollections;
 import org.gridspace.weaving.ClassSummary.Field;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
@@ -17,24 +19,11 @@ import org.objectweb.asm.signature.SignatureVisitor;
  * Checks that the field types of a shared class can be shared, and determines which types are immutable. Thread-safe.
  */
 final class SharedFieldRules {
-    private static final String CONCURRENT =
-            "is copied to each process, so its operations are atomic within one process"
-                    + " only. Access it from synchronized methods of the shared class";
+    private static final String SYNCHRONIZED = "is not a shared object, so its synchronized methods would not block"
+            + " threads in other processes. Make it extend SharedObject, or synchronize in the shared class instead";
 
-    private static final String SYNCHRONIZED = "is not a shared object, so its synchronized methods do not block"
-            + " threads in other processes. Make it extend SharedObject, or access it"
-            + " from synchronized methods of the shared class";
-
-    private static final Set<String> CONCURRENT_COLLECTIONS = Set.of(
-            "java/util/concurrent/ConcurrentMap",
-            "java/util/concurrent/ConcurrentLinkedQueue",
-            "java/util/concurrent/ConcurrentLinkedDeque",
-            "java/util/concurrent/ConcurrentSkipListSet",
-            "java/util/concurrent/CopyOnWriteArrayList",
-            "java/util/concurrent/CopyOnWriteArraySet");
-
-    /** Matched exactly, because their subclasses are not usually chosen for their synchronization. */
-    private static final Set<String> SYNCHRONIZED_CLASSES = Set.of("java/util/Vector", "java/util/Hashtable");
+    private static final Set<String> CONCURRENT_COLLECTIONS = namesOf(ThreadSafeCollections.CONCURRENT);
+    private static final Set<String> SYNCHRONIZED_CLASSES = namesOf(ThreadSafeCollections.SYNCHRONIZED);
 
     private static final String NOT_SERIALIZABLE =
             "it is not serializable. Make the field transient so that each process"
@@ -80,6 +69,10 @@ final class SharedFieldRules {
         this.hierarchy = hierarchy;
     }
 
+    private static Set<String> namesOf(List<Class<?>> types) {
+        return Set.copyOf(types.stream().map(Type::getInternalName).toList());
+    }
+
     /**
      * Checks the shared fields that a class declares.
      *
@@ -90,7 +83,7 @@ final class SharedFieldRules {
             boolean isEnclosingInstance =
                     EnclosingInstanceAnalyzer.isEnclosingInstanceField(each.name(), each.access());
             if (each.isShared() && isEnclosingInstance && !hierarchy.isShared(Type.getType(each.descriptor()))) {
-                diagnostics.warnings.add("class " + owner.name().replace('/', '.')
+                diagnostics.refusals.add("class " + owner.name().replace('/', '.')
                         + " uses its enclosing instance, which is copied to each process; make the"
                         + " class static and pass it the values that it needs");
             } else if (each.isShared() && !injected.contains(each.name())) {
@@ -122,10 +115,6 @@ final class SharedFieldRules {
                 String reason = refusal(each);
                 if (reason != null) {
                     diagnostics.refusals.add(top + place + " cannot hold a " + name + " in a shared object: " + reason);
-                } else if (SYNCHRONIZED_CLASSES.contains(each)
-                        || !each.startsWith(ProcessLocalTypes.GRIDS_OWN)
-                                && hierarchy.ancestor(each, CONCURRENT_COLLECTIONS::contains) != null) {
-                    diagnostics.warnings.add(top + place + ": the " + name + " in this field " + CONCURRENT);
                 } else if (isCopied(each)) {
                     checkClass(each, place);
                 }
@@ -153,7 +142,7 @@ final class SharedFieldRules {
                 }
                 String type = declaring.name().replace('/', '.');
                 if (declaring.isSynchronized()) {
-                    diagnostics.warnings.add(top + place + ": the " + type + " in this field " + SYNCHRONIZED);
+                    diagnostics.refusals.add(top + place + ": the " + type + " in this field " + SYNCHRONIZED);
                 }
                 for (Field inner : declaring.fields()) {
                     if (inner.isShared() && !declaring.hasCustomSerialization()) {
@@ -181,6 +170,9 @@ final class SharedFieldRules {
                     != null) {
                 return each.getValue();
             }
+        }
+        if (SYNCHRONIZED_CLASSES.contains(name) || hierarchy.ancestor(name, CONCURRENT_COLLECTIONS::contains) != null) {
+            return ThreadSafeCollections.REMEDY;
         }
         return isUnserializable(name) ? NOT_SERIALIZABLE : null;
     }

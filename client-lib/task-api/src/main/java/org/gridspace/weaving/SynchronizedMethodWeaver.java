@@ -28,7 +28,7 @@ final class SynchronizedMethodWeaver {
                 continue;
             }
             if ((each.access & Opcodes.ACC_STATIC) != 0) {
-                diagnostics.warnings.add(diagnostics.method(each.name)
+                diagnostics.refusals.add(diagnostics.method(each.name)
                         + " is static and synchronized, so it locks only within one process. Make it an"
                         + " instance method of a shared object to exclude other processes");
             } else if ((each.access & Opcodes.ACC_NATIVE) != 0) {

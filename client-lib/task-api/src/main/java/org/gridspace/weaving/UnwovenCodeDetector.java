@@ -31,8 +31,8 @@ public final class UnwovenCodeDetector {
         return loaded.getClassLoader() instanceof WeavingLoader || Agent.running() != null;
     }
 
-    /** Returns a warning about a loaded class, or an empty result if the class is woven or does not need to be. */
-    public static Optional<String> warningFor(Class<?> loaded) {
+    /** Returns why tasks cannot be used with a loaded class, or an empty result if the class is woven or does not need to be. */
+    public static Optional<String> refusalFor(Class<?> loaded) {
         ClassLoader loader = loaded.getClassLoader();
         if (loader == null || loaded.isHidden() || isWovenWhenLoaded(loaded)) {
             return Optional.empty();

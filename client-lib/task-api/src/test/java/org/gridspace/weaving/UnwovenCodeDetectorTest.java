@@ -36,7 +36,7 @@ class UnwovenCodeDetectorTest {
                 return defineClass(name, its, 0, its.length);
             }
         };
-        return UnwovenCodeDetector.warningFor(loader.loadClass("Main"));
+        return UnwovenCodeDetector.refusalFor(loader.loadClass("Main"));
     }
 
     @ParameterizedTest

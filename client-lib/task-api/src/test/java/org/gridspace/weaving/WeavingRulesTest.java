@@ -40,6 +40,9 @@ class WeavingRulesTest {
                 "CountDownLatch|GridCountDownLatch",
                 "CyclicBarrier|GridCyclicBarrier",
                 "ArrayBlockingQueue<String>|GridQueue",
+                "ConcurrentHashMap<String, String>|GridMap",
+                "List<ConcurrentLinkedQueue<String>>|GridQueue",
+                "Vector<String>|plain collection",
                 "ExecutorService|transient",
                 "Thread|getId()",
                 "ThreadLocal<String>|transient",
@@ -185,16 +188,34 @@ class WeavingRulesTest {
             value = {
                 "class A extends SharedObject { static synchronized void f() {} }|method A.f is static and synchronized",
                 "class A { void f() { synchronized (Cell.class) { hashCode(); } } }|synchronizes on the class Cell",
-                "class A { void f() { Cell.all++; } }|static field Cell.all",
-                "class A extends SharedObject { ConcurrentHashMap<String, String> it; }|field A.it",
-                "class A extends SharedObject { Vector<String> it; }|field A.it",
-                "class A extends SharedObject { Set<Cell> it = Collections.synchronizedSet(new HashSet<>()); }|threads of one process",
+                "class A extends SharedObject { Set<Cell> it = Collections.synchronizedSet(new HashSet<>()); }|plain collection",
                 "class P { synchronized void f() {} } class A extends SharedObject { List<P> it; }|Make it extend SharedObject",
-                "class A { ToIntFunction<Cell> f(Cell c) { c.n = 1; return System::identityHashCode; } }|refers to the method identityHashCode"
+                "class P { int n; class A extends SharedObject { void f() { n++; } } }|enclosing instance"
             })
-    void weave_whatEachProcessHasForItself_warns(String source, String warning) {
+    void weave_whatCanLoseAnUpdate_refuses(String source, String refusal) {
         var program = WovenProgram.of(SHARED + source);
-        assertThat(program.warnings).singleElement().asString().contains(warning);
+        assertThat(program.refusals).singleElement().asString().contains(refusal);
+        assertThat(program.warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "class A { void f() { Cell.all++; } }",
+                "class A extends SharedObject { transient Set<Cell> it = Collections.synchronizedSet(new HashSet<>()); }",
+                "class A extends SharedObject { transient ConcurrentHashMap<String, String> it; }"
+            })
+    void weave_fieldThatBelongsToOneProcess_isAccepted(String source) {
+        var program = WovenProgram.of(SHARED + source);
+        assertThat(program.refusals).isEmpty();
+        assertThat(program.warnings).isEmpty();
+    }
+
+    @Test
+    void weave_referenceToIdentityHashCode_warns() {
+        var program = WovenProgram.of(
+                SHARED + "class A { ToIntFunction<Cell> f(Cell c) { c.n = 1; return System::identityHashCode; } }");
+        assertThat(program.warnings).singleElement().asString().contains("refers to the method identityHashCode");
         assertThat(program.refusals).isEmpty();
     }
 
@@ -238,18 +259,17 @@ class WeavingRulesTest {
     }
 
     @Test
-    void weave_innerClass_sharesTheObjectAroundItOnlyIfThatIsUsed() throws Exception {
+    void weave_innerClass_doesNotShareAnUnusedObjectAroundIt() throws Exception {
         var program = WovenProgram.of("""
                 class Main {
                     Lock lock; int m;
                     class Alone extends SharedObject { int n; int get() { return n; } }
-                    class Using extends SharedObject { int n; int get() { return n + m; } }
-                    static Object run() { return fields(new Main().new Alone()) + "|" + fields(new Main().new Using()); }
+                    static Object run() { return fields(new Main().new Alone()); }
                     static String fields(Object woven) { return ((org.gridspace.task.heap.Woven) woven).sharedFields(); }
                 }
                 """);
-        assertThat(program.warnings).singleElement().asString().contains("class Main$Using", "static");
-        assertThat((String) program.run()).startsWith("Main$Alone.n I|").contains("Main$Using.this$0 LMain;");
+        assertThat(program.refusals).isEmpty();
+        assertThat((String) program.run()).isEqualTo("Main$Alone.n I");
     }
 
     @Test

@@ -7,12 +7,10 @@ import java.util.function.Supplier;
 import org.gridspace.code.stored.ObjectInstantiator;
 import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.graph.CannotTravel;
-import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.RefusedClassException;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.heap.EmptyObjectFactory;
 import org.gridspace.task.heap.HeapObject;
-import org.gridspace.task.heap.ProcessLocalTypes;
 import org.gridspace.task.heap.Woven;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.allow.ClassPatterns;
@@ -159,16 +157,6 @@ public final class SharedValues {
                 && !ClassShippingRules.isProvidedBySandbox(element.getName().replace('.', '/'))) {
             program = element;
         }
-    }
-
-    /**
-     * Called for each object that a task captures. A program that shares other objects may expect this one to be shared
-     * too, so a warning is reported if a copy would not work as expected.
-     */
-    void warnIfCopied(Object captured) {
-        ProcessLocalTypes.remedyFor(captured)
-                .ifPresent(remedy -> DifferenceWarnings.report("each task gets its own copy of the "
-                        + captured.getClass().getName() + " that it captures: " + remedy));
     }
 
     /**

@@ -17,12 +17,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.gridspace.common.SelfContained;
 import org.gridspace.graph.DeclaredFields;
 import org.gridspace.graph.UnsafeFieldAccessor;
 import org.gridspace.travel.ClassPathListCodec;
 import org.gridspace.travel.allow.TaskCodeClasses;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * The cached result of analyzing a task's code: the fields that the task uses and the jar that is shipped with it. All
@@ -156,6 +158,15 @@ final class TaskAnalysis {
                         && reachability.usesSpaceState()
                         && classes.capturingClasses().stream()
                                 .noneMatch(type -> type.isAnnotationPresent(SelfContained.class));
+    }
+
+    /** Returns whether the tasks {@linkplain #usesSpaceState use state in the space}, and their own code takes locks. */
+    boolean locksSpaceState() {
+        return usesSpaceState()
+                && reachability().neededMethods().stream()
+                        .flatMap(method -> Stream.of(method.node().instructions.toArray()))
+                        .anyMatch(each -> each instanceof MethodInsnNode call
+                                && call.owner.startsWith("java/util/concurrent/locks/"));
     }
 
     /** Returns whether the tasks' code refers to an {@linkplain ClassShippingRules#isUnlisted unlisted} class. */

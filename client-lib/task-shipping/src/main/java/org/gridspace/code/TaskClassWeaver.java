@@ -32,6 +32,8 @@ final class TaskClassWeaver {
         }
         boolean areWarningsLogged = areWarningsLogged(classes);
         var refusals = new TreeSet<String>();
+        classes.capturingClasses()
+                .forEach(each -> UnwovenCodeDetector.refusalFor(each).ifPresent(refusals::add));
         Map<ClassLoader, SharedMemoryWeaver> weavers = new HashMap<>();
         for (ParsedClass each : reachable) {
             ClassFile file = GeneratedClasses.find(each.name(), each.loader());
@@ -49,13 +51,8 @@ final class TaskClassWeaver {
         return true;
     }
 
-    /**
-     * Warns about classes that are not woven in this process. Returns whether the classes were woven at load time, in
-     * which case their warnings are already in the log.
-     */
+    /** Returns whether the classes were woven at load time, in which case their warnings are already in the log. */
     private boolean areWarningsLogged(TaskClasses classes) {
-        classes.capturingClasses()
-                .forEach(each -> UnwovenCodeDetector.warningFor(each).ifPresent(DifferenceWarnings::report));
         return Stream.concat(classes.capturingClasses().stream(), classes.needed().stream())
                 .anyMatch(UnwovenCodeDetector::isWovenWhenLoaded);
     }

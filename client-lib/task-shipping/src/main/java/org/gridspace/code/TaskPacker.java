@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.gridspace.common.LruMap;
@@ -170,6 +171,7 @@ public final class TaskPacker {
             next = all.equals(kind.classes()) ? kind : kindOf(all, rules);
             if (next == kind && !kind.unsentFields().check(graph.libraryClasses(), rules) && labels != null) {
                 kind.warnings().forEach(DifferenceWarnings::report);
+                graph.processLocalCopies().forEach((type, remedy) -> checkCopy(task, kind, type, remedy));
                 if (previous == null || previous.kind() != kind) {
                     boolean mayBeFlat = !isWatched
                             && values.others().length == 0
@@ -203,6 +205,15 @@ public final class TaskPacker {
         throw new IllegalArgumentException(TaskDescriber.of(task)
                 + " cannot be sent to a worker: the values that it uses" + " keep changing during serialization"
                 + "; do not let other threads modify them during submit");
+    }
+
+    /** Refuses the copy of a lock that would leave shared state unprotected, and warns of other synchronizers. */
+    private static void checkCopy(Object task, TaskAnalysis kind, Class<?> type, String remedy) {
+        String problem = "each task gets its own copy of the " + type.getName() + " that it captures: " + remedy;
+        if (type.getPackageName().equals(Lock.class.getPackageName()) && kind.locksSpaceState()) {
+            throw new IllegalArgumentException(TaskDescriber.of(task) + " cannot be sent to a worker: " + problem);
+        }
+        DifferenceWarnings.report(problem);
     }
 
     private static TaskWriteHooks taskHooks(

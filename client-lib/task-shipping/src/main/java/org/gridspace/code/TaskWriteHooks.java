@@ -5,9 +5,11 @@ import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -24,6 +26,7 @@ import org.gridspace.graph.UnsafeFieldAccessor;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.file.FileContent;
 import org.gridspace.task.heap.HeapObject;
+import org.gridspace.task.heap.ProcessLocalTypes;
 import org.gridspace.travel.value.AttachedState;
 import org.gridspace.travel.value.GeneratorStreams;
 import org.gridspace.travel.value.ProcessValue;
@@ -58,6 +61,7 @@ final class TaskWriteHooks implements WriteHooks {
     private final List<Object> stateHolders = new ArrayList<>(0);
     private final List<Object> generators = new ArrayList<>(0);
     private final List<PublishedValue<?>> publishedValues = new ArrayList<>(0);
+    private final Map<Class<?>, String> processLocalCopies = new HashMap<>();
     private final List<FileContent> storedFiles = new ArrayList<>(0);
     private long smallFileBytes;
     private @Nullable Class<?> outerClass;
@@ -248,11 +252,15 @@ final class TaskWriteHooks implements WriteHooks {
             throw new IllegalArgumentException(withoutSharedObjects + " holds a shared object of class "
                     + object.getClass().getName() + "; let the tasks capture that object directly");
         }
-        SharedValues shared = blobs.shared();
-        if (shared != null) {
-            shared.warnIfCopied(object);
+        if (blobs.shared() != null) {
+            ProcessLocalTypes.remedyFor(object).ifPresent(remedy -> processLocalCopies.put(object.getClass(), remedy));
         }
         return object instanceof CompletableFuture<?> future ? outcomeOf(future) : object;
+    }
+
+    /** Returns the remedy for each class of the JDK's synchronizers of which a program with shared objects sends copies. */
+    Map<Class<?>, String> processLocalCopies() {
+        return processLocalCopies;
     }
 
     private FileContent replaceFile(FileContent file) {

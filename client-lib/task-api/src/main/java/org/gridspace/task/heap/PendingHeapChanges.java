@@ -187,7 +187,11 @@ final class PendingHeapChanges {
     /** Encodes a field's value. If the value cannot be shared, the exception names the field. */
     private byte[] slot(ObjectNode node, int field, byte[] known) {
         try {
-            return heap.slotCodec().write(node.object.fields().sharedField(field), known, unpublished);
+            Object value = node.object.fields().sharedField(field);
+            if (node.object instanceof Woven && !(node.object instanceof Cell)) { // the others change under a lock
+                ThreadSafeCollections.check(value);
+            }
+            return heap.slotCodec().write(value, known, unpublished);
         } catch (IllegalArgumentException e) {
             if (node.object instanceof Cell) {
                 throw e; // an internal cell, such as that of a GridMap: the field name would not help
@@ -200,6 +204,7 @@ final class PendingHeapChanges {
     /** Encodes an array element. If the element cannot be shared, the exception names the array type. */
     private byte[] slot(Object[] array, @Nullable Object element, byte[] known) {
         try {
+            ThreadSafeCollections.check(element);
             return heap.slotCodec().write(element, known, unpublished);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(

@@ -97,6 +97,26 @@ class SharedObjectsIT {
         assertThat(asTasks("Parcels", () -> Grid.local(1))).isEqualTo("1 80 3240");
     }
 
+    @Test
+    void concurrentMap_inAFieldOfAGeneralType_isRefused() {
+        assertThatThrownBy(() -> asTasks("LostUpdates$InAConcurrentMap", Grid::inProcess))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("Stats.hits", "ConcurrentHashMap", "GridMap");
+    }
+
+    @Test
+    void capturedLock_thatGuardsASharedObject_isRefused() {
+        assertThatThrownBy(() -> asTasks("LostUpdates$UnderACopiedLock", Grid::inProcess))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("ReentrantLock", "synchronized");
+    }
+
+    @Test
+    void staticField_ofASharedClassThatATaskChanges_failsTheTask() {
+        assertThatThrownBy(() -> asTasks("LostUpdates$InAStaticField", () -> Grid.local(1)))
+                .hasMessageContainingAll("the static field `created`", "LostUpdates.java:");
+    }
+
     /** A shared object whose class is not woven in this test. */
     static class Scene extends SharedObject {
         private final List<String> things = new ArrayList<>();

@@ -1,0 +1,71 @@
+package org.gridspace.local.programs;
+
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.gridspace.task.SharedObject;
+
+/** Programs that are right on threads, but whose updates would be lost between processes. */
+public abstract class LostUpdates implements Function<ExecutorService, String> {
+    static final class Stats extends SharedObject {
+        final Map<String, Integer> hits = new ConcurrentHashMap<>();
+    }
+
+    static final class Counter extends SharedObject {
+        static int created;
+        int count;
+
+        Counter() {
+            created++;
+        }
+    }
+
+    /** Counts in a concurrent map that only its value gives away. */
+    public static final class InAConcurrentMap extends LostUpdates {
+        @Override
+        Callable<Integer> task() {
+            var stats = new Stats();
+            return () -> stats.hits.merge("/", 1, Integer::sum);
+        }
+    }
+
+    /** Guards a shared object with a lock that each task would get a copy of. */
+    public static final class UnderACopiedLock extends LostUpdates {
+        @Override
+        Callable<Integer> task() {
+            var counter = new Counter();
+            var lock = new ReentrantLock();
+            return () -> {
+                lock.lock();
+                try {
+                    return ++counter.count;
+                } finally {
+                    lock.unlock();
+                }
+            };
+        }
+    }
+
+    /** Counts in a static field of a shared class. */
+    public static final class InAStaticField extends LostUpdates {
+        @Override
+        Callable<Integer> task() {
+            return () -> new Counter().count + Counter.created;
+        }
+    }
+
+    abstract Callable<Integer> task();
+
+    @Override
+    public String apply(ExecutorService pool) {
+        try {
+            return "counted " + pool.submit(task()).get();
+        } catch (ExecutionException | InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
