@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * job (more in a large grid) are unfinished or 16 MiB are in transit to the space, which slows down a program that
  * submits faster than the grid can work.
  *
- * <p>After {@link #shutdown}, the JVM does not exit by itself until the submitted tasks have finished. An executor that
- * is never shut down does not keep the JVM running. When the JVM exits, unfinished tasks are cancelled. If the process
+ * <p>The JVM does not exit by itself until the submitted tasks have finished. Unlike a thread pool, an idle executor
+ * does not keep the JVM running. When the JVM exits in another way, unfinished tasks are cancelled. If the process
  * is killed, the job ends when its lease ({@link JobOptions#lease}) expires.
  */
 @PublicApi

@@ -312,7 +312,9 @@ final class SpaceExecutor extends AbstractExecutorService
     }
 
     private <T extends @Nullable Object> ExecutorFuture<T> send(ExecutorFuture<T> task) {
-        return send(task, new GeneratorUse()::streamOfTask);
+        send(task, new GeneratorUse()::streamOfTask);
+        callbacks.whileBusy(master::hasSingleTasks, name);
+        return task;
     }
 
     private <T extends @Nullable Object> ExecutorFuture<T> send(

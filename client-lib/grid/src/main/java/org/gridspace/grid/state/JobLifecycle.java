@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.gridspace.failure.GridException;
@@ -40,6 +41,9 @@ public final class JobLifecycle {
 
     @GuardedBy("lock")
     private int admitted; // decremented after removal from unfinished
+
+    /** The part of {@link #admitted} that the program has submitted one by one, not through a mapping or a consumer. */
+    private final AtomicInteger singleTasks = new AtomicInteger();
 
     @GuardedBy("lock")
     private int nextNumber;
@@ -96,6 +100,7 @@ public final class JobLifecycle {
             var submitted = new SubmittedTask(nextNumber, future);
             nextNumber = following(nextNumber);
             admitted++;
+            singleTasks.addAndGet(isSingle(submitted) ? 1 : 0);
             counters.submitted();
             statistics.onSubmitted(unfinished.size(), submitted.isBatch(), future.handlerAttempt() != null);
             if (!submitted.isBatch()) {
@@ -106,6 +111,15 @@ public final class JobLifecycle {
         } finally {
             lock.unlock();
         }
+    }
+
+    private static boolean isSingle(SubmittedTask task) {
+        return !task.isBatch() && task.future().handlerAttempt() == null;
+    }
+
+    /** Returns whether a task that belongs to neither a mapping nor a consumer has not {@linkplain #end ended} yet. */
+    public boolean hasSingleTasks() {
+        return singleTasks.get() > 0;
     }
 
     /** Like {@link #admit}, but returns null if the task would get another number than the given one. A negative one stands for any. */
@@ -269,6 +283,7 @@ public final class JobLifecycle {
                 elements.onTaskEnded(submitted.future());
             }
             admitted--;
+            singleTasks.addAndGet(isSingle(submitted) ? -1 : 0);
             notFull.signal();
         } finally {
             lock.unlock();

@@ -79,9 +79,31 @@ class ExecutorLifeCycleIT {
     }
 
     @Test
-    void endOfMain_withoutShutdown_cancelsTheJobAndSaysSo() throws Exception {
-        try (Launched program =
-                run("var task = " + ENDLESS_TASK + "; while (task.output().isEmpty()) Thread.onSpinWait();")) {
+    void endOfMain_withoutShutdown_waitsForTasksAndTheirStages() throws Exception {
+        try (Launched program = run("""
+                Thread main = Thread.currentThread();
+                var mainHasEnded = grid.countDownLatch("main", 1);
+                for (int i = 0; i < 2; i++) {
+                    pool.submit(() -> { mainHasEnded.await(); return 20; })
+                            .thenApplyAsync(n -> n + 1, pool)
+                            .thenAccept(System.out::println);
+                }
+                Thread watcher = new Thread(() -> {
+                    while (main.isAlive()) Thread.onSpinWait();
+                    mainHasEnded.countDown();
+                });
+                watcher.setDaemon(true);
+                watcher.start();""")) {
+            assertThat(program.awaitExit(PATIENCE)).isZero();
+            assertThat(program.out()).containsExactly("21", "21");
+            assertThat(program.err()).noneMatch(line -> line.contains("Cancelling"));
+        }
+    }
+
+    @Test
+    void exit_withoutShutdown_cancelsTheJobAndSaysSo() throws Exception {
+        try (Launched program = run("var task = " + ENDLESS_TASK
+                + "; while (task.output().isEmpty()) Thread.onSpinWait(); System.exit(0);")) {
             assertThat(program.awaitExit(PATIENCE)).isZero();
             assertThat(program.err()).contains("[ending] Cancelling 1 unfinished task, because the program is exiting");
         }
