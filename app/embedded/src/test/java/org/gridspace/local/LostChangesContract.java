@@ -86,6 +86,7 @@ public abstract class LostChangesContract {
     }
 
     /** Keeps a parent from taking its subtask back. */
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // polls for a condition inside a task
     protected static void awaitStart() throws InterruptedException {
         while (!JobSpace.current().shared("started", false).get()) {
             Thread.sleep(10);

@@ -80,33 +80,6 @@ public record JobOptions(
         }
     }
 
-    /** Creates options without Kryo serializers and without a cache. */
-    @Internal
-    public JobOptions(
-            Map<String, byte[]> resources,
-            SandboxDemand sandbox,
-            Duration lease,
-            Map<String, Path> inputs,
-            TaskOutput output,
-            Scheduling scheduling,
-            JobTrust trust,
-            ProgressOptions progress,
-            boolean failOnWarnings) {
-        this(resources, sandbox, lease, inputs, output, scheduling, trust, progress, failOnWarnings, Map.of(), null);
-    }
-
-    /** Creates options with which only the workers of the job's owner are trusted. */
-    @Internal
-    public JobOptions(
-            Map<String, byte[]> resources,
-            SandboxDemand sandbox,
-            Duration lease,
-            Map<String, Path> inputs,
-            TaskOutput output,
-            Scheduling scheduling) {
-        this(resources, sandbox, lease, inputs, output, scheduling, JobTrust.STANDARD, ProgressOptions.NONE, false);
-    }
-
     /** Creates options with the default scheduling, in which any free worker takes the next task. */
     public JobOptions(
             Map<String, byte[]> resources,
@@ -114,7 +87,18 @@ public record JobOptions(
             Duration lease,
             Map<String, Path> inputs,
             TaskOutput output) {
-        this(resources, sandbox, lease, inputs, output, Scheduling.STANDARD);
+        this(
+                resources,
+                sandbox,
+                lease,
+                inputs,
+                output,
+                Scheduling.STANDARD,
+                JobTrust.STANDARD,
+                ProgressOptions.NONE,
+                false,
+                Map.of(),
+                null);
     }
 
     /** Creates options with no inputs, the default scheduling and {@link TaskOutput#SHOWN}. */
@@ -535,8 +519,7 @@ public record JobOptions(
         }
 
         /**
-         * Lets tasks change their copies of captured values, static fields and broadcast values, as a cache or as scratch
-         * space. The program never sees these changes. By default, a task that makes such a change fails.
+         * Lets tasks change their copies of captured, static and broadcast values. By default, such a task fails.
          *
          * @return this builder
          */
@@ -546,9 +529,8 @@ public record JobOptions(
         }
 
         /**
-         * Turns every warning about a possible difference from threads, such as a withheld file, into a failure.
-         * A difference that shows at submission makes {@code submit} throw an {@code IllegalArgumentException}, and any
-         * other fails the task. This is meant for tests. Disabled by default.
+         * Turns every warning about a possible difference from threads into a failure, for tests: {@code submit} throws
+         * an {@code IllegalArgumentException}, or the task fails. Disabled by default.
          *
          * @return this builder
          */
