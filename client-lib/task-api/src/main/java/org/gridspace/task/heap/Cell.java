@@ -24,8 +24,10 @@ public final class Cell extends HeapObject implements Woven {
 
     private transient @Nullable Object value;
     private transient long number;
-    /** This process's claim. While the cell is shared, the claim in the space counts instead. */
+    /** This process's claim. While the cell is shared, the claim in the space counts instead, unless this one is deferred. */
     transient volatile long localClaim;
+    /** The token of the cached monitor until whose return the claim is deferred, or 0. */
+    transient volatile long deferredUnder;
 
     private transient long process;
     private transient volatile @Nullable EndAction endAction;
@@ -171,7 +173,7 @@ public final class Cell extends HeapObject implements Woven {
         return claims().getOrDefault(process(), 0L);
     }
 
-    /** Replaces this process's claim. The new claim is in effect for all processes when this method returns. */
+    /** Replaces this process's claim. The next process that gets the monitor sees the new claim. */
     public void claim(long much) {
         SharedMemory.read(this);
         CellClaims.set(this, much);

@@ -2,6 +2,7 @@ package org.gridspace.task.heap;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.gridspace.vocabulary.heap.HeapPart;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes the claims on a {@link Cell}: per-process amounts that the space removes when the session of the
  * process ends. Each claim is stored in an extra slot after the cell's fields and is bound to the session of its
- * process. The slot contains the random ID of the process and the claimed amount. Stateless.
+ * process. The slot contains the random ID of the process and the claimed amount.
+ *
+ * <p>Other processes read claims only under the cell's monitor. While this process caches the monitor, it therefore defers
+ * its writes, so that an uncontended lock needs no request. Stateless.
  */
 final class CellClaims {
     private static final int BYTES = 2 * Long.BYTES;
@@ -24,6 +28,9 @@ final class CellClaims {
                 if (node.published) {
                     Map<Long, Long> all = new HashMap<>();
                     node.claims.values().forEach(slot -> all.merge(processOf(slot), amount(slot), Long::sum));
+                    if (isDeferred(cell, cell.monitor().token())) {
+                        all.put(cell.process(), cell.localClaim);
+                    }
                     return all;
                 }
             } finally {
@@ -35,20 +42,53 @@ final class CellClaims {
 
     static void set(Cell cell, long amount) {
         long before = cell.localClaim;
-        byte[] slot = slot(cell, amount);
         cell.localClaim = amount; // first, so that a thread that shares the cell from now on includes the claim
         ObjectNode node = publishedNode(cell);
         if (node == null) {
             return;
         }
+        if (cell.isMine() && node.heap.watcher().canCacheMonitors()) {
+            cell.deferredUnder = cell.monitor().token();
+            return;
+        }
         cell.localClaim = before;
+        write(cell, node, amount, node.heap.state().held(List.of()));
+    }
+
+    /** Returns whether the space lacks the object's claim, because this process has kept the monitor since it changed. */
+    static boolean isDeferred(HeapObject object, long token) {
+        return token != 0 && object instanceof Cell cell && cell.deferredUnder == token;
+    }
+
+    /** Returns whether a local thread holds a lock or permit that no other process knows of. */
+    static boolean isHeldSilently(HeapObject object, long token) {
+        return isDeferred(object, token) && ((Cell) object).localClaim != 0;
+    }
+
+    /** Writes a deferred claim, before the monitor with the given token is returned. */
+    static void flush(HeapObject object, long token) {
+        ObjectNode node = object.node;
+        if (node != null && object instanceof Cell cell && isDeferred(cell, token)) {
+            write(cell, node, cell.localClaim, List.of(token));
+        }
+    }
+
+    private static void write(Cell cell, ObjectNode node, long amount, List<Long> held) {
+        byte[] slot = slot(cell, amount);
         int slotIndex = slotIndex(node, cell.process());
-        node.heap.write(node, new HeapPart(slotIndex, slot, amount != 0), () -> {
+        if (amount == 0 && slotIndex < 0) {
+            cell.localClaim = 0;
+            cell.deferredUnder = 0;
+            return;
+        }
+        int at = Math.abs(slotIndex);
+        node.heap.write(node, new HeapPart(at, slot, amount != 0), held, () -> {
             cell.localClaim = amount;
+            cell.deferredUnder = 0;
             if (amount == 0) {
-                node.claims.remove(slotIndex);
+                node.claims.remove(at);
             } else {
-                node.claims.put(slotIndex, slot);
+                node.claims.put(at, slot);
             }
         });
     }
@@ -94,7 +134,7 @@ final class CellClaims {
                         .array();
     }
 
-    /** Returns the index of a process's claim slot, or the first free index if it has none. */
+    /** Returns the index of a process's claim slot, or the first free index, negated, if it has none. */
     private static int slotIndex(ObjectNode node, long process) {
         node.heap.lock().lock();
         try {
@@ -107,7 +147,7 @@ final class CellClaims {
             while (node.claims.containsKey(free)) {
                 free++;
             }
-            return free;
+            return -free;
         } finally {
             node.heap.lock().unlock();
         }

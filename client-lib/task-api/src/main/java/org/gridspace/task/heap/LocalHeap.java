@@ -458,13 +458,13 @@ final class LocalHeap {
         return process;
     }
 
-    /** Writes one slot immediately under the caller's monitors, then runs {@code done} under the lock. */
-    void write(ObjectNode node, HeapPart part, Runnable done) {
+    /** Writes one slot immediately under the monitors with the given tokens, then runs {@code done} under the lock. */
+    void write(ObjectNode node, HeapPart part, List<Long> held, Runnable done) {
         long asked = resolver.startSending(node);
         HeapNews news = null;
         try {
             var change = new HeapChange.Written(node.number, List.of(part));
-            news = perform(step(asked, state().held(List.of()), List.of(change), List.of(), List.of()));
+            news = perform(step(asked, held, List.of(change), List.of(), List.of()));
         } finally {
             HeapNews answer = news;
             settle(() -> {

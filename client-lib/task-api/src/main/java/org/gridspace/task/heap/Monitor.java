@@ -142,7 +142,10 @@ final class Monitor {
     /** Returns how much longer this process may retain the monitor while others are waiting. */
     long remainingRetainNanos() {
         long longest = entries < MIN_ENTRIES_PER_GRANT ? MAX_RETAIN_NANOS : RETAIN_NANOS;
-        return isBusy ? longest - (System.nanoTime() - grantedNanos) : 0;
+        // A lock that is handed over while it is held would make the processes queue for it, and take turns from then
+        // on.
+        long forLock = CellClaims.isHeldSilently(object, token) ? RETAIN_NANOS : 0;
+        return (isBusy ? longest : 0) + forLock - (System.nanoTime() - grantedNanos);
     }
 
     private void take(int times) {
@@ -256,12 +259,15 @@ final class Monitor {
         List<HeapStep.Monitor> back = gives ? List.of(new HeapStep.Monitor(node.number, held)) : List.of();
         boolean done = false;
         try {
+            if (gives) {
+                CellClaims.flush(object, held);
+            }
             publish(node.heap, back);
             done = true;
         } finally {
             if (!done) {
                 node.heap.abandon();
-                node.heap.giveBack(new HeapStep.Monitor(node.number, held));
+                returnToSpace(node, held, false);
             }
             state.leave(this);
             leave(gives || !done ? held : 0);
@@ -372,7 +378,23 @@ final class Monitor {
             node.heap.monitorReleaser().add(this);
         }
         if (given != 0 && node != null) {
-            node.heap.watcher().returnMonitors(List.of(new HeapStep.Monitor(node.number, given)));
+            returnToSpace(node, given, true);
+        }
+    }
+
+    /** If a deferred claim cannot be written, its lock or permit is lost, which its holder finds out on release. */
+    private void returnToSpace(ObjectNode node, long given, boolean publishes) {
+        var back = new HeapStep.Monitor(node.number, given);
+        try {
+            CellClaims.flush(object, given);
+        } catch (HeapFailure e) {
+            node.heap.giveBack(back);
+            return;
+        }
+        if (publishes) {
+            node.heap.watcher().returnMonitors(List.of(back));
+        } else {
+            node.heap.giveBack(back);
         }
     }
 
@@ -394,7 +416,7 @@ final class Monitor {
     HeapStep.@Nullable Monitor relinquish() {
         localLock.lock();
         try {
-            if (owner != null || token == 0 || pendingRequests > 0) {
+            if (owner != null || token == 0 || pendingRequests > 0 || CellClaims.isDeferred(object, token)) {
                 return null;
             }
             var given = new HeapStep.Monitor(node(), token);
@@ -441,6 +463,7 @@ final class Monitor {
             awaitLocally(nanos);
             return;
         }
+        CellClaims.flush(object, token);
         publish(node.heap, List.of());
         node.heap.waits().begin();
         HeapFailure lostPartner;

@@ -1,5 +1,6 @@
 package org.gridspace.task.sync;
 
+import org.gridspace.task.heap.HeapFailure;
 import java.io.Serializable;
 import java.util.Date;
 import java.util.List;
@@ -98,6 +99,11 @@ record WriteCondition(GridReadWriteLock lock, long group) implements Condition, 
                     throw e;
                 }
                 waitLimit.interrupted(); // the signal arrived before the interrupt
+            } catch (HeapFailure e) {
+                if (line.cell.isMine()) { // the thread goes on to wait for the lock
+                    moveToLockQueue(line, place -> line.isMine(place, ticket));
+                }
+                throw e;
             }
         }
         return true;

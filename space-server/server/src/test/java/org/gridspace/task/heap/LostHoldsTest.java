@@ -292,6 +292,7 @@ class LostHoldsTest {
         } catch (HeapFailure | InterruptedException e) {
             assertThat(e).hasMessage("no answer");
         }
+        one.delayNext(() -> {}, () -> {}); // a wait under a cached monitor has fewer steps
 
         try {
             mine.writeLock().unlock();

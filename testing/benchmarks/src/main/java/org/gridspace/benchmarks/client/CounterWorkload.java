@@ -7,7 +7,7 @@ import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Increments a distributed counter for {@code millis} milliseconds, or only reads it if {@code reads} is 1. Performs at
+ * Increments a distributed counter for {@code millis} milliseconds, or only reads it if {@code reads} is 1. Uses an explicit lock if {@code locks} is 1. Performs at
  * least one operation, and reports the number of operations and the final value. Confined to one thread.
  */
 final class CounterWorkload implements Workload {
@@ -23,6 +23,7 @@ final class CounterWorkload implements Workload {
             counter = current;
         }
         boolean reads = request.get("reads") == 1;
+        boolean locks = request.get("locks") == 1;
         long length = TimeUnit.MILLISECONDS.toNanos(request.get("millis"));
         long before = current.requests();
         long start = System.nanoTime();
@@ -32,6 +33,8 @@ final class CounterWorkload implements Workload {
         do {
             if (reads) {
                 current.read();
+            } else if (locks) {
+                current.incrementUnderLock();
             } else {
                 current.increment();
             }

@@ -5,6 +5,11 @@ interface DistributedCounter {
     /** Increments the counter. */
     void increment() throws Exception;
 
+    /** Increments the counter under an explicit lock, if {@link #increment} uses a monitor. */
+    default void incrementUnderLock() throws Exception {
+        increment();
+    }
+
     /** Returns the value, which is read under the lock. */
     long read() throws Exception;
 

@@ -8,6 +8,9 @@ public interface SharedCounterOperations {
     /** Increments the counter. */
     void increment();
 
+    /** Increments the counter under a lock instead of the monitor. */
+    void incrementUnderLock();
+
     /** Returns the current value. */
     long read();
 }

@@ -21,6 +21,11 @@ final class SharedObjectCounter implements DistributedCounter {
     }
 
     @Override
+    public void incrementUnderLock() {
+        tally.incrementUnderLock();
+    }
+
+    @Override
     public long read() {
         return tally.read();
     }

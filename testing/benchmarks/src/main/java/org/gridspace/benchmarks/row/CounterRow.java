@@ -21,6 +21,8 @@ final class CounterRow implements BenchmarkRow {
     private static final List<PeerName> PEERS = List.of(PeerName.GRIDSPACE, PeerName.REDIS);
     private static final String ONE_PROCESS = "synchronized n++, 1 process";
     private static final String MANY_PROCESSES = "synchronized n++, " + MANY + " processes";
+    private static final String ONE_LOCKING = "n++ under a lock, 1 process";
+    private static final String MANY_LOCKING = "n++ under a lock, " + MANY + " processes";
     private static final String READS = "synchronized read, 1 process";
 
     @Override
@@ -43,11 +45,18 @@ final class CounterRow implements BenchmarkRow {
         });
         runner.measureWarm(
                 ONE_PROCESS, RowRunner.measurements(teams, group -> group.count(group.clients.subList(0, 1), millis)));
+        for (ClientGroup group : teams.values()) {
+            group.warmUpLock(runner.scale().millis());
+        }
+        runner.measureWarm(
+                ONE_LOCKING,
+                RowRunner.measurements(teams, group -> group.count(group.clients.subList(0, 1), millis, 1)));
         runner.measureWarm(READS, RowRunner.measurements(teams, group -> group.read(millis)));
         for (ClientGroup group : teams.values()) {
             group.warmUpOthers(runner.scale().millis());
         }
         runner.measureWarm(MANY_PROCESSES, RowRunner.measurements(teams, group -> group.count(group.clients, millis)));
+        runner.measureWarm(MANY_LOCKING, RowRunner.measurements(teams, group -> group.count(group.clients, millis, 1)));
     }
 
     /** The client processes of one peer. */
@@ -62,7 +71,7 @@ final class CounterRow implements BenchmarkRow {
         }
 
         Map<MeasuredQuantity, Double> read(long millis) throws MeasurementFailedException, InterruptedException {
-            return shown(clients.get(0).run(request(millis, 1)));
+            return shown(clients.get(0).run(request(millis, 1, 0)));
         }
 
         /**
@@ -73,17 +82,31 @@ final class CounterRow implements BenchmarkRow {
             try {
                 for (ClientProcess other : clients.subList(1, MANY)) {
                     count(List.of(other), millis);
+                    count(List.of(other), millis, 1);
                 }
             } catch (MeasurementFailedException e) {
                 return; // the following measurement reports the failure
             }
         }
 
-        /** Increments the counter from the given clients, and fails if any increment was lost. */
+        void warmUpLock(long millis) throws InterruptedException {
+            try {
+                count(clients.subList(0, 1), 2 * millis, 1);
+            } catch (MeasurementFailedException e) {
+                return; // the following measurement reports the failure
+            }
+        }
+
         Map<MeasuredQuantity, Double> count(List<ClientProcess> busy, long millis)
                 throws MeasurementFailedException, InterruptedException {
+            return count(busy, millis, 0);
+        }
+
+        /** Increments the counter from the given clients, and fails if any increment was lost. */
+        Map<MeasuredQuantity, Double> count(List<ClientProcess> busy, long millis, long locks)
+                throws MeasurementFailedException, InterruptedException {
             for (ClientProcess client : busy) {
-                client.send(request(millis, 0));
+                client.send(request(millis, 0, locks));
             }
             double each = 0;
             double times = 0;
@@ -115,8 +138,8 @@ final class CounterRow implements BenchmarkRow {
             return Objects.requireNonNull(all.get(figure));
         }
 
-        private static WorkloadRequest request(long millis, long reads) {
-            return new WorkloadRequest("count", Map.of("millis", millis, "reads", reads));
+        private static WorkloadRequest request(long millis, long reads, long locks) {
+            return new WorkloadRequest("count", Map.of("millis", millis, "reads", reads, "locks", locks));
         }
 
         private static Map<MeasuredQuantity, Double> shown(Map<MeasuredQuantity, Double> all) {
