@@ -13,6 +13,8 @@ import org.gridspace.annotation.Internal;
  * @param tasks the number of tasks, at least 1
  * @param attempts the number of attempts in a summary; 0 if this is not a summary
  * @param isCold whether the attempt needed a new sandbox process
+ * @param isStalled whether a running attempt has waited for a lock or on shared state for {@link #STALL_MILLIS}, and its
+ *     process is idle. Workers of earlier releases never report this
  * @param queuedMillis the time after the job's start at which the master wrote the attempt, or {@link #UNKNOWN}
  * @param startMicros when the slot began the attempt, by the space's clock
  * @param endMicros when the slot became free, or the time of the report if the attempt is running
@@ -26,6 +28,7 @@ public record TaskTiming(
         int attempts,
         boolean isSubtask,
         boolean isCold,
+        boolean isStalled,
         Outcome outcome,
         long queuedMillis,
         long startMicros,
@@ -35,6 +38,9 @@ public record TaskTiming(
         List<Integer> histogram) {
     /** Stands for a figure that was not measured. */
     public static final long UNKNOWN = -1;
+
+    /** The wait after which an attempt is stalled. It is long enough for the latest reports of all workers to overlap. */
+    public static final long STALL_MILLIS = 2 * TimingReport.REFRESH_MILLIS;
 
     /** The maximum length of a histogram. */
     public static final int BUCKETS = 40;
@@ -153,6 +159,7 @@ public record TaskTiming(
                 attempts,
                 isSubtask,
                 isCold,
+                isStalled,
                 end,
                 queuedMillis,
                 startMicros + shiftMicros,

@@ -54,6 +54,7 @@ public record TimingReport(
     private static final int MIN_TIMING_BYTES = 20;
     private static final int SUBTASK = 1;
     private static final int COLD = 2;
+    private static final int STALLED = 4;
     private static final Outcome[] OUTCOMES = Outcome.values();
 
     /** Copies the lists. */
@@ -88,7 +89,9 @@ public record TimingReport(
             out.number(Math.max(0, timing.task()));
             out.number(timing.tasks());
             out.number(timing.attempts());
-            out.u8((timing.isSubtask() ? SUBTASK : 0) | (timing.isCold() ? COLD : 0));
+            out.u8((timing.isSubtask() ? SUBTASK : 0)
+                    | (timing.isCold() ? COLD : 0)
+                    | (timing.isStalled() ? STALLED : 0));
             out.constant(timing.outcome());
             out.amountOrUnknown(timing.queuedMillis());
             out.difference(writtenMillis * 1_000 - timing.startMicros());
@@ -187,6 +190,7 @@ public record TimingReport(
                 attempts,
                 (flags & SUBTASK) != 0,
                 (flags & COLD) != 0,
+                (flags & STALLED) != 0,
                 outcome,
                 queuedMillis,
                 startMicros,

@@ -24,6 +24,7 @@ class ReportEncodingTest {
                 attempts,
                 true,
                 false,
+                outcome == Outcome.RUNNING,
                 outcome,
                 TaskTiming.UNKNOWN,
                 NOW * 1_000 - 900,

@@ -181,6 +181,7 @@ class JobPagesIT {
                 0,
                 false,
                 false,
+                false,
                 outcome,
                 0,
                 startMicros,

@@ -37,6 +37,7 @@ public record TimelineAdvisor(JobTimelines timelines) implements JobAdvisor {
                 job.returned(),
                 job.failed(),
                 job.cancelled(),
+                job.waiting(),
                 job.slots(),
                 job.elements());
     }

@@ -11,6 +11,9 @@ import java.util.Set;
  * @param remedy what the user can change
  */
 public record Advice(String kind, String says, String evidence, String remedy) {
+    /** All running tasks wait on shared state, and another task cannot start or has been interrupted. */
+    public static final String PARTNER_MISSING = "partner-missing";
+
     /** A worker disappeared while it was running tasks of the job. */
     public static final String WORKER_LOST = "worker-lost";
 

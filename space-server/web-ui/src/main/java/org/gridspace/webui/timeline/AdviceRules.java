@@ -70,6 +70,7 @@ final class AdviceRules {
         // Tasks that wait for the program or for data look small, but larger tasks alone would not help.
         boolean isExplained = getInLoop.isPresent() || movingData.isPresent();
         return Stream.of(
+                        MissingPartnerRule.apply(job, timeline),
                         workerLost(isRecent ? lost : List.of()),
                         FailingMachineRule.apply(timeline, details),
                         getInLoop,
@@ -101,18 +102,16 @@ final class AdviceRules {
         String subject = lost.size() == 1
                 ? "A worker on " + machines + " was"
                 : count(lost.size()) + " workers on " + machines + " were";
-        boolean isComplete = details.isFinal() && job.cancelled() == 0;
-        String effect = (lost.size() == 1 ? ", so its" : ", so their") + " unfinished tasks "
-                + (job.isOpen() ? "run again." : "ran again.");
         long tasks = last.running.values().stream().mapToLong(TaskTiming::tasks).sum();
         return Optional.of(new Advice(
                 Advice.WORKER_LOST,
-                subject + " killed or lost" + (job.isOpen() || isComplete ? effect : " while running tasks."),
+                subject + " killed or lost while running tasks.",
                 "Worker " + last.shortId() + " on " + last.machine() + " last reported "
                         + preciseTime(timeline.position(last.writtenMillis())) + " after the job's start, with "
                         + count(tasks, "task", "tasks") + " running, and did not shut down in an orderly way.",
-                "Check whether that machine ran out of memory, restarted or lost its network. Each result still counts"
-                        + " once, but a task's side effects can happen twice."));
+                "Check whether that machine ran out of memory, restarted or lost its network. A lost task that has"
+                        + " changed shared state fails, unless the job is idempotent(). Other lost tasks run again: each"
+                        + " result still counts once, but their side effects can happen twice."));
     }
 
     private Optional<Advice> getInLoop() {

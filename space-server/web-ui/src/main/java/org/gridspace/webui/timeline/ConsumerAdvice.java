@@ -12,6 +12,9 @@ import java.util.Map;
  */
 final class ConsumerAdvice {
     private static final Map<String, String> REMEDIES = Map.of(
+            Advice.WORKER_LOST,
+            "Check whether that machine ran out of memory, restarted or lost its network. Its entries are handled"
+                    + " again, so a handler's side effects can happen twice.",
             Advice.STRAGGLERS,
             "Each task handles one entry, and the other entries continue meanwhile. If the handler can hang, set"
                     + " a timeout in its ConsumeOptions, or wall-time in the workers' policy, so that the attempt fails and the entry is retried.",

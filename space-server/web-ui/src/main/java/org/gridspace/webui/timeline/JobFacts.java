@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param returned the number of tasks that returned a result
  * @param failed the number of failed tasks
  * @param cancelled the number of cancelled or withdrawn tasks
+ * @param waiting the number of tasks that no worker has leased
  * @param slots the number of slots of the registered workers that could run the job's tasks
  * @param elements null if the job has reported no mapping
  */
@@ -28,6 +29,7 @@ public record JobFacts(
         int returned,
         int failed,
         int cancelled,
+        int waiting,
         int slots,
         @Nullable WorkCounts elements) {
     /** Returns a file name for the job that consists only of letters, digits, hyphens and underscores. */

@@ -36,7 +36,7 @@ final class JobTimeline {
     // Estimated sizes in bytes.
     private static final int BAR_BYTES = 80;
     private static final int LANE_BYTES = 450; // with a running attempt
-    private static final int WORKER_BYTES = 700;
+    private static final int WORKER_BYTES = 900;
     private static final int CAUSE_BYTES = 12_000;
     private static final int BASE_BYTES = 10_000;
     private static final int NAMES_FACTOR = 4; // for each encoded byte
@@ -139,7 +139,7 @@ final class JobTimeline {
             lane.add(bar);
             bars++;
         }
-        worker.count(bar);
+        worker.count(timing, bar);
         totals.add(worker, timing, bar, idleMillis);
     }
 

@@ -5,6 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.gridspace.job.TaskTiming;
 import org.gridspace.job.TimingReport;
+import org.jspecify.annotations.Nullable;
 
 /** The timings that one worker has reported for one job. Guarded by its {@link JobTimeline}. */
 final class WorkerTimeline {
@@ -22,6 +23,13 @@ final class WorkerTimeline {
     double runMillis;
     int firstFailedTask = -1;
     boolean hasSeveralFailedTasks;
+
+    /** The attempt that the worker has last lost or given back, if any. */
+    @Nullable
+    TaskTiming interrupted;
+
+    /** The position at which the last of its other attempts has ended. */
+    double lastEnd;
 
     /** Whether the worker has fallen silent while it was running attempts. A later report resets this. */
     boolean isLost;
@@ -76,7 +84,12 @@ final class WorkerTimeline {
     }
 
     /** Counts a finished attempt. */
-    void count(Bar bar) {
+    void count(TaskTiming timing, Bar bar) {
+        if (timing.outcome() == TaskTiming.Outcome.GIVEN_BACK || timing.outcome() == TaskTiming.Outcome.LOST) {
+            interrupted = timing;
+        } else {
+            lastEnd = Math.max(lastEnd, bar.end());
+        }
         runMillis += bar.runMillis();
         if (bar.outcome() == Bar.Outcome.RETURNED) {
             returned += bar.count();

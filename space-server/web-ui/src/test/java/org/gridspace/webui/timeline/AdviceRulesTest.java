@@ -2,6 +2,8 @@ package org.gridspace.webui.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gridspace.job.TaskTiming.Outcome.CANCELLED;
+import static org.gridspace.job.TaskTiming.Outcome.GIVEN_BACK;
+import static org.gridspace.job.TaskTiming.Outcome.LOST;
 import static org.gridspace.job.TaskTiming.Outcome.RUNNING;
 import static org.gridspace.job.TaskTiming.Outcome.THREW;
 import static org.gridspace.webui.timeline.SimulatedJob.job;
@@ -53,6 +55,58 @@ class AdviceRulesTest {
                 none(
                         "large tasks that run long",
                         job().on("elm").carrying(2 * MB, 9, 20).run(100, 200)));
+    }
+
+    /** Returns a job whose task 0 is stalled on elm, according to a report at 30 s. */
+    private static SimulatedJob stalled() {
+        return job().on("elm").stalled().run(1, 30_000);
+    }
+
+    private static SimulatedJob givenBack() {
+        return stalled().on("oak").as(GIVEN_BACK).run(1, 5_000);
+    }
+
+    @TestFactory
+    Stream<DynamicTest> apply_allTasksStalledAndAnotherMissing_namesTheMissingTask() {
+        return Stream.of(
+                only(
+                        Advice.PARTNER_MISSING,
+                        givenBack().open(1),
+                        "task 1 was given back by a worker on oak",
+                        "1 task is still waiting",
+                        "task 0 on elm",
+                        "10 s",
+                        "--memory"),
+                only(Advice.PARTNER_MISSING, stalled().open(3), "3 tasks are still waiting", "--memory"),
+                only(
+                        Advice.PARTNER_MISSING,
+                        givenBack().on("ash").stalled().repeat(1, 29_000).open(0),
+                        "task 1 was given back",
+                        "task 1 on ash",
+                        "cancel"),
+                only(
+                        Advice.PARTNER_MISSING,
+                        stalled().on("oak").as(LOST).run(1, 5_000).open(0),
+                        "task 1 was lost"));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> apply_stalledTaskWithoutProofOfAProblem_givesNoAdvice() {
+        return Stream.of(
+                none(
+                        "a partner computes",
+                        stalled().on("oak").as(RUNNING).run(1, 30_000).open(5)),
+                none(
+                        "the partner runs again",
+                        givenBack().on("ash").as(RUNNING).repeat(1, 29_000).open(0)),
+                none(
+                        "all wait for the program",
+                        stalled().on("oak").stalled().run(1, 30_000).open(0)),
+                none("other tasks finish", stalled().on("oak").run(1, 25_000).open(5)),
+                none(
+                        "a report is too old",
+                        stalled().on("oak").stalled().run(1, 19_000).open(5)),
+                none("the job is over", givenBack()));
     }
 
     private static SimulatedJob consumer(SimulatedJob job) {

@@ -40,6 +40,7 @@ class JobTimelineTest {
                 0,
                 false,
                 false,
+                false,
                 RETURNED,
                 0,
                 ORIGIN * 1_000 + startMicros,

@@ -119,14 +119,24 @@ class JobTimelinesTest {
 
         assertThat(adviceAt(job, 14_000)).extracting(Advice::kind).containsExactly(Advice.STRAGGLERS);
         assertThat(adviceAt(job, 24_000))
-                .extracting(Advice::says)
                 .singleElement()
-                .asString()
-                .contains("elm", "killed", "run again");
+                .satisfies(advice ->
+                        assertThat(advice.says()).contains("elm", "killed").doesNotContain("again"))
+                .satisfies(advice -> assertThat(advice.remedy()).contains("shared state", "idempotent()", "run again"));
         TaskStream.Worker elm =
                 TaskStream.of(job.facts(), reader.timeline(), WHOLE).workers().get(1);
         assertThat(elm.lostAt()).isEqualTo(9_000);
         assertThat(elm.lanes().get(0).bars()).extracting(Bar::outcome).containsExactly(Bar.Outcome.LOST);
+    }
+
+    @Test
+    void read_partnerOfAStalledTaskIsOnALostWorker_namesTheWaitFirst() {
+        SimulatedJob job = written(held().on("ash").stalled().run(1, 29_000).open(1));
+
+        List<Advice> advice = adviceAt(job, 30_000);
+
+        assertThat(advice).extracting(Advice::kind).startsWith(Advice.PARTNER_MISSING, Advice.WORKER_LOST);
+        assertThat(advice.get(0).says()).contains("blocked on shared state", "task 20 was lost", "elm");
     }
 
     @Test
@@ -145,7 +155,7 @@ class JobTimelinesTest {
                 .extracting(Advice::says)
                 .singleElement()
                 .asString()
-                .contains("elm", "ran again");
+                .contains("elm", "killed");
     }
 
     @Test

@@ -43,6 +43,7 @@ final class SimulatedJob {
         private double handOver;
         private int batch = 1;
         private boolean isSubtask;
+        private boolean isStalled;
         private long taskBytes = 300;
         private long resultBytes = 10;
 
@@ -58,6 +59,11 @@ final class SimulatedJob {
         Attempts as(Outcome other) {
             outcome = other;
             return this;
+        }
+
+        Attempts stalled() {
+            isStalled = true;
+            return as(Outcome.RUNNING);
         }
 
         Attempts fetching(double millis) {
@@ -105,6 +111,7 @@ final class SimulatedJob {
                             0,
                             isSubtask,
                             process > 0,
+                            isStalled,
                             outcome,
                             0,
                             ORIGIN * 1_000 + micros(start),
@@ -191,7 +198,7 @@ final class SimulatedJob {
 
     JobFacts facts() {
         return new JobFacts(
-                id, name, isOpen, 86_400_000, endMillis(), tasks + queued, returned, failed, 0, slots, null);
+                id, name, isOpen, 86_400_000, endMillis(), tasks + queued, returned, failed, 0, queued, slots, null);
     }
 
     JobDetails details() {

@@ -33,6 +33,7 @@ final class BlockedTaskDetector {
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicLong answers = new AtomicLong();
     private final PollingDetector polling;
+    private final StallDetector stall = new StallDetector();
     private boolean measuring; // confined to the checking thread, as are all below
     private long sinceNanos;
     private long usedNanos;
@@ -61,6 +62,11 @@ final class BlockedTaskDetector {
         return polling;
     }
 
+    /** Returns the detector for a task that stays blocked on shared state. */
+    StallDetector stall() {
+        return stall;
+    }
+
     /** Records a request from the task. Returns the callback that must receive the reply instead of {@code answer}. */
     Consumer<Reply> asks(Request request, Consumer<Reply> answer) {
         boolean wasSharing = polling.isSharing();
@@ -71,9 +77,11 @@ final class BlockedTaskDetector {
             }
             return answer;
         }
+        Consumer<Reply> stallCallback = stall.asks(request);
         open.incrementAndGet();
         onAsked.run();
         return reply -> {
+            stallCallback.accept(reply);
             answers.incrementAndGet();
             open.decrementAndGet();
             onAnswered.run();

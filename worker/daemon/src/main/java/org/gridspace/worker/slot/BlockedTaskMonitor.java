@@ -46,6 +46,7 @@ public final class BlockedTaskMonitor {
         var blockDetector =
                 new BlockedTaskDetector(in::processorNanos, in::isComputing, this::wake, () -> answered(task));
         running.put(task, blockDetector);
+        task.timer().setStallCheck(blockDetector.stall()::isStalled);
         return blockDetector;
     }
 
@@ -95,6 +96,7 @@ public final class BlockedTaskMonitor {
     private void checkTask(LeasedTask task, BlockedTaskDetector blockDetector, long now) {
         long answers = blockDetector.answers();
         boolean waits = blockDetector.check(now);
+        blockDetector.stall().check(waits, now);
         boolean polls = blockDetector.polling().check(now, busy());
         if (!waits && !polls) {
             taskQueue.markUnblocked(task);

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
@@ -40,6 +41,9 @@ public final class AttemptTimer {
 
     @GuardedBy("this")
     private boolean isCold;
+
+    @GuardedBy("this")
+    private BooleanSupplier isStalled = () -> false;
 
     @GuardedBy("this")
     private long queuedMillis;
@@ -164,6 +168,11 @@ public final class AttemptTimer {
                 cpuAtStartNanos = nanos;
             }
         }
+    }
+
+    /** Sets the source of {@link TaskTiming#isStalled}, which must not block. */
+    public synchronized void setStallCheck(BooleanSupplier check) {
+        isStalled = check;
     }
 
     /** Records that a phase has begun at the given time. */
@@ -375,6 +384,7 @@ public final class AttemptTimer {
                 0,
                 isSubtask,
                 isCold,
+                outcome == Outcome.RUNNING && isStalled.getAsBoolean(),
                 outcome,
                 queuedMillis,
                 startNanos / 1_000,

@@ -72,6 +72,7 @@ final class TimingBuffer {
                     attempts,
                     first.isSubtask(),
                     isCold,
+                    false,
                     first.outcome(),
                     TaskTiming.UNKNOWN,
                     startMicros,

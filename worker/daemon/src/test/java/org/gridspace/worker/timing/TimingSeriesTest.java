@@ -21,6 +21,7 @@ class TimingSeriesTest {
                 0,
                 false,
                 false,
+                false,
                 outcome,
                 0,
                 task,

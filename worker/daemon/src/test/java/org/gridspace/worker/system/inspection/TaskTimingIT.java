@@ -27,6 +27,7 @@ import org.gridspace.job.TimingEntry;
 import org.gridspace.job.TimingReport;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridFunction;
+import org.gridspace.task.sync.GridCyclicBarrier;
 import org.gridspace.worker.TestGrid;
 import org.gridspace.worker.result.FaultReporter;
 import org.junit.jupiter.api.AfterAll;
@@ -73,6 +74,10 @@ class TaskTimingIT {
                 }
                 return name;
             };
+        }
+
+        static GridCallable<Integer> meeting(GridCyclicBarrier barrier) {
+            return () -> barrier.await();
         }
 
         static GridCallable<Integer> endless() {
@@ -242,6 +247,21 @@ class TaskTimingIT {
         assertThat(timing.usage().cpuMicros()).isNotNegative();
         assertThat(timing.usage().resultBytes()).isGreaterThan(9 << 20);
         assertThat(details.resultBytes()).isGreaterThan(9 << 20);
+    }
+
+    @Test
+    void taskAloneAtABarrier_isReportedAsStalled() {
+        GridExecutor pool = grid.executor("alone");
+        try {
+            pool.submit(Work.meeting(grid.cyclicBarrier("alone", 2)));
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(reports(pool.jobId()))
+                            .flatMap(TimingReport::running)
+                            .anyMatch(TaskTiming::isStalled));
+        } finally {
+            pool.shutdownNow();
+        }
     }
 
     private void awaitRunningOn(int workers, UUID job) {
