@@ -56,6 +56,7 @@ final class TaskAnalysis {
     private final int java;
     private final Map<List<Object>, String[]> labels = new ConcurrentHashMap<>();
     private final UnsentFieldWarnings unsentFields = new UnsentFieldWarnings(this);
+    private final Map<Class<?>, Boolean> waits = new ConcurrentHashMap<>();
     private final Set<String> warnings = new CopyOnWriteArraySet<>();
     private @Nullable Map<String, byte[]> resources; // Guarded by this, as are the next fields.
     private @Nullable ReachableCode code;
@@ -167,6 +168,13 @@ final class TaskAnalysis {
                         .flatMap(method -> Stream.of(method.node().instructions.toArray()))
                         .anyMatch(each -> each instanceof MethodInsnNode call
                                 && call.owner.startsWith("java/util/concurrent/locks/"));
+    }
+
+    /** Returns whether the tasks' own code {@linkplain CopiedWaits waits} on a JDK synchronizer of the given class. */
+    boolean waitsOn(Class<?> type) {
+        return waits.computeIfAbsent(
+                type,
+                unused -> reachability().neededMethods().stream().anyMatch(method -> CopiedWaits.waitsOn(type, method.node())));
     }
 
     /** Returns whether the tasks' code refers to an {@linkplain ClassShippingRules#isUnlisted unlisted} class. */

@@ -1,5 +1,6 @@
 package org.gridspace.code;
 
+import org.gridspace.travel.value.MutationDetector;
 import java.io.IOException;
 import java.io.ObjectStreamException;
 import java.io.OutputStream;
@@ -171,7 +172,6 @@ public final class TaskPacker {
             next = all.equals(kind.classes()) ? kind : kindOf(all, rules);
             if (next == kind && !kind.unsentFields().check(graph.libraryClasses(), rules) && labels != null) {
                 kind.warnings().forEach(DifferenceWarnings::report);
-                graph.processLocalCopies().forEach((type, remedy) -> checkCopy(task, kind, type, remedy));
                 if (previous == null || previous.kind() != kind) {
                     boolean mayBeFlat = !isWatched
                             && values.others().length == 0
@@ -186,7 +186,11 @@ public final class TaskPacker {
                 }
                 TaskEnvironment.Snapshot settings =
                         kind.environment().current(program, job.listedProperties(), areWorkersLocal);
-                CodeJar jar = kind.jar(job.files(settings.properties()));
+                Map<String, byte[]> files = job.files(settings.properties());
+                boolean allowsWaits = files.containsKey(MutationDetector.ALLOWED_FILE);
+                graph.processLocalCopies()
+                        .forEach((type, remedy) -> checkCopy(task, kind, type, remedy, allowsWaits || !graph.captures(type), blobs.shared() != null));
+                CodeJar jar = kind.jar(files);
                 graph.retainPublishedValues();
                 body.assignStreams(streams);
                 byte[] bytes = body.toEnvelope(settings.encoded(), values.constant());
@@ -207,13 +211,19 @@ public final class TaskPacker {
                 + "; do not let other threads modify them during submit");
     }
 
-    /** Refuses the copy of a lock that would leave shared state unprotected, and warns of other synchronizers. */
-    private static void checkCopy(Object task, TaskAnalysis kind, Class<?> type, String remedy) {
+    /**
+     * Refuses the copy of a synchronizer on which the task would wait, or of a lock that would leave shared state unprotected.
+     * A program that shares other objects is warned of the remaining copies.
+     */
+    private static void checkCopy(
+            Object task, TaskAnalysis kind, Class<?> type, String remedy, boolean allowsWaits, boolean sharesObjects) {
         String problem = "each task gets its own copy of the " + type.getName() + " that it captures: " + remedy;
-        if (type.getPackageName().equals(Lock.class.getPackageName()) && kind.locksSpaceState()) {
+        if (!allowsWaits && kind.waitsOn(type)
+                || sharesObjects && type.getPackageName().equals(Lock.class.getPackageName()) && kind.locksSpaceState()) {
             throw new IllegalArgumentException(TaskDescriber.of(task) + " cannot be sent to a worker: " + problem);
+        } else if (sharesObjects) {
+            DifferenceWarnings.report(problem);
         }
-        DifferenceWarnings.report(problem);
     }
 
     private static TaskWriteHooks taskHooks(

@@ -63,6 +63,8 @@ final class TaskWriteHooks implements WriteHooks {
     private final List<PublishedValue<?>> publishedValues = new ArrayList<>(0);
     private final Map<Class<?>, String> processLocalCopies = new HashMap<>();
     private final List<FileContent> storedFiles = new ArrayList<>(0);
+    private final Set<Class<?>> capturedSynchronizers = new HashSet<>();
+    private boolean hasReachedFunction;
     private long smallFileBytes;
     private @Nullable Class<?> outerClass;
     private @Nullable Object function;
@@ -232,6 +234,7 @@ final class TaskWriteHooks implements WriteHooks {
             }
         }
         isFunctionNext = object == function;
+        hasReachedFunction |= isFunctionNext; // the values of static fields come first
         if (object instanceof FileContent file && file.local() != null) {
             return replaceFile(file);
         }
@@ -252,15 +255,23 @@ final class TaskWriteHooks implements WriteHooks {
             throw new IllegalArgumentException(withoutSharedObjects + " holds a shared object of class "
                     + object.getClass().getName() + "; let the tasks capture that object directly");
         }
-        if (blobs.shared() != null) {
-            ProcessLocalTypes.remedyFor(object).ifPresent(remedy -> processLocalCopies.put(object.getClass(), remedy));
-        }
+        ProcessLocalTypes.remedyFor(object).ifPresent(remedy -> {
+            processLocalCopies.put(object.getClass(), remedy);
+            if (hasReachedFunction) {
+                capturedSynchronizers.add(object.getClass());
+            }
+        });
         return object instanceof CompletableFuture<?> future ? outcomeOf(future) : object;
     }
 
-    /** Returns the remedy for each class of the JDK's synchronizers of which a program with shared objects sends copies. */
+    /** Returns the remedy for each class of the JDK's synchronizers of which the task has copies. */
     Map<Class<?>, String> processLocalCopies() {
         return processLocalCopies;
+    }
+
+    /** Returns whether the task captures such a copy, and does not only have it in a static field, which is meant for one process. */
+    boolean captures(Class<?> synchronizer) {
+        return capturedSynchronizers.contains(synchronizer);
     }
 
     private FileContent replaceFile(FileContent file) {
