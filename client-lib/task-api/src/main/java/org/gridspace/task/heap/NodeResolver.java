@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.gridspace.vocabulary.DualClockTime;
 import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.vocabulary.heap.HeapNews;
+import org.gridspace.vocabulary.heap.HeapReading;
 import org.gridspace.vocabulary.heap.HeapStep;
 import org.gridspace.vocabulary.heap.SharedClassDescriptor;
 import org.jspecify.annotations.Nullable;
@@ -153,16 +154,15 @@ final class NodeResolver {
      */
     HeapObject root(long number, Supplier<? extends HeapObject> first) {
         HeapNews news = enter(number);
-        List<HeapStep.Monitor> back = List.of(new HeapStep.Monitor(number, news.token()));
+        List<HeapStep.Monitor> back =
+                news.token() == 0 ? List.of() : List.of(new HeapStep.Monitor(number, news.token()));
         boolean done = false;
         try (var unpublished = new UnpublishedNodes(heap)) {
-            HeapObject root = null;
-            for (HeapNews.Node node : news.nodes()) {
-                if (node.node() == number && node instanceof HeapNews.Whole whole) {
-                    root = object(number, whole.type());
-                }
-            }
-            if (root == null) {
+            HeapNews.Node existing = find(number, news);
+            HeapObject root;
+            if (existing != null) {
+                root = object(number, typeOf(existing));
+            } else {
                 root = make(news.token(), first);
                 unpublished.claim();
                 adopt(root, number, unpublished);
@@ -175,6 +175,32 @@ final class NodeResolver {
                 heap.giveBack(back);
             }
         }
+    }
+
+    /** Returns what an update says about a node that it has requested, or null if the node does not exist. */
+    private static HeapNews.@Nullable Node find(long number, HeapNews news) {
+        return news.nodes().stream()
+                .filter(node -> node.node() == number && !(node instanceof HeapNews.Gone))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the type of a root object. An update names no type for an object that is too large for it. */
+    private String typeOf(HeapNews.Node root) {
+        HeapNews.Node latest = root;
+        while (latest instanceof HeapNews.Told large) {
+            try {
+                return heap.port()
+                        .read(new HeapReading(heap.id(), large.node(), large.version(), 0, 0))
+                        .type();
+            } catch (HeapFailure e) {
+                if (e.reason() != HeapFailure.Reason.CHANGED) {
+                    throw e;
+                }
+                latest = Objects.requireNonNull(find(large.node(), request(large.node(), new HeapStep.Nothing())));
+            }
+        }
+        return ((HeapNews.Whole) latest).type();
     }
 
     /**
@@ -191,26 +217,15 @@ final class NodeResolver {
     }
 
     /**
-     * Acquires a node's monitor and returns the update that contains the node's contents. The wait is not
-     * interruptible.
+     * Returns an update that shows a node or grants its monitor. Waits only if the node does not exist yet, because the
+     * owner of an existing node's monitor may be waiting for the caller. The wait is not interruptible.
      */
     private HeapNews enter(long number) {
         boolean interrupted = false;
         try {
-            while (true) {
-                DualClockTime now = heap.now();
-                HeapNews news = heap.perform(new HeapStep(
-                        heap.id(),
-                        heap.leaseMillis(),
-                        0,
-                        heap.heldAnywhere(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        new HeapStep.Enter(number, Long.MAX_VALUE),
-                        List.of(new HeapStep.Wanted(number, 0))));
-                heap.watcher().lastContact(now);
-                if (news.token() != 0) {
+            for (long timeoutMillis = 0; ; timeoutMillis = Long.MAX_VALUE) {
+                HeapNews news = request(number, new HeapStep.Enter(number, timeoutMillis));
+                if (news.token() != 0 || find(number, news) != null) {
                     return news;
                 }
                 interrupted |= Thread.interrupted();
@@ -220,6 +235,22 @@ final class NodeResolver {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    private HeapNews request(long number, HeapStep.Wait then) {
+        DualClockTime now = heap.now();
+        HeapNews news = heap.perform(new HeapStep(
+                heap.id(),
+                heap.leaseMillis(),
+                0,
+                heap.heldAnywhere(),
+                List.of(),
+                List.of(),
+                List.of(),
+                then,
+                List.of(new HeapStep.Wanted(number, 0))));
+        heap.watcher().lastContact(now);
+        return news;
     }
 
     /**
