@@ -24,6 +24,7 @@ import org.gridspace.graph.StaticFieldIndex;
 import org.gridspace.graph.TaskRandomSeeder;
 import org.gridspace.graph.UnsafeFieldAccessor;
 import org.gridspace.graph.WriteHooks;
+import org.gridspace.task.SharedObject;
 import org.gridspace.task.file.FileContent;
 import org.gridspace.task.heap.HeapObject;
 import org.gridspace.task.heap.ProcessLocalTypes;
@@ -254,6 +255,9 @@ final class TaskWriteHooks implements WriteHooks {
         } else if (withoutSharedObjects != null && object instanceof HeapObject) {
             throw new IllegalArgumentException(withoutSharedObjects + " holds a shared object of class "
                     + object.getClass().getName() + "; let the tasks capture that object directly");
+        }
+        if (object instanceof SharedObject) {
+            needs(object.getClass()); // The graph holds only a reference, and the code may name only an interface.
         }
         ProcessLocalTypes.remedyFor(object).ifPresent(remedy -> {
             processLocalCopies.put(object.getClass(), remedy);
