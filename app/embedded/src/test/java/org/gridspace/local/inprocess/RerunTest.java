@@ -3,11 +3,11 @@ package org.gridspace.local.inprocess;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.gridspace.grid.Grid;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.gridspace.failure.TaskFailed;
+import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.task.sync.GridAtomicLong;
@@ -57,7 +57,8 @@ class RerunTest {
     void task_thatThrowsAfterAChange_usesItsRetries() throws Exception {
         var total = new GridAtomicLong();
         try (Grid grid = Grid.inProcess();
-                GridExecutor pool = grid.executor("throws", JobOptions.builder().retries(1).build())) {
+                GridExecutor pool =
+                        grid.executor("throws", JobOptions.builder().retries(1).build())) {
             long sum = pool.submit(() -> {
                         if (total.incrementAndGet() == 1) {
                             throw new IllegalStateException("first attempt");
