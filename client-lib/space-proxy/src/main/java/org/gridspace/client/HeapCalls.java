@@ -39,6 +39,7 @@ public final class HeapCalls implements HeapPort {
     private static final String NO_EFFECT_SUFFIX = "; nothing happened";
 
     private final Source source;
+    private final Object space;
     private final SharedValues values;
     private volatile boolean closed;
     private volatile Object present = this;
@@ -56,6 +57,11 @@ public final class HeapCalls implements HeapPort {
     }
 
     HeapCalls(Source source, SharedValues values) {
+        this(source, values, HeapCalls.class);
+    }
+
+    private HeapCalls(Source source, SharedValues values, Object space) {
+        this.space = space;
         this.source = source;
         this.values = values;
     }
@@ -64,7 +70,7 @@ public final class HeapCalls implements HeapPort {
     public static HeapCalls of(SpaceClient client, SharedValues values) {
         SpaceAddress address = client.address();
         Identity identity = client.identity();
-        return new HeapCalls(() -> BlockingCalls.shared(address, identity), values);
+        return new HeapCalls(() -> BlockingCalls.shared(address, identity), values, address.spaceId());
     }
 
     /**
@@ -75,7 +81,7 @@ public final class HeapCalls implements HeapPort {
     public static HeapCalls of(RemoteSpace space, SharedValues values) {
         SpaceAddress address = space.address();
         Identity identity = space.identity();
-        return new HeapCalls(() -> BlockingCalls.shared(address, identity), values);
+        return new HeapCalls(() -> BlockingCalls.shared(address, identity), values, address.spaceId());
     }
 
     /**
@@ -228,6 +234,11 @@ public final class HeapCalls implements HeapPort {
     @Override
     public @Nullable Object[] array(String type, int length) {
         return values.array(type, length);
+    }
+
+    @Override
+    public Object space() {
+        return space;
     }
 
     @Override

@@ -2,9 +2,6 @@ package org.gridspace.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.grid.Grid;
@@ -38,28 +35,6 @@ final class StoredNamedObjects {
         assertThat(grid.<String>queue("queue").toArray()).containsExactly("first", "second");
         assertThat(grid.atomicLong("long").get()).isEqualTo(42);
         assertThat(grid.<Place>atomicReference("reference").get()).isEqualTo(PLACE);
-    }
-
-    /** Checks the kept objects of a restored space. A process that has used the original would go on using its heaps. */
-    static void requireKeptInANewProcess(String uri) throws IOException, InterruptedException {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process process = new ProcessBuilder(
-                        java, "-cp", System.getProperty("java.class.path"), Check.class.getName(), uri)
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-    }
-
-    /** A program that checks the kept objects in the space at a URI. */
-    static final class Check {
-        private Check() {}
-
-        public static void main(String[] args) {
-            try (Grid grid = Grid.connect(args[0])) {
-                requireKept(grid);
-            }
-        }
     }
 
     /** Checks the shared object that {@link #main} has left. A handle needs no agent. */

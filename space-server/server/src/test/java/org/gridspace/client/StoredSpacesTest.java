@@ -185,7 +185,9 @@ class StoredSpacesTest {
             }
             if (hasTurns(name)) {
                 StoredBacklog.require(space);
-                StoredNamedObjects.requireKeptInANewProcess(uriOf("another"));
+                try (Grid grid = Grid.connect(uriOf("another"))) {
+ StoredNamedObjects.requireKept(grid);
+}
             }
             space.client().close();
         }

@@ -87,6 +87,11 @@ public interface HeapPort {
         return HeapPort.class;
     }
 
+    /** Returns an object that identifies the space. A space that was restored from a backup has the heap IDs of the original. */
+    default Object space() {
+        return HeapPort.class;
+    }
+
     /** Converts a failure into the exception that the program or task sees when this process has lost a claim. */
     default RuntimeException lost(HeapFailure failure) {
         return failure;

@@ -21,7 +21,7 @@ public final class SharedHeap implements AutoCloseable {
 
     private final LocalHeap heap;
 
-    private record Key(HeapId id, Object member) {}
+    private record Key(HeapId id, Object member, Object space) {}
 
     /** An action that serializes a value. */
     @FunctionalInterface
@@ -43,7 +43,7 @@ public final class SharedHeap implements AutoCloseable {
      */
     public static SharedHeap open(HeapId id, HeapPort port, Object member, long leaseMillis) {
         LocalHeap heap = HEAPS.computeIfAbsent(
-                new Key(id, member),
+                new Key(id, member, port.space()),
                 key -> new LocalHeap(id, port, leaseMillis, MemoryOrder.OF_PROCESS, DualClockTime::now));
         heap.watcher().countUsers(1);
         return new SharedHeap(heap);
@@ -83,10 +83,20 @@ public final class SharedHeap implements AutoCloseable {
     private static @Nullable LocalHeap ofSameMember(HeapId id, LocalHeap other) {
         for (Map.Entry<Key, LocalHeap> open : HEAPS.entrySet()) {
             if (open.getValue() == other) {
-                return HEAPS.get(new Key(id, open.getKey().member()));
+                Key key = open.getKey();
+                LocalHeap inSameSpace = HEAPS.get(new Key(id, key.member(), key.space()));
+                return inSameSpace == null ? ofMember(id, key.member()) : inSameSpace;
             }
         }
         return null;
+    }
+
+    private static @Nullable LocalHeap ofMember(HeapId id, Object member) {
+        return HEAPS.entrySet().stream()
+                .filter(open -> open.getKey().id().equals(id) && open.getKey().member().equals(member))
+                .map(Map.Entry::getValue)
+                .findAny()
+                .orElse(null);
     }
 
     /** Returns the open heap with the given ID, or null if no member or several members have opened it. */
