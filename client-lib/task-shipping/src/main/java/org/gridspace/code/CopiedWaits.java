@@ -12,7 +12,8 @@ import org.objectweb.asm.tree.MethodNode;
 /** Recognizes code that waits on a JDK synchronizer. No other process could end such a wait on a task's copy. Stateless. */
 final class CopiedWaits {
     private static final String CONCURRENT = "java/util/concurrent/";
-    private static final Set<String> QUEUE_WAITS = Set.of("take", "put", "takeFirst", "takeLast", "putFirst", "putLast", "transfer");
+    private static final Set<String> QUEUE_WAITS =
+            Set.of("take", "put", "takeFirst", "takeLast", "putFirst", "putLast", "transfer");
     private static final Set<String> PAUSES = Set.of("sleep", "yield", "onSpinWait", "parkNanos");
 
     private CopiedWaits() {}

@@ -174,7 +174,8 @@ final class TaskAnalysis {
     boolean waitsOn(Class<?> type) {
         return waits.computeIfAbsent(
                 type,
-                unused -> reachability().neededMethods().stream().anyMatch(method -> CopiedWaits.waitsOn(type, method.node())));
+                unused -> reachability().neededMethods().stream()
+                        .anyMatch(method -> CopiedWaits.waitsOn(type, method.node())));
     }
 
     /** Returns whether the tasks' code refers to an {@linkplain ClassShippingRules#isUnlisted unlisted} class. */

@@ -1,6 +1,5 @@
 package org.gridspace.code;
 
-import org.gridspace.travel.value.MutationDetector;
 import java.io.IOException;
 import java.io.ObjectStreamException;
 import java.io.OutputStream;
@@ -23,6 +22,7 @@ import org.gridspace.graph.WriteHooks;
 import org.gridspace.travel.TaskEnvelope;
 import org.gridspace.travel.batch.MapBatch;
 import org.gridspace.travel.value.LazyValue;
+import org.gridspace.travel.value.MutationDetector;
 import org.gridspace.travel.value.ProcessValue;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -189,7 +189,13 @@ public final class TaskPacker {
                 Map<String, byte[]> files = job.files(settings.properties());
                 boolean allowsWaits = files.containsKey(MutationDetector.ALLOWED_FILE);
                 graph.processLocalCopies()
-                        .forEach((type, remedy) -> checkCopy(task, kind, type, remedy, allowsWaits || !graph.captures(type), blobs.shared() != null));
+                        .forEach((type, remedy) -> checkCopy(
+                                task,
+                                kind,
+                                type,
+                                remedy,
+                                allowsWaits || !graph.captures(type),
+                                blobs.shared() != null));
                 CodeJar jar = kind.jar(files);
                 graph.retainPublishedValues();
                 body.assignStreams(streams);
@@ -219,7 +225,9 @@ public final class TaskPacker {
             Object task, TaskAnalysis kind, Class<?> type, String remedy, boolean allowsWaits, boolean sharesObjects) {
         String problem = "each task gets its own copy of the " + type.getName() + " that it captures: " + remedy;
         if (!allowsWaits && kind.waitsOn(type)
-                || sharesObjects && type.getPackageName().equals(Lock.class.getPackageName()) && kind.locksSpaceState()) {
+                || sharesObjects
+                        && type.getPackageName().equals(Lock.class.getPackageName())
+                        && kind.locksSpaceState()) {
             throw new IllegalArgumentException(TaskDescriber.of(task) + " cannot be sent to a worker: " + problem);
         } else if (sharesObjects) {
             DifferenceWarnings.report(problem);

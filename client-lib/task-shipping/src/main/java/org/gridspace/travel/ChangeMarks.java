@@ -34,7 +34,8 @@ public final class ChangeMarks {
 
     /** Returns the message with which a task fails instead of running again. */
     public static String refusalOf(int task) {
-        return "task " + task + " or one of its subtasks has changed shared state, and was then lost or given back by its"
+        return "task " + task
+                + " or one of its subtasks has changed shared state, and was then lost or given back by its"
                 + " worker. It does not run again, because it would repeat these changes. If that is harmless, set the"
                 + " job option idempotent()";
     }

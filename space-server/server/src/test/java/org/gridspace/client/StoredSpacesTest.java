@@ -186,8 +186,8 @@ class StoredSpacesTest {
             if (hasTurns(name)) {
                 StoredBacklog.require(space);
                 try (Grid grid = Grid.connect(uriOf("another"))) {
- StoredNamedObjects.requireKept(grid);
-}
+                    StoredNamedObjects.requireKept(grid);
+                }
             }
             space.client().close();
         }

@@ -82,7 +82,8 @@ class CopiedSynchronizersTest {
     @GridTest
     void task_ofAJobThatAllowsLocalChanges_takesFromItsCopy(Grid grid) throws Exception {
         BlockingQueue<Integer> queue = new ArrayBlockingQueue<>(16, false, List.of(1, 2, 3));
-        try (GridExecutor pool = grid.executor("local", JobOptions.builder().allowLocalChanges().build())) {
+        try (GridExecutor pool =
+                grid.executor("local", JobOptions.builder().allowLocalChanges().build())) {
             assertThat(pool.submit(() -> queue.take()).get()).isOne();
         }
     }

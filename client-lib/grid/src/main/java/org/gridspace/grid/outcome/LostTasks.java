@@ -1,25 +1,25 @@
 package org.gridspace.grid.outcome;
 
-import org.gridspace.travel.TaskLineage;
-import org.gridspace.job.QueuedTaskEntry;
-import org.gridspace.grid.dispatch.DispatchedTask;
-import org.gridspace.failure.TaskFailed;
-import net.jini.core.entry.Entry;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import net.jini.core.entry.Entry;
 import org.gridspace.client.SpaceClient;
+import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.connection.JobConnection;
+import org.gridspace.grid.dispatch.DispatchedTask;
 import org.gridspace.grid.result.JobSharedHeap;
 import org.gridspace.grid.state.JobContext;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.task.SharedEntry;
 import org.gridspace.task.heap.ReferencedSharedObjects;
 import org.gridspace.travel.ChangeMarks;
+import org.gridspace.travel.TaskLineage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +62,9 @@ public final class LostTasks {
     /** Like {@link #takeMark}, for a task that a worker could still start. Without an answer, it assumes no change. */
     CompletableFuture<Boolean> hasMark(int task) {
         return read(ChangeMarks.of(job.id(), task, ChangeMarks.TOP_LEVEL))
-                .handleAsync((mark, failure) -> failure == null && mark.isPresent(), job.grid().callbacks());
+                .handleAsync(
+                        (mark, failure) -> failure == null && mark.isPresent(),
+                        job.grid().callbacks());
     }
 
     /** Fails the task when it is found in the queue with a mark. Its partners may leave no worker room to start it. */
@@ -81,11 +83,14 @@ public final class LostTasks {
 
     private void pollLater() {
         if (!watched.isEmpty() && !isPolling.getAndSet(true)) {
-            Executor later = CompletableFuture.delayedExecutor(POLL_SECONDS, TimeUnit.SECONDS, job.grid().callbacks());
-            CompletableFuture.runAsync(() -> {}, later).thenCompose(due -> poll()).whenComplete((done, failure) -> {
-                isPolling.set(false);
-                pollLater();
-            });
+            Executor later = CompletableFuture.delayedExecutor(
+                    POLL_SECONDS, TimeUnit.SECONDS, job.grid().callbacks());
+            CompletableFuture.runAsync(() -> {}, later)
+                    .thenCompose(due -> poll())
+                    .whenComplete((done, failure) -> {
+                        isPolling.set(false);
+                        pollLater();
+                    });
         }
     }
 
@@ -108,9 +113,12 @@ public final class LostTasks {
         QueuedTaskEntry same = QueuedTaskEntry.template(job.id());
         same.attempt = queued.attempt;
         same.subtask = queued.subtask;
-        return read(ChangeMarks.of(job.id(), task.number(), TaskLineage.of(queued.task).id()))
-                .thenCompose(mark -> mark.isPresent() ? read(same) : CompletableFuture.completedFuture(Optional.empty()))
-                .thenAccept(still -> still.ifPresent(lost -> task.fail(new TaskFailed(ChangeMarks.refusalOf(task.number())))));
+        return read(ChangeMarks.of(
+                        job.id(), task.number(), TaskLineage.of(queued.task).id()))
+                .thenCompose(
+                        mark -> mark.isPresent() ? read(same) : CompletableFuture.completedFuture(Optional.empty()))
+                .thenAccept(still ->
+                        still.ifPresent(lost -> task.fail(new TaskFailed(ChangeMarks.refusalOf(task.number())))));
     }
 
     private <E extends Entry> CompletableFuture<Optional<E>> read(E template) {

@@ -1,5 +1,6 @@
 package org.gridspace.task.heap;
 
+import org.gridspace.vocabulary.heap.HeapStep;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -70,6 +71,27 @@ final class CellClaims {
         ObjectNode node = object.node;
         if (node != null && object instanceof Cell cell && isDeferred(cell, token)) {
             write(cell, node, cell.localClaim, List.of(token));
+        }
+    }
+
+    /**
+     * Returns an object's monitor to the space, after any deferred claim. If that claim cannot be written, its lock or permit
+     * is lost, which the holder finds out on release.
+     *
+     * @param publishes whether to publish the changes that threads have made outside monitors
+     */
+    static void returnMonitor(ObjectNode node, long token, boolean publishes) {
+        var back = new HeapStep.Monitor(node.number, token);
+        try {
+            flush(node.object, token);
+        } catch (HeapFailure e) {
+            node.heap.giveBack(back);
+            return;
+        }
+        if (publishes) {
+            node.heap.watcher().returnMonitors(List.of(back));
+        } else {
+            node.heap.giveBack(back);
         }
     }
 

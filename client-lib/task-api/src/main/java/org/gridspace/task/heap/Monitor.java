@@ -267,7 +267,7 @@ final class Monitor {
         } finally {
             if (!done) {
                 node.heap.abandon();
-                returnToSpace(node, held, false);
+                CellClaims.returnMonitor(node, held, false);
             }
             state.leave(this);
             leave(gives || !done ? held : 0);
@@ -378,23 +378,7 @@ final class Monitor {
             node.heap.monitorReleaser().add(this);
         }
         if (given != 0 && node != null) {
-            returnToSpace(node, given, true);
-        }
-    }
-
-    /** If a deferred claim cannot be written, its lock or permit is lost, which its holder finds out on release. */
-    private void returnToSpace(ObjectNode node, long given, boolean publishes) {
-        var back = new HeapStep.Monitor(node.number, given);
-        try {
-            CellClaims.flush(object, given);
-        } catch (HeapFailure e) {
-            node.heap.giveBack(back);
-            return;
-        }
-        if (publishes) {
-            node.heap.watcher().returnMonitors(List.of(back));
-        } else {
-            node.heap.giveBack(back);
+            CellClaims.returnMonitor(node, given, true);
         }
     }
 

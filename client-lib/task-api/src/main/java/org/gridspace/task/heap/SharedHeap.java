@@ -93,7 +93,8 @@ public final class SharedHeap implements AutoCloseable {
 
     private static @Nullable LocalHeap ofMember(HeapId id, Object member) {
         return HEAPS.entrySet().stream()
-                .filter(open -> open.getKey().id().equals(id) && open.getKey().member().equals(member))
+                .filter(open ->
+                        open.getKey().id().equals(id) && open.getKey().member().equals(member))
                 .map(Map.Entry::getValue)
                 .findAny()
                 .orElse(null);

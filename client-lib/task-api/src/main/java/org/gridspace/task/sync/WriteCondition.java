@@ -1,11 +1,11 @@
 package org.gridspace.task.sync;
 
-import org.gridspace.task.heap.HeapFailure;
 import java.io.Serializable;
 import java.util.Date;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.sync.LocalLockState.Hold;
 import org.gridspace.task.sync.WaitQueue.Place;
 

@@ -67,7 +67,8 @@ class MappingDeadlineIT {
                 SpaceClient client = servers.client();
                 GridExecutor other = grid.executor("other");
                 GridExecutor pool = grid.executor(
-                        "mapping", JobOptions.builder().deadline(DEADLINE).idempotent().build())) {
+                        "mapping",
+                        JobOptions.builder().deadline(DEADLINE).idempotent().build())) {
             GridAtomicLong attempts = grid.atomicLong("attempts");
             CompletableFuture<List<Long>> results;
             Future<?> occupying = Tasks.occupy(other);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.gridspace.grid.JobOptions;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.ElementFailed;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
 import org.gridspace.task.sync.GridAtomicLong;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.worker.TestGrid;
@@ -86,7 +86,8 @@ class MappingIT {
     @Test
     void toList_workersKilledInTheMiddleOfABatch_equalsASequentialStream() throws Exception {
         GridAtomicLong attempts = grid.atomicLong("attempts");
-        try (GridExecutor pool = grid.executor("kill", JobOptions.builder().idempotent().build())) {
+        try (GridExecutor pool =
+                grid.executor("kill", JobOptions.builder().idempotent().build())) {
             var mapping = pool.map(upTo(MANY), n -> {
                 TimeUnit.DAYS.sleep(n == MIDDLE && attempts.incrementAndGet() == 1 ? 1 : 0);
                 return textOrNull(n);

@@ -206,7 +206,8 @@ class JobDivisionIT {
     @Test
     void subtasks_ofATaskWhoseWorkerDies_endWithIt_andCountOnce() throws Exception {
         testGrid.startWorkers(1);
-        try (GridExecutor pool = grid.executor("orphans", JobOptions.builder().idempotent().build())) {
+        try (GridExecutor pool =
+                grid.executor("orphans", JobOptions.builder().idempotent().build())) {
             Future<Long> task = pool.submit(DividedTasks.orphaning());
             awaitNote(pool, "parent");
             try (WorkerNode other = worker(1)) {

@@ -85,10 +85,7 @@ public final class AttemptGuard implements TaskGuard {
 
     /** Makes this attempt fail even if its code catches the returned exception, and ends the waits of its partners. */
     public HeapFailure failAsRerun() {
-        var failure = new HeapFailure(
-                HeapFailure.Reason.RERUN,
-                ChangeMarks.refusalOf(space.taskNumber()),
-                null);
+        var failure = new HeapFailure(HeapFailure.Reason.RERUN, ChangeMarks.refusalOf(space.taskNumber()), null);
         port.failWith(failure);
         if (lostPartner() == null) {
             SharedEntry lost = ChangeMarks.lostPartner(space.jobId());

@@ -122,7 +122,8 @@ class PipeOperations implements JobOperations {
     /** Like {@link #find}, for a checkpoint, progress report or mark. Not interruptible. */
     Reply.@Nullable Found findOwn(MatchKind kind, Entry template) {
         Template pattern = templateOf(template);
-        long millis = kind == MatchKind.READ ? 0 : OWN_TIMEOUT_MILLIS; // a request that may wait looks like a blocked task
+        long millis =
+                kind == MatchKind.READ ? 0 : OWN_TIMEOUT_MILLIS; // a request that may wait looks like a blocked task
         Reply reply = link.requester().call(n -> new Request.Match(n, kind, transaction, pattern, millis, 0));
         if (reply instanceof Reply.Found || reply instanceof Reply.NothingFound) {
             return reply instanceof Reply.Found found ? found : null;
