@@ -187,21 +187,12 @@ public final class TaskPacker {
                 TaskEnvironment.Snapshot settings =
                         kind.environment().current(program, job.listedProperties(), areWorkersLocal);
                 Map<String, byte[]> files = job.files(settings.properties());
-                boolean allowsWaits = files.containsKey(MutationDetector.ALLOWED_FILE);
-                graph.processLocalCopies()
-                        .forEach((type, remedy) -> checkCopy(
-                                task,
-                                kind,
-                                type,
-                                remedy,
-                                allowsWaits || !graph.captures(type),
-                                blobs.shared() != null));
+                checkCopies(task, kind, graph, files.containsKey(MutationDetector.ALLOWED_FILE), blobs);
                 CodeJar jar = kind.jar(files);
                 graph.retainPublishedValues();
                 body.assignStreams(streams);
-                byte[] bytes = body.toEnvelope(settings.encoded(), values.constant());
                 return new PackedTask(
-                        bytes,
+                        body.toEnvelope(settings.encoded(), values.constant()),
                         jar,
                         kind.java(),
                         kind.usesSharedObjects(),
@@ -221,17 +212,19 @@ public final class TaskPacker {
      * Refuses the copy of a synchronizer on which the task would wait, or of a lock that would leave shared state unprotected.
      * A program that shares other objects is warned of the remaining copies.
      */
-    private static void checkCopy(
-            Object task, TaskAnalysis kind, Class<?> type, String remedy, boolean allowsWaits, boolean sharesObjects) {
-        String problem = "each task gets its own copy of the " + type.getName() + " that it captures: " + remedy;
-        if (!allowsWaits && kind.waitsOn(type)
-                || sharesObjects
-                        && type.getPackageName().equals(Lock.class.getPackageName())
-                        && kind.locksSpaceState()) {
-            throw new IllegalArgumentException(TaskDescriber.of(task) + " cannot be sent to a worker: " + problem);
-        } else if (sharesObjects) {
-            DifferenceWarnings.report(problem);
-        }
+    private static void checkCopies(
+            Object task, TaskAnalysis kind, TaskWriteHooks graph, boolean allowsWaits, BlobStore blobs) {
+        boolean sharesObjects = blobs.shared() != null;
+        graph.processLocalCopies().forEach((type, remedy) -> {
+            String problem = "each task gets its own copy of the " + type.getName() + " that it captures: " + remedy;
+            boolean isLock = type.getPackageName().equals(Lock.class.getPackageName());
+            if (!allowsWaits && graph.captures(type) && kind.waitsOn(type)
+                    || sharesObjects && isLock && kind.locksSpaceState()) {
+                throw new IllegalArgumentException(TaskDescriber.of(task) + " cannot be sent to a worker: " + problem);
+            } else if (sharesObjects) {
+                DifferenceWarnings.report(problem);
+            }
+        });
     }
 
     private static TaskWriteHooks taskHooks(

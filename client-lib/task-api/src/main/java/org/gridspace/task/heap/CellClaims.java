@@ -1,11 +1,11 @@
 package org.gridspace.task.heap;
 
-import org.gridspace.vocabulary.heap.HeapStep;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.vocabulary.heap.HeapPart;
+import org.gridspace.vocabulary.heap.HeapStep;
 import org.jspecify.annotations.Nullable;
 
 /**

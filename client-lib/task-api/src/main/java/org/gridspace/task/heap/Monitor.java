@@ -466,7 +466,6 @@ final class Monitor {
 
     /** Waits in the space, and returns whether a signal has ended the wait. */
     private boolean awaitRemotely(ObjectNode node, long nanos) {
-        ThreadHeapState state = node.heap.state();
         int times = count;
         long held = token;
         int sessionCount = node.heap.watcher().sessionCount();
@@ -480,7 +479,7 @@ final class Monitor {
         } finally {
             localLock.unlock();
         }
-        state.leave(this);
+        node.heap.state().leave(this);
         HeapNews news = null;
         try {
             long millis = nanos == 0 ? Long.MAX_VALUE : nanos / 1_000_000 + 1;

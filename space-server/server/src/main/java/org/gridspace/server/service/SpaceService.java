@@ -333,10 +333,7 @@ public final class SpaceService {
         });
     }
 
-    /**
-     * Answers an inspection query, immediately or later. Returns false if the session is scoped or too many queries are
-     * pending.
-     */
+    /** Answers an inspection query now or later. Returns false if the session is scoped or too many are pending. */
     boolean inspect(long session, Question question, Consumer<Answer> receiver, Consumer<String> failure) {
         return !engine.isScoped(session) && inspections.ask(session, question, engine, receiver, failure);
     }

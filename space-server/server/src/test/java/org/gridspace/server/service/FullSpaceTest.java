@@ -12,7 +12,6 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.server.access.SpaceAccessControl;
-import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
@@ -81,44 +80,8 @@ class FullSpaceTest {
         }
     }
 
-    /** Returns a log that keeps commands in flight while {@link #isLogSlow} is set, as a log on disk does. */
     private CommandLog slowLog(CommandLog.Replica replica) {
-        var log = new MemoryLog(replica);
-        return new CommandLog() {
-            @Override
-            public void start() {
-                log.start();
-            }
-
-            @Override
-            public void submit(Command command, long nowMillis, Receiver receiver) {
-                if (isLogSlow) {
-                    inFlight.add(() -> log.submit(command, nowMillis, receiver));
-                } else {
-                    log.submit(command, nowMillis, receiver);
-                }
-            }
-
-            @Override
-            public void confirmLeadership(Runnable task) {
-                log.confirmLeadership(task);
-            }
-
-            @Override
-            public DiskRoom room() {
-                return disk;
-            }
-
-            @Override
-            public boolean isDurable() {
-                return false;
-            }
-
-            @Override
-            public void close() {
-                log.close();
-            }
-        };
+        return new SlowLog(new MemoryLog(replica), () -> isLogSlow, inFlight, () -> disk);
     }
 
     @BeforeEach

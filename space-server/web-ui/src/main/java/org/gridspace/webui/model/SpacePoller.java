@@ -366,8 +366,7 @@ public final class SpacePoller implements AutoCloseable {
         aheadMillis = figures.nowMillis() - System.currentTimeMillis();
         SpaceJobs found = inspector.read(space, figures, System.currentTimeMillis());
         refreshSlowParts(space, figures);
-        List<Integer> numbers =
-                figures.types().stream().map(Answer.TypeFigures::type).toList();
+        var numbers = figures.types().stream().map(Answer.TypeFigures::type).toList();
         boolean hasCounted = rateMeter.update(counter, numbers, nanos, figures.nowMillis());
         Map<Integer, EntryType> types = get(space.onlooker().typesOf(numbers));
         List<SpaceOverview.ClassFigures> classes = SpaceOverview.ClassFigures.of(figures, types, rateMeter);

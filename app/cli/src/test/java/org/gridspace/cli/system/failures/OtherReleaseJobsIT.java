@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1_800) // may have to build the previous release first
 class OtherReleaseJobsIT {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the program prints its results
     private static final String PROGRAM = """
             import java.util.List;
             import org.gridspace.client.*;
