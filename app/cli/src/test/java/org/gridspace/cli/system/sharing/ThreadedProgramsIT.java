@@ -3,10 +3,13 @@ package org.gridspace.cli.system.sharing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.nio.file.Path;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import org.gridspace.cli.system.HandmadeGrid;
 import org.gridspace.cli.system.sharing.programs.Heat;
 import org.gridspace.grid.Grid;
@@ -93,6 +96,31 @@ class ThreadedProgramsIT {
 
         for (Grid grid : grids) {
             assertThat(run(program, grid)).isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Salesman.unported",
+                "UnportedIdioms.array",
+                "UnportedIdioms.counter",
+                "UnportedIdioms.latch",
+                "UnportedIdioms.queue",
+                "UnportedIdioms.barrier",
+                "UnportedIdioms.stopFlag",
+                "UnportedIdioms.futureAsInput",
+                "UnportedIdioms.incompleteFutureAsInput"
+            })
+    void unportedProgram_onAGrid_hasTheResultOfThreadsOrFails(String program) throws ReflectiveOperationException {
+        Object expected = run(program, null);
+
+        for (Grid grid : grids) {
+            try {
+                assertThat(run(program, grid)).isEqualTo(expected);
+            } catch (InvocationTargetException e) {
+                assertThat(e.getCause()).isInstanceOfAny(ExecutionException.class, RejectedExecutionException.class);
+            }
         }
     }
 

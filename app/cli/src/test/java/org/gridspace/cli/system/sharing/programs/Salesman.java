@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RecursiveAction;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.gridspace.grid.Grid;
@@ -21,6 +23,7 @@ public final class Salesman {
     private static final int[][] DISTANCES = IntStream.range(0, CITIES)
             .mapToObj(city -> new SplittableRandom(city).ints(CITIES, 1, 1000).toArray())
             .toArray(int[][]::new);
+    private static final AtomicInteger STATIC_BEST = new AtomicInteger(NO_TOUR);
     private static final Tour START = new Tour(0, 1, 0);
 
     private Salesman() {}
@@ -98,6 +101,30 @@ public final class Salesman {
         }
         for (Subtask<?> subtask : subtasks) {
             subtask.get();
+        }
+    }
+
+    /** The program as it was written for threads, with fork/join and a static bound. */
+    public static Object unported(ExecutorService pool, Grid grid) throws Exception {
+        pool.submit(() -> RecursiveAction.invokeAll(
+                                START.extensions().stream().map(Search::new).toList())
+                        .size())
+                .get();
+        return STATIC_BEST.get();
+    }
+
+    private static final class Search extends RecursiveAction {
+        private static final long serialVersionUID = 1L;
+
+        private final Tour tour;
+
+        Search(Tour tour) {
+            this.tour = tour;
+        }
+
+        @Override
+        protected void compute() {
+            tour.search(length -> STATIC_BEST.accumulateAndGet(length, Math::min));
         }
     }
 }
