@@ -61,7 +61,8 @@ public final class SimulatedSandbox implements BiFunction<Integer, Runnable, Tas
         @Override
         public TaskReply run(byte[] task, TaskRequestHandler worker) throws InterruptedException {
             TaskLineage lineage = TaskLineage.of(task);
-            channel = new InProcessTaskChannel(worker, lineage, messages::add, program, pool.processValues(program), null);
+            channel = new InProcessTaskChannel(
+                    worker, lineage, messages::add, program, pool.processValues(program), null);
             space = pool.spaces().of(channel);
             heaps = pool.spaces().heapOf(channel, space);
             worker.begin(this);
@@ -116,7 +117,8 @@ public final class SimulatedSandbox implements BiFunction<Integer, Runnable, Tas
                             number,
                             pool.storedCopies(program),
                             channel.processValues(),
-                            new GeneratorCopies(), null)
+                            new GeneratorCopies(),
+                            null)
                     : channel.read(task);
         }
 
