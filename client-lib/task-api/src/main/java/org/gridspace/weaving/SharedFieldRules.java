@@ -127,6 +127,7 @@ final class SharedFieldRules {
          */
         private boolean isCopied(String name) {
             return !ClassHierarchy.isJdkClass(name)
+                    && !name.startsWith(ProcessLocalTypes.GRIDS_OWN)
                     && packagePrefix(name).equals(packagePrefix(owner))
                     && !hierarchy.isShared(Type.getObjectType(name))
                     && hierarchy.ancestor(name, "java/lang/Enum"::equals) == null;
