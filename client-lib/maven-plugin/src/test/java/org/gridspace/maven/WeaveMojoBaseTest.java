@@ -95,16 +95,16 @@ class WeaveMojoBaseTest {
     void weave_lockInASharedClass_failsTheBuildAndChangesNothing() throws Exception {
         Path classes = compile(
                 "classes",
-                CELL + "class Bad extends SharedObject { java.util.concurrent.locks.ReentrantLock lock; static int all;"
-                        + " void up() { all++; } }");
+                CELL + "class Bad extends SharedObject { java.util.concurrent.locks.ReentrantLock lock;"
+                        + " java.util.function.ToIntFunction<Bad> hash() { return System::identityHashCode; } }");
         Map<Path, FileTime> before = ages(classes);
 
         assertThatThrownBy(() -> weave(classes))
                 .isInstanceOf(MojoFailureException.class)
                 .hasMessageContaining("field Bad.lock")
-                .hasMessageContaining("grid.lock");
+                .hasMessageContaining("new GridReadWriteLock()");
 
-        assertThat(warnings).singleElement().asString().contains("static field Bad.all");
+        assertThat(warnings).singleElement().asString().contains("identityHashCode");
         assertThat(ages(classes)).isEqualTo(before);
     }
 

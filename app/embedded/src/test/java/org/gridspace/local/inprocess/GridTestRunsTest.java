@@ -205,7 +205,7 @@ class GridTestRunsTest {
     @GridTest(faultRuns = 3)
     void faults_workThatChangesItsInputOrKeepsALock_startAfresh(Grid grid) throws Exception {
         GridAtomicLong runs = grid.atomicLong("runs");
-        var options = JobOptions.builder().allowLocalChanges().build();
+        var options = JobOptions.builder().allowLocalChanges().idempotent().build();
         try (GridExecutor pool = grid.executor("afresh", options)) {
             assertThat(pool.map(IntStream.range(0, 50).mapToObj(n -> new int[] {n}), cell -> ++cell[0])
                             .toList())

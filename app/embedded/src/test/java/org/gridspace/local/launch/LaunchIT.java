@@ -129,7 +129,8 @@ class LaunchIT {
         try (EmbeddedGrid grid = EmbeddedGrid.launch(List.of(shell().setup("export GREETING='hello $USER'")
                         .memory("3g")
                         .unconfined()));
-                GridExecutor pool = grid.executor("again")) {
+                GridExecutor pool =
+                        grid.executor("again", JobOptions.builder().idempotent().build())) {
             GridCountDownLatch starts = grid.countDownLatch("starts", 2);
             Future<String> result = pool.submit(() -> {
                 starts.countDown();
@@ -151,7 +152,8 @@ class LaunchIT {
     void signalThatReachesTheSandboxBeforeTheWorker_failsNoTask(@TempDir Path folder) throws Exception {
         String pidFile = folder.resolve("pid").toString();
         try (EmbeddedGrid grid = EmbeddedGrid.launch(List.of(shell().unconfined()));
-                GridExecutor pool = grid.executor("signal")) {
+                GridExecutor pool = grid.executor(
+                        "signal", JobOptions.builder().idempotent().build())) {
             GridCountDownLatch starts = grid.countDownLatch("starts", 2);
             Future<Integer> result = pool.submit(() -> {
                 Files.writeString(Path.of(pidFile), "" + ProcessHandle.current().pid());

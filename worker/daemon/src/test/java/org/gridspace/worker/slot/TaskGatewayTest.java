@@ -277,7 +277,8 @@ class TaskGatewayTest {
                         .get(SECONDS, TimeUnit.SECONDS)
                         .rows())
                 .extracting(row -> row.expiresMillis() == Long.MAX_VALUE)
-                .containsExactly(true, false, false);
+                .as("the note, the progress, the shared value and the mark of its change")
+                .containsExactly(true, false, false, false);
         assertThat(port.warnings()).isEmpty();
     }
 
