@@ -89,7 +89,7 @@ final class SpaceCondition implements Condition {
      */
     private HeldLock reacquire(long millis, boolean interruptibly) {
         HeldLock before = lock.held();
-        MemoryOrder.release();
+        MemoryOrder.releaseLock();
         try {
             PendingLock wait = before.await(name, millis);
             Optional<HeldLock> reacquire = interruptibly ? wait.awaitBack() : wait.awaitUninterruptibly();

@@ -157,7 +157,7 @@ final class SpaceLock implements GridLock {
             locks.letGo(name);
             requireNotLost(mine);
             try {
-                MemoryOrder.release();
+                MemoryOrder.releaseLock();
             } finally {
                 mine.release();
             }

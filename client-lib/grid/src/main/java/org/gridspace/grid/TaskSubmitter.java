@@ -179,9 +179,12 @@ final class TaskSubmitter {
                 return sender.entry(packed);
             });
             connection.get().status().recordJavaVersion(Objects.requireNonNull(entry.java));
+            BatchAttempt batch = future.attempt();
             boolean isIdempotent = context.options().scheduling().isIdempotent() || future.handlerAttempt() != null;
             if (isIdempotent) {
                 entry.task = TaskLineage.IDEMPOTENT.prependTo(packed.bytes());
+            } else if (isStateful && batch != null && batch.count() > 1) {
+                entry.task = TaskLineage.OF_BATCH.prependTo(packed.bytes());
             }
             var sharing = new JobTasks.Sharing(packed.usesSharedObjects(), isStateful && !isIdempotent, mentions);
             tasks.send(submitted, entry, sharing, statusReader, recorder);

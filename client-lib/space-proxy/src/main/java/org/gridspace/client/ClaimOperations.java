@@ -25,6 +25,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.failure.RequestDenied;
+import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.MemoryOrder;
 import org.gridspace.vocabulary.EntryCounts;
 import org.gridspace.vocabulary.NewEntry;
@@ -132,7 +133,12 @@ final class ClaimOperations {
             } else if (found.get().hasFaultAt(TestHooks.Point.BEFORE_HANDLER)) {
                 found.get().release();
             } else {
-                MemoryOrder.acquire();
+                try {
+                    MemoryOrder.acquire();
+                } catch (HeapFailure e) {
+                    found.get().release();
+                    throw e;
+                }
                 return Optional.of(found.get());
             }
         }

@@ -10,13 +10,16 @@ import java.util.List;
  * {@link #OF_TASK}. Immutable.
  *
  * @param isIdempotent whether the task may run again after it has changed shared state, and so needs no marks
+ * @param isBatch whether the task has several elements, so that a checkpoint covers only the changes of one
  * @param subtasks for a subtask, random IDs of its ancestors below the top-level task and of itself, outermost first
  */
-public record TaskLineage(boolean isIdempotent, List<Long> subtasks) {
+public record TaskLineage(boolean isIdempotent, boolean isBatch, List<Long> subtasks) {
     /** The lineage of an ordinary top-level task. */
-    public static final TaskLineage OF_TASK = new TaskLineage(false, List.of());
+    public static final TaskLineage OF_TASK = new TaskLineage(false, false, List.of());
     /** The lineage of a top-level task that may run again. */
-    public static final TaskLineage IDEMPOTENT = new TaskLineage(true, List.of());
+    public static final TaskLineage IDEMPOTENT = new TaskLineage(true, false, List.of());
+    /** The lineage of several elements of a mapping. */
+    public static final TaskLineage OF_BATCH = new TaskLineage(false, true, List.of());
 
     private static final short MAGIC = 'G' << 8 | 'L';
     private static final int HEADER_BYTES = 4;
@@ -27,19 +30,19 @@ public record TaskLineage(boolean isIdempotent, List<Long> subtasks) {
             return OF_TASK;
         }
         ByteBuffer in = ByteBuffer.wrap(task, Short.BYTES, task.length - Short.BYTES);
-        boolean isIdempotent = in.get() != 0;
+        byte flags = in.get();
         List<Long> subtasks = new ArrayList<>();
         for (int left = in.get(); left > 0 && in.remaining() >= Long.BYTES; left--) {
             subtasks.add(in.getLong());
         }
-        return new TaskLineage(isIdempotent, List.copyOf(subtasks));
+        return new TaskLineage((flags & 1) != 0, (flags & 2) != 0, List.copyOf(subtasks));
     }
 
     /** Returns the lineage of a subtask of this task. */
     public TaskLineage child(long id) {
         List<Long> longer = new ArrayList<>(subtasks);
         longer.add(id);
-        return new TaskLineage(isIdempotent, List.copyOf(longer));
+        return new TaskLineage(isIdempotent, isBatch, List.copyOf(longer));
     }
 
     /** Returns the ID of this subtask, or {@link ChangeMarks#TOP_LEVEL}. */
@@ -54,7 +57,7 @@ public record TaskLineage(boolean isIdempotent, List<Long> subtasks) {
         }
         ByteBuffer all = ByteBuffer.allocate(length() + task.length)
                 .putShort(MAGIC)
-                .put((byte) (isIdempotent ? 1 : 0))
+                .put((byte) ((isIdempotent ? 1 : 0) | (isBatch ? 2 : 0)))
                 .put((byte) subtasks.size());
         subtasks.forEach(all::putLong);
         return all.put(task).array();
@@ -66,6 +69,6 @@ public record TaskLineage(boolean isIdempotent, List<Long> subtasks) {
     }
 
     private int length() {
-        return isIdempotent || !subtasks.isEmpty() ? HEADER_BYTES + subtasks.size() * Long.BYTES : 0;
+        return isIdempotent || isBatch || !subtasks.isEmpty() ? HEADER_BYTES + subtasks.size() * Long.BYTES : 0;
     }
 }

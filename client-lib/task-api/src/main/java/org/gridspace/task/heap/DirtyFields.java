@@ -23,7 +23,7 @@ final class DirtyFields {
     long exposed;
     /** The heap's array invalidation count at the time those arrays were exposed. */
     int invalidations;
-    /** Whether the thread has accessed the object while it held no monitor of this heap. */
+    /** Whether the thread has accessed the object while it held no shared object's monitor. */
     boolean isOutsideMonitor;
 
     DirtyFields(Thread thread, ObjectNode node) {

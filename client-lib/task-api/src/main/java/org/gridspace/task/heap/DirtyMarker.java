@@ -96,7 +96,7 @@ final class DirtyMarker {
         try {
             DirtyFields dirtyFields = state.dirtyFields(node);
             node.lastAccess = dirtyFields;
-            dirtyFields.isOutsideMonitor |= state.heldMonitors().isEmpty();
+            dirtyFields.isOutsideMonitor |= !state.isInObjectMonitor();
             return dirtyFields;
         } finally {
             lock.unlock();

@@ -394,7 +394,7 @@ final class LocalHeap {
     /** Clears the published dirty marks and drops the state of terminated threads. Requires the lock. */
     private void clearDirtyFields(ThreadHeapState state, PendingHeapChanges release, boolean endsSection) {
         state.clearDirtyFields();
-        state.heldValues.onRelease(release.usedValues(), endsSection);
+        state.heldValues.onRelease(release.usedValues(), endsSection, state.isInObjectMonitor());
         threads.all().removeAll(release.ended());
     }
 

@@ -32,6 +32,11 @@ public final class MemoryOrder {
      * @throws HeapFailure if the changes cannot be published
      */
     public static void release() {
+        OF_PROCESS.releaseAllBut(null, false);
+    }
+
+    /** Like {@link #release}, for a thread that is about to give up a lock. */
+    public static void releaseLock() {
         OF_PROCESS.releaseAllBut(null, true);
     }
 

@@ -86,6 +86,10 @@ final class Monitor {
         return node == null ? 0 : node.number;
     }
 
+    boolean isOfCell() {
+        return object instanceof Cell;
+    }
+
     boolean isHeldByCurrentThread() {
         return owner == Thread.currentThread();
     }
@@ -102,10 +106,7 @@ final class Monitor {
         }
     }
 
-    /**
-     * Tries to enter the monitor without contacting the space. Returns null on success, and otherwise the object's
-     * node.
-     */
+    /** Tries to enter without contacting the space. Returns null on success, and otherwise the object's node. */
     private @Nullable ObjectNode enterLocally() {
         localLock.lock();
         try {
@@ -352,9 +353,7 @@ final class Monitor {
         giveBackIfWanted();
     }
 
-    /**
-     * Returns the monitor to the space if it is unused and requested, either now or when its retention time expires.
-     */
+    /** Returns the monitor to the space if it is unused and requested, now or when its retention time expires. */
     void giveBackIfWanted() {
         ObjectNode node = object.node;
         long given = 0;

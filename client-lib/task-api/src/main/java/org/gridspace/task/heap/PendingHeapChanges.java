@@ -96,7 +96,7 @@ final class PendingHeapChanges {
         own.forEach(this::add);
         arrays.forEach(this::add);
         encodeNewNodes();
-        state.heldValues.due(endsSection).forEach(field -> addHeld(field, state));
+        state.heldValues.due(endsSection, state.isInObjectMonitor()).forEach(field -> addHeld(field, state));
         for (OtherThreadWrites other : otherThreads) {
             other.dirtyObjects().forEach(dirtyFields -> addIfPossible(() -> add(dirtyFields, other)));
         }

@@ -77,6 +77,18 @@ final class ThreadHeapState {
         return count;
     }
 
+    /** Returns whether the thread holds the monitor of a shared object in any heap, and not only that of a cell. */
+    boolean isInObjectMonitor() {
+        for (ThreadHeapState state : busy) {
+            for (Monitor monitor : state.heldMonitors) {
+                if (!monitor.isOfCell()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /** Returns the monitors that the thread holds, outermost first. */
     List<Monitor> heldMonitors() {
         return heldMonitors;

@@ -83,6 +83,13 @@ class SharedObjectsIT {
     }
 
     @Test
+    void list_changedAfterOtherReleasesInItsSection_isPublished() throws ReflectiveOperationException {
+        assertThat(asTasks("HeldList", () -> Grid.local(1)))
+                .isEqualTo(asThreads("HeldList"))
+                .isEqualTo("[21, 20]");
+    }
+
+    @Test
     void lambda_thatATaskStoresInASharedField_canBeCalledElsewhere() throws ReflectiveOperationException {
         assertThat(asTasks("SharedLambda", () -> Grid.local(1))).isEqualTo("12 42");
     }

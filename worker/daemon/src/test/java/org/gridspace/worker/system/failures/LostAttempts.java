@@ -105,6 +105,7 @@ public final class LostAttempts {
     static GridFunction<Integer, Long> addsAndExitsAt(GridAtomicLong total, int fatal) {
         return element -> {
             long sum = total.incrementAndGet();
+            JobSpace.current().checkpoint(element);
             if (element == fatal) {
                 Runtime.getRuntime().halt(3);
             }

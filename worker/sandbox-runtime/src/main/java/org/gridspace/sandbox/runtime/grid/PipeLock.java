@@ -113,7 +113,7 @@ final class PipeLock implements JobLock {
         try {
             if (localLock.getHoldCount() == 1) {
                 try {
-                    MemoryOrder.release();
+                    MemoryOrder.releaseLock();
                 } finally {
                     releaseInSpace();
                 }
