@@ -3,8 +3,11 @@ package org.gridspace.code;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -20,24 +23,36 @@ final class CopiedWaits {
 
     /** Returns whether a method waits on an object of the given class, if it has one. */
     static boolean waitsOn(Class<?> type, MethodNode method) {
-        String name = type.getName().replace('.', '/');
         for (AbstractInsnNode each : method.instructions) {
-            if (each instanceof MethodInsnNode call && call.owner.startsWith(CONCURRENT)) {
-                boolean waits;
-                if (BlockingQueue.class.isAssignableFrom(type)) {
-                    waits = (call.owner.endsWith("Queue") || call.owner.endsWith("Deque"))
-                            && (QUEUE_WAITS.contains(call.name) || call.desc.contains("TimeUnit"));
-                } else if (type == Semaphore.class) {
-                    waits = call.owner.equals(name) && call.name.startsWith("acquire");
-                } else {
-                    waits = call.owner.equals(name) && call.name.equals("get") && isPolled(call, method.instructions);
-                }
-                if (waits) {
+            if (each instanceof MethodInsnNode call) {
+                boolean isRead = call.name.equals("get") && call.owner.startsWith(CONCURRENT + "atomic/");
+                if (blocks(type, call.owner, call.name, call.desc)
+                        || isRead
+                                && call.owner.equals(Type.getInternalName(type))
+                                && isPolled(call, method.instructions)) {
                     return true;
+                }
+            } else if (each instanceof InvokeDynamicInsnNode site) {
+                for (Object argument : site.bsmArgs) {
+                    if (argument instanceof Handle target
+                            && blocks(type, target.getOwner(), target.getName(), target.getDesc())) {
+                        return true;
+                    }
                 }
             }
         }
         return false;
+    }
+
+    /** Returns whether the target of a call or method reference is a blocking method of the given class. */
+    static boolean blocks(Class<?> type, String owner, String name, String descriptor) {
+        if (type == Semaphore.class) {
+            return owner.equals(CONCURRENT + "Semaphore") && name.startsWith("acquire");
+        }
+        return BlockingQueue.class.isAssignableFrom(type)
+                && owner.startsWith(CONCURRENT)
+                && (owner.endsWith("Queue") || owner.endsWith("Deque"))
+                && (QUEUE_WAITS.contains(name) || descriptor.contains("TimeUnit"));
     }
 
     /** A loop polls a flag that it reads, and any atomic value that it reads between pauses. */

@@ -174,8 +174,11 @@ final class TaskAnalysis {
     boolean waitsOn(Class<?> type) {
         return waits.computeIfAbsent(
                 type,
-                unused -> reachability().neededMethods().stream()
-                        .anyMatch(method -> CopiedWaits.waitsOn(type, method.node())));
+                unused -> classes.lambdas().stream()
+                                .anyMatch(target ->
+                                        CopiedWaits.blocks(type, target.owner(), target.name(), target.descriptor()))
+                        || reachability().neededMethods().stream()
+                                .anyMatch(method -> CopiedWaits.waitsOn(type, method.node())));
     }
 
     /** Returns whether the tasks' code refers to an {@linkplain ClassShippingRules#isUnlisted unlisted} class. */

@@ -119,7 +119,11 @@ class ThreadedProgramsIT {
             try {
                 assertThat(run(program, grid)).isEqualTo(expected);
             } catch (InvocationTargetException e) {
-                assertThat(e.getCause()).isInstanceOfAny(ExecutionException.class, RejectedExecutionException.class);
+                assertThat(e.getCause())
+                        .isInstanceOfAny(
+                                ExecutionException.class,
+                                RejectedExecutionException.class,
+                                IllegalArgumentException.class);
             }
         }
     }
