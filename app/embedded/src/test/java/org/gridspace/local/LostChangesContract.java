@@ -110,6 +110,18 @@ public abstract class LostChangesContract {
     }
 
     @Test
+    void submit_appendsToABufferThatTheCallReturns_fails() {
+        var text = new StringBuffer();
+
+        assertLost(pool.submit(() -> text.append("a")), "`text`" + HERE);
+        assertThat(pool.submit(() -> new StringBuilder(text))
+                        .thenApplyAsync(own -> own.append("b"), pool)
+                        .toCompletableFuture()
+                        .join())
+                .hasToString("b");
+    }
+
+    @Test
     void submit_changesALargeValue_failsOnlyThatTask() {
         double[][] matrix = new double[600][1000];
 

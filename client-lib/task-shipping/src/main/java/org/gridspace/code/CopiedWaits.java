@@ -3,11 +3,11 @@ package org.gridspace.code;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
-import org.objectweb.asm.Handle;
+import java.util.stream.Stream;
+import org.gridspace.code.ClassReferences.Member;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -21,38 +21,27 @@ final class CopiedWaits {
 
     private CopiedWaits() {}
 
-    /** Returns whether a method waits on an object of the given class, if it has one. */
-    static boolean waitsOn(Class<?> type, MethodNode method) {
-        for (AbstractInsnNode each : method.instructions) {
-            if (each instanceof MethodInsnNode call) {
-                boolean isRead = call.name.equals("get") && call.owner.startsWith(CONCURRENT + "atomic/");
-                if (blocks(type, call.owner, call.name, call.desc)
-                        || isRead
-                                && call.owner.equals(Type.getInternalName(type))
-                                && isPolled(call, method.instructions)) {
-                    return true;
-                }
-            } else if (each instanceof InvokeDynamicInsnNode site) {
-                for (Object argument : site.bsmArgs) {
-                    if (argument instanceof Handle target
-                            && blocks(type, target.getOwner(), target.getName(), target.getDesc())) {
-                        return true;
-                    }
-                }
-            }
-        }
-        return false;
+    /** Returns whether a method polls an atomic value of the given class. */
+    static boolean polls(Class<?> type, MethodNode method) {
+        String owner = Type.getInternalName(type);
+        return owner.startsWith(CONCURRENT + "atomic/")
+                && Stream.of(method.instructions.toArray())
+                        .anyMatch(each -> each instanceof MethodInsnNode call
+                                && call.name.equals("get")
+                                && call.owner.equals(owner)
+                                && isPolled(call, method.instructions));
     }
 
     /** Returns whether the target of a call or method reference is a blocking method of the given class. */
-    static boolean blocks(Class<?> type, String owner, String name, String descriptor) {
+    static boolean blocks(Class<?> type, Member target) {
+        String owner = target.owner();
         if (type == Semaphore.class) {
-            return owner.equals(CONCURRENT + "Semaphore") && name.startsWith("acquire");
+            return owner.equals(CONCURRENT + "Semaphore") && target.name().startsWith("acquire");
         }
         return BlockingQueue.class.isAssignableFrom(type)
                 && owner.startsWith(CONCURRENT)
                 && (owner.endsWith("Queue") || owner.endsWith("Deque"))
-                && (QUEUE_WAITS.contains(name) || descriptor.contains("TimeUnit"));
+                && (QUEUE_WAITS.contains(target.name()) || target.descriptor().contains("TimeUnit"));
     }
 
     /** A loop polls a flag that it reads, and any atomic value that it reads between pauses. */

@@ -18,12 +18,15 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.gridspace.code.ClassReferences.Member;
 import org.gridspace.common.SelfContained;
 import org.gridspace.graph.DeclaredFields;
 import org.gridspace.graph.UnsafeFieldAccessor;
 import org.gridspace.travel.ClassPathListCodec;
 import org.gridspace.travel.allow.TaskCodeClasses;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
@@ -164,21 +167,33 @@ final class TaskAnalysis {
     /** Returns whether the tasks {@linkplain #usesSpaceState use state in the space}, and their own code takes locks. */
     boolean locksSpaceState() {
         return usesSpaceState()
-                && reachability().neededMethods().stream()
-                        .flatMap(method -> Stream.of(method.node().instructions.toArray()))
-                        .anyMatch(each -> each instanceof MethodInsnNode call
-                                && call.owner.startsWith("java/util/concurrent/locks/"));
+                && targets().anyMatch(target -> target.owner().startsWith("java/util/concurrent/locks/"));
     }
 
     /** Returns whether the tasks' own code {@linkplain CopiedWaits waits} on a JDK synchronizer of the given class. */
     boolean waitsOn(Class<?> type) {
         return waits.computeIfAbsent(
                 type,
-                unused -> classes.lambdas().stream()
-                                .anyMatch(target ->
-                                        CopiedWaits.blocks(type, target.owner(), target.name(), target.descriptor()))
+                unused -> targets().anyMatch(target -> CopiedWaits.blocks(type, target))
                         || reachability().neededMethods().stream()
-                                .anyMatch(method -> CopiedWaits.waitsOn(type, method.node())));
+                                .anyMatch(method -> CopiedWaits.polls(type, method.node())));
+    }
+
+    /** Returns the methods that the tasks' own code calls, or to which it has method references. */
+    private Stream<Member> targets() {
+        return Stream.concat(
+                classes.lambdas().stream(),
+                reachability().neededMethods().stream()
+                        .flatMap(method -> Stream.of(method.node().instructions.toArray()))
+                        .flatMap(each -> Stream.ofNullable(targetOf(each))));
+    }
+
+    private static @Nullable Member targetOf(AbstractInsnNode instruction) {
+        if (instruction instanceof MethodInsnNode call) {
+            return new Member(call.owner, call.name, call.desc);
+        }
+        Handle target = ReachableCode.lambdaTarget(instruction);
+        return target == null ? null : new Member(target.getOwner(), target.getName(), target.getDesc());
     }
 
     /** Returns whether the tasks' code refers to an {@linkplain ClassShippingRules#isUnlisted unlisted} class. */

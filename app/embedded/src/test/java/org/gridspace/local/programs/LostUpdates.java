@@ -1,5 +1,6 @@
 package org.gridspace.local.programs;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +47,20 @@ public abstract class LostUpdates implements Function<ExecutorService, String> {
                 } finally {
                     lock.unlock();
                 }
+            };
+        }
+    }
+
+    /** Like {@link UnderACopiedLock}, without a direct call of the lock. */
+    public static final class UnderALockByReference extends LostUpdates {
+        @Override
+        Callable<Integer> task() {
+            var counter = new Counter();
+            var lock = new ReentrantLock();
+            return () -> {
+                List.<Runnable>of(lock::lock, () -> counter.count++, lock::unlock)
+                        .forEach(Runnable::run);
+                return 0;
             };
         }
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * would. Unlike those, it lets the JVM exit when an open job is idle. The job's callbacks must run through this executor. Thread-safe.
  */
 public final class JvmKeepAlive implements Executor {
-    /** How long the thread of {@link #whileBusy} stays between checks, so that successive tasks need no new thread. */
+    /** The time between two checks of {@link #whileBusy}. Its thread stays that long, so that successive tasks need no new thread. */
     private static final long LINGER_MILLIS = 50;
 
     private final Executor callbacks;

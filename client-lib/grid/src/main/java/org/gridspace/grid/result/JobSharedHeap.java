@@ -197,8 +197,13 @@ public final class JobSharedHeap {
 
     private void finish(SharedHeap opened, boolean hasState) {
         try {
-            opened.finish();
-            missingState = null;
+            List<String> lostChanges = new ArrayList<>(0);
+            try {
+                opened.checkValues(lostChanges::add);
+            } finally {
+                opened.finish();
+            }
+            missingState = lostChanges.isEmpty() ? null : "this program " + lostChanges.get(0);
         } catch (HeapFailure | IllegalArgumentException e) {
             missingState = hasState ? e.getMessage() : null;
         }

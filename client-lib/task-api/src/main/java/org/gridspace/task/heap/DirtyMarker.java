@@ -2,6 +2,7 @@ package org.gridspace.task.heap;
 
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /** Records which fields of a heap's objects each thread may have changed, for the thread's next release. Thread-safe. */
 final class DirtyMarker {
@@ -10,30 +11,35 @@ final class DirtyMarker {
     private final ThreadStateTable threads;
     private final NodeRefresher refresher;
     private final BackgroundFlusher flusher;
+    private final LentValues lentValues;
 
-    /** @param lock the heap lock */
     DirtyMarker(
-            ReentrantLock lock,
+            LocalHeap heap,
             NodeTable nodeTable,
             ThreadStateTable threads,
             NodeRefresher refresher,
             BackgroundFlusher flusher) {
-        this.lock = lock;
+        this.lock = heap.lock();
+        this.lentValues = new LentValues(heap);
         this.nodeTable = nodeTable;
         this.threads = threads;
         this.refresher = refresher;
         this.flusher = flusher;
     }
 
+    LentValues lentValues() {
+        return lentValues;
+    }
+
     /** Marks a field as dirty because the program has read a mutable value from it. */
-    void handedOut(ObjectNode node, int field) {
-        DirtyFields dirtyFields = dirtyFields(node);
-        dirtyFields.written |= DirtyFields.bit(field);
+    void handedOut(ObjectNode node, int field, @Nullable Object value) {
+        dirtyFields(node).written |= DirtyFields.bit(field);
+        lentValues.onLent(node, field, value);
     }
 
     /** Marks a field as dirty after a write. */
     void wrote(ObjectNode node, int field) {
-        handedOut(node, field);
+        dirtyFields(node).written |= DirtyFields.bit(field);
         if (!node.heap.port().isOfTask() && !(node.object instanceof Cell)) {
             node.heap.beforeChange(); // a task on a thread of the program has changed the program's own copy
         }

@@ -126,7 +126,7 @@ public abstract class HeapObject implements Serializable {
                         + " captures it or in a field of another shared object");
     }
 
-    /** What a thread has done in a monitor, which decides what it publishes when it exits or waits. */
+    /** The effect of a thread's work in a monitor, which decides what it publishes when it exits or waits. */
     enum Effect {
         /** Nothing that another thread could observe. */
         NONE,

@@ -46,7 +46,7 @@ final class LocalHeap {
     private final NodeResolver resolver = new NodeResolver(this, nodeTable, applier);
     private final HeapWatcher watcher = new HeapWatcher(this);
     private final BackgroundFlusher flusher = new BackgroundFlusher(this);
-    private final DirtyMarker dirtyMarker = new DirtyMarker(lock, nodeTable, threads, refresher, flusher);
+    private final DirtyMarker dirtyMarker = new DirtyMarker(this, nodeTable, threads, refresher, flusher);
     private final MonitorReleaser monitorReleaser = new MonitorReleaser();
     private final MonitorPublisher monitorPublisher = new MonitorPublisher(this);
     private final GcRootReporter gcRoots = new GcRootReporter(this, nodeTable);

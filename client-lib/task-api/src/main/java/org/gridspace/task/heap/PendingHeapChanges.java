@@ -75,12 +75,15 @@ final class PendingHeapChanges {
 
     /** Collects the possible changes of the releasing thread and of all other threads that hold no monitor. */
     void collect(ThreadHeapState state, NodeTable nodeTable, boolean endsSection) {
-        List<DirtyFields> own;
+        List<HeldValues.Field> held = state.heldValues.due(endsSection, state.isInObjectMonitor());
+        LentValues lentValues = heap.dirtyMarker().lentValues();
+        held.forEach(field -> lentValues.beforeRelease(field.node()));
+        List<DirtyFields> own = state.dirtyObjects();
+        own.forEach(dirtyFields -> lentValues.beforeRelease(dirtyFields.node));
         List<OtherThreadWrites> otherThreads = new ArrayList<>();
         List<ArrayNode> arrays;
         heap.lock().lock();
         try {
-            own = state.dirtyObjects();
             for (ThreadHeapState other : heap.threads().all()) {
                 if (other != state && !other.thread.isAlive()) {
                     ended.add(other);
@@ -96,7 +99,7 @@ final class PendingHeapChanges {
         own.forEach(this::add);
         arrays.forEach(this::add);
         encodeNewNodes();
-        state.heldValues.due(endsSection, state.isInObjectMonitor()).forEach(field -> addHeld(field, state));
+        held.forEach(field -> addHeld(field, state));
         for (OtherThreadWrites other : otherThreads) {
             other.dirtyObjects().forEach(dirtyFields -> addIfPossible(() -> add(dirtyFields, other)));
         }
@@ -219,6 +222,11 @@ final class PendingHeapChanges {
             if (node instanceof ObjectNode object) {
                 for (int field = 0; field < object.known.length; field++) {
                     object.known[field] = slot(object, field, SlotCodec.NULL);
+                    if (isMutable(object, object.known[field])) {
+                        heap.dirtyMarker()
+                                .lentValues()
+                                .onLent(object, field, object.object.fields().sharedField(field));
+                    }
                 }
             } else if (node instanceof ArrayNode array && array.array() instanceof Object[] elements) {
                 for (int at = 0; at < elements.length; at++) {

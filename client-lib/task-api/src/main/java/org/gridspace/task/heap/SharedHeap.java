@@ -143,6 +143,11 @@ public final class SharedHeap implements AutoCloseable {
         heap.endActions.forEach(action -> action.run(warnings));
     }
 
+    /** Like {@link #leave}, but only reports a lost change to a value in a shared field. */
+    public void checkValues(Consumer<String> warnings) {
+        heap.dirtyMarker().lentValues().run(warnings);
+    }
+
     static void releaseAll() {
         HEAPS.values().forEach(heap -> heap.release(List.of(), true));
     }

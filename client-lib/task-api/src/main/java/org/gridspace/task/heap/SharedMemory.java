@@ -91,7 +91,7 @@ public final class SharedMemory {
         if (value != null && value.getClass().isArray()) {
             node.heap.dirtyMarker().exposed(node, field, value, node.heap.invalidations());
         } else if (!SlotCodec.hasFixedEncoding(value)) {
-            node.heap.dirtyMarker().handedOut(node, field);
+            node.heap.dirtyMarker().handedOut(node, field, value);
         }
     }
 

@@ -82,6 +82,15 @@ final class SlotCodec {
         return comparator.areSame(one, other);
     }
 
+    /** Returns whether a value is not the one in a slot. It may serialize the value, but shares no object. */
+    boolean differs(@Nullable Object value, byte[] slot) {
+        try {
+            return !areSame(write(value, slot, UnpublishedNodes.forComparison(heap)), slot);
+        } catch (UnpublishedNodes.UnpublishedNodeException e) {
+            return true;
+        }
+    }
+
     /** Returns true if the slot is certain to encode the given value. Does not run any of the program's code. */
     boolean matches(byte[] slot, @Nullable Object value) {
         if (value == null) {

@@ -243,6 +243,7 @@ final class UpdateApplier {
             if (Arrays.equals(slot, node.known[field]) && !node.mustReload) {
                 continue;
             }
+            heap.dirtyMarker().lentValues().beforeUpdate(node, field);
             if (!isChangedHere(node, field)) {
                 Object value = heap.slotCodec().read(slot);
                 if (value != null || slot.length == 0) {
@@ -284,7 +285,7 @@ final class UpdateApplier {
         } else if (heap.threads().isWriteThrough(node, field)) {
             return true;
         }
-        return differs(node.object.fields().sharedField(field), node.known[field]);
+        return heap.slotCodec().differs(node.object.fields().sharedField(field), node.known[field]);
     }
 
     private boolean isChangedHere(ArrayNode node, int at, @Nullable Object element) {
@@ -293,16 +294,7 @@ final class UpdateApplier {
         } else if (SlotCodec.hasFixedEncoding(element)) {
             return true;
         }
-        return differs(element, node.known[at]);
-    }
-
-    private boolean differs(@Nullable Object value, byte[] slot) {
-        SlotCodec codec = heap.slotCodec();
-        try {
-            return !codec.areSame(codec.write(value, slot, UnpublishedNodes.forComparison(heap)), slot);
-        } catch (UnpublishedNodes.UnpublishedNodeException e) {
-            return true;
-        }
+        return heap.slotCodec().differs(element, node.known[at]);
     }
 
     private static byte[][] slots(byte[][] now, List<HeapPart> parts, boolean whole) {

@@ -165,6 +165,10 @@ public final class MutationDetector {
         @Override
         boolean isIn(GraphSnapshot result) {
             Object now = field.get(holder);
+            if ((now instanceof Appendable || now instanceof StringJoiner)
+                    && (holder == null || holder.getClass().isHidden())) {
+                return false; // a lambda that only appends also returns the value, without meaning to
+            }
             return now != null && result.contains(now) || holder != null && result.contains(holder);
         }
     }

@@ -3,7 +3,6 @@ package org.gridspace.local.system.sharing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,44 +15,24 @@ import java.util.function.Supplier;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridHandle;
+import org.gridspace.local.PackageWeavingLoader;
 import org.gridspace.task.SharedObject;
 import org.gridspace.task.heap.HeapFailure;
-import org.gridspace.weaving.WeavingLoader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a program's tasks share the same objects that its threads would share. */
 class SharedObjectsIT {
     private static final String PROGRAMS = "org.gridspace.local.programs.";
 
-    /** Loads the program as {@code gridspace run} does. */
-    private static final class Program extends WeavingLoader {
-        Program() {
-            super(
-                    new URL[] {
-                        SharedObjectsIT.class
-                                .getProtectionDomain()
-                                .getCodeSource()
-                                .getLocation()
-                    },
-                    SharedObjectsIT.class.getClassLoader());
-        }
-
-        @Override
-        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            synchronized (getClassLoadingLock(name)) {
-                Class<?> loaded = findLoadedClass(name);
-                if (loaded != null) {
-                    return loaded;
-                }
-                return name.startsWith(PROGRAMS) ? findClass(name) : super.loadClass(name, resolve);
-            }
-        }
-    }
-
     @SuppressWarnings("unchecked") // every test program implements this function type
     private static Function<ExecutorService, String> program(String name) throws ReflectiveOperationException {
         return (Function<ExecutorService, String>)
-                new Program().loadClass(PROGRAMS + name).getConstructor().newInstance();
+                new PackageWeavingLoader(PROGRAMS, SharedObjectsIT.class.getClassLoader())
+                        .loadClass(PROGRAMS + name)
+                        .getConstructor()
+                        .newInstance();
     }
 
     private static String asThreads(String name) throws ReflectiveOperationException {
@@ -87,6 +66,26 @@ class SharedObjectsIT {
         assertThat(asTasks("HeldList", () -> Grid.local(1)))
                 .isEqualTo(asThreads("HeldList"))
                 .isEqualTo("[21, 20]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UnderALock", "InAMonitor", "OfALargeList", "FromAGetter", "InTheMaster"})
+    void list_changedThroughAnOutdatedReference_fails(String way) {
+        assertThatThrownBy(() -> asTasks("OutdatedReferences$" + way, () -> Grid.local(1)))
+                .hasStackTraceContaining("ArrayList in the shared field")
+                .hasStackTraceContaining("Box.items through an outdated reference");
+    }
+
+    @Test
+    void list_readAgainAfterAnotherProcessHasChangedIt_hasBothChanges() throws ReflectiveOperationException {
+        assertThat(asTasks("OutdatedReferences$ReadAgain", () -> Grid.local(1))).isEqualTo("[1, 2]");
+    }
+
+    @Test
+    void capturedLock_takenThroughAMethodReference_isRefused() {
+        assertThatThrownBy(() -> asTasks("LostUpdates$UnderALockByReference", Grid::inProcess))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("ReentrantLock");
     }
 
     @Test
