@@ -29,7 +29,7 @@ public final class Schedule {
 
     /**
      * Returns the times of a cron expression, such as {@code 30 2 * * MON-FRI}. Its five fields are the minute, the hour, the day of
-     * the month, the month and the day of the week. If neither day starts with {@code *}, one of them has to match, and a warning says so once.
+     * the month, the month and the day of the week. One of the two days must start with {@code *}.
      *
      * <p>A time that daylight saving skips is due when the clocks change. A time that it repeats is due only the first time,
      * unless the expression matches every hour.
@@ -40,7 +40,7 @@ public final class Schedule {
     public static Schedule cron(String expression, ZoneId zone) {
         var cron = new CronExpression(Objects.requireNonNull(expression, "the cron expression must not be null"));
         Objects.requireNonNull(zone, "the time zone must not be null");
-        cron.warnIfAmbiguous();
+        cron.requireOneKindOfDay();
         return of(cron, zone);
     }
 

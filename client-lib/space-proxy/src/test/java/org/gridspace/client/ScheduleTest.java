@@ -35,7 +35,6 @@ class ScheduleTest {
             5/30 0 * * *     | UTC           | 2027-01-01T00:00Z 2027-01-01T00:05Z 2027-01-01T00:35Z 2027-01-02T00:05Z
             0  0 ? * sat-Sun | UTC           | 2027-01-01T00:00Z 2027-01-02T00:00Z 2027-01-03T00:00Z 2027-01-09T00:00Z
             0 0 * * 7        | UTC           | 2027-01-01T00:00Z 2027-01-03T00:00Z 2027-01-10T00:00Z
-            0 0 13 * FRI     | UTC           | 2027-01-01T00:00Z 2027-01-08T00:00Z 2027-01-13T00:00Z 2027-01-15T00:00Z
             0 0 */2 * FRI    | UTC           | 2027-01-01T00:00Z 2027-01-15T00:00Z 2027-01-29T00:00Z
             0 0 L JAN-FEB *  | UTC           | 2027-01-01T00:00Z 2027-01-31T00:00Z 2027-02-28T00:00Z 2028-01-31T00:00Z
             0 0 29 2 *       | UTC           | 2096-02-29T00:00Z 2104-02-29T00:00Z
@@ -65,6 +64,7 @@ class ScheduleTest {
             0 0 9 * * */2       | is '0 9 * * 1/2'
             0 0 9 1/1 * MON     | is '0 9 * * MON'
             0 0 0 13 * FRI      | both kinds of day
+            0 9 1-7 * mon       | declare two schedules
             0 0 9 * * SUN-7     | versions of Spring disagree
             30 0 9 * * *        | only at full minutes
             0 0 9 ? * 5L        | because the day of the week '5L' is a form of Quartz
@@ -110,22 +110,10 @@ class ScheduleTest {
     }
 
     @Test
-    void cron_restrictsBothKindsOfDay_warnsOnce() {
-        Queue<String> warnings = new ConcurrentLinkedQueue<>();
-        Logger logger = Logger.getLogger(CronExpression.class.getName());
-        logger.setFilter(record -> warnings.add(record.getMessage()));
-        try {
-            Stream.of("7 9 1-7 * MON", "7 9 1-7 * mon", "7 9 1-7 * *", "7 9 ? * MON")
-                    .forEach(expression -> Schedule.cron(expression, UTC));
-            Schedule.parse("7 9 13 * FRI in UTC");
-        } finally {
-            logger.setFilter(null);
-        }
+    void parse_storedScheduleWithBothKindsOfDay_isDueOnEither() {
+        Schedule stored = Schedule.parse("0 0 13 * FRI in UTC");
 
-        assertThat(warnings)
-                .filteredOn(warning -> warning.contains("'7 9 "))
-                .singleElement()
-                .asString()
-                .contains("7 9 1-7 * MON", "Spring");
+        assertThat(Stream.iterate(Instant.parse("2027-01-01T00:00:00Z"), stored::next).skip(1).limit(3).map(Instant::toString))
+                .containsExactly("2027-01-08T00:00:00Z", "2027-01-13T00:00:00Z", "2027-01-15T00:00:00Z");
     }
 }

@@ -32,7 +32,6 @@ public final class CronExpression {
     private static final String QUARTZ_DAY = "L-\\d+|\\w*[LW]|\\w+#\\d+";
     private static final String BOTH_DAYS =
             "To require both, restrict only one, and check the other in the schedule's function";
-    private static final Map<String, Boolean> WARNED = Collections.synchronizedMap(new LruMap<>(1_000));
     private static final Map<String, String> MACROS = Map.of(
             "@HOURLY", "0 * * * *",
             "@DAILY", "0 0 * * *",
@@ -118,15 +117,11 @@ public final class CronExpression {
         }
     }
 
-    /** Warns once for each expression that restricts both kinds of day, which is easily misread. */
-    public void warnIfAmbiguous() {
-        if (!needsBothDays && WARNED.put(text, true) == null) {
-            System.getLogger(CronExpression.class.getName())
-                    .log(
-                            Level.WARNING,
-                            "The cron expression '" + text
-                                    + "' is due on its days of the month and also on its days of the"
-                                    + " week, as in crontab. In Spring, a date must match both. " + BOTH_DAYS);
+    /** Refuses an expression that restricts both kinds of day. Stored schedules may have one, and keep crontab's meaning. */
+    public void requireOneKindOfDay() {
+        if (!needsBothDays) {
+            throw invalid("it restricts both kinds of day. In crontab, a date must match either, and in Spring both. For either,"
+                    + " declare two schedules. " + BOTH_DAYS);
         }
     }
 
