@@ -32,7 +32,7 @@ final class StreamHandler implements EntryHandler<byte[]> {
     private static final long POLL_MILLIS = 100;
     private static final long EXIT_MILLIS = 2_000;
 
-    /** The number of lines that a command may print before its first answer. The limit ends a command that only prints. */
+    /** The number of lines that a command may print before an answer. The limit ends a command that only prints. */
     private static final int MAX_MESSAGES = 10_000;
 
     private static final Backoff START_DELAY_MILLIS = new Backoff(100, 5_000);
@@ -62,13 +62,13 @@ final class StreamHandler implements EntryHandler<byte[]> {
     private enum Reaction {
         ANSWERED,
         FAILED,
-        /** It has failed, possibly before this entry reached it. */
-        FAILED_MAYBE_EARLIER
+        /** It has failed before it read this entry. */
+        FAILED_EARLIER
     }
 
     private record Exchange(Verdict verdict, Reaction reaction) {
-        static Exchange failedMaybeEarlier(String reason) {
-            return new Exchange(new Verdict.Failed(reason), Reaction.FAILED_MAYBE_EARLIER);
+        static Exchange failed(String reason, boolean isEarlier) {
+            return new Exchange(new Verdict.Failed(reason), isEarlier ? Reaction.FAILED_EARLIER : Reaction.FAILED);
         }
     }
 
@@ -78,13 +78,13 @@ final class StreamHandler implements EntryHandler<byte[]> {
         this.warnings = warnings;
     }
 
-    /** A command may exit or print a further line just after an answer. That must not cost the next entry an attempt. */
+    /** A command may exit or answer again just after an answer. That must not cost the next entry an attempt. */
     @Override
     public List<Verdict> handle(byte[] entry) throws Exception {
         LineProcess used = idle.pollFirst();
         Exchange exchange = used == null ? null : exchange(used, false, entry);
         if (exchange != null
-                && exchange.reaction() == Reaction.FAILED_MAYBE_EARLIER
+                && exchange.reaction() == Reaction.FAILED_EARLIER
                 && exchange.verdict() instanceof Verdict.Failed failed) {
             warnings.accept("restarting the command without using an attempt: " + failed.reason());
             exchange = null;
@@ -103,9 +103,9 @@ final class StreamHandler implements EntryHandler<byte[]> {
     private Exchange exchange(LineProcess process, boolean isNew, byte[] entry) throws Exception {
         boolean isAnswered = false;
         try {
-            Exchange exchange = isNew || process.poll(0) == null
+            Exchange exchange = isNew || passOnMessages(process)
                     ? ask(process, isNew, entry)
-                    : Exchange.failedMaybeEarlier("the command has exited or printed a line while it had no entry");
+                    : Exchange.failed("the command has exited or answered while it had no entry", true);
             isAnswered = exchange.reaction() == Reaction.ANSWERED;
             if (isNew) { // slows the restarts of a command that fails before it reads anything
                 boolean hasStarted = isAnswered || process.hasRead();
@@ -124,7 +124,7 @@ final class StreamHandler implements EntryHandler<byte[]> {
     }
 
     private Exchange ask(LineProcess process, boolean isNew, byte[] entry) throws Exception {
-        String ticket = Long.toHexString(ThreadLocalRandom.current().nextLong());
+        String ticket = newTicket();
         process.send(request(entry, ticket));
         LineProcess.Output output = await(process, isNew, ticket);
         if (output instanceof LineProcess.Line line) {
@@ -132,19 +132,18 @@ final class StreamHandler implements EntryHandler<byte[]> {
                 return new Exchange(
                         StreamAnswer.parse(new ByteArrayInputStream(line.bytes()), ticket), Reaction.ANSWERED);
             } catch (StreamAnswer.Malformed e) {
-                return new Exchange(
-                        new Verdict.Failed("the command's answer is invalid: " + e.getMessage()), Reaction.FAILED);
+                return Exchange.failed("the command's answer is invalid: " + e.getMessage(), false);
             } catch (IllegalArgumentException e) {
-                return Exchange.failedMaybeEarlier("the command has printed a line that is not an answer: "
-                        + e.getMessage() + "; print messages to standard error");
+                return Exchange.failed("the command has printed a line that is not an answer: "
+                        + e.getMessage() + "; print messages to standard error", !process.hasRead());
             }
         } else if (output instanceof LineProcess.Overflow overflow) {
-            return Exchange.failedMaybeEarlier(
-                    "the command has printed a line of more than " + (overflow.limitBytes() >> 20) + " MiB");
+            return Exchange.failed(
+                    "the command has printed a line of more than " + (overflow.limitBytes() >> 20) + " MiB", !process.hasRead());
         }
         String reason = output == null ? process.withErrors(timeoutReason()) : process.endReason();
         if (!isNew && !process.hasRead()) {
-            return Exchange.failedMaybeEarlier(reason);
+            return Exchange.failed(reason, true);
         }
         Verdict verdict = process.verdict(reason);
         // Any answer has shown that the command can start.
@@ -168,12 +167,12 @@ final class StreamHandler implements EntryHandler<byte[]> {
         return line;
     }
 
-    /** Returns the command's next output, or null after the timeout. Passes on the messages of a new command instead. */
+    /** Returns the command's next output, or null after the timeout. Passes on its messages instead. */
     private LineProcess.@Nullable Output await(LineProcess process, boolean isNew, String ticket)
             throws InterruptedException, IOException {
         long sentNanos = System.nanoTime();
         long untimedMillis = 0;
-        int messagesLeft = isNew ? MAX_MESSAGES : 0;
+        int messagesLeft = MAX_MESSAGES;
         while (true) {
             LineProcess.Output output = process.poll(POLL_MILLIS);
             if (output instanceof LineProcess.Line line && messagesLeft > 0) {
@@ -196,6 +195,21 @@ final class StreamHandler implements EntryHandler<byte[]> {
                         + BUFFERING);
             }
         }
+    }
+
+    /** Passes on what an idle command has printed since its answer, and returns whether that was nothing but messages. */
+    private static boolean passOnMessages(LineProcess process) throws InterruptedException, IOException {
+        for (int i = 0; i < MAX_MESSAGES; i++) {
+            LineProcess.Output output = process.poll(0);
+            if (!(output instanceof LineProcess.Line line) || withoutMessage(process, line, newTicket()) != null) {
+                return output == null;
+            }
+        }
+        return false;
+    }
+
+    private static String newTicket() {
+        return Long.toHexString(ThreadLocalRandom.current().nextLong());
     }
 
     /** Passes on the part of a line that is a message, and returns the answer that follows it, if there is one. */

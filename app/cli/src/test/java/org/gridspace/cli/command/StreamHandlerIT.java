@@ -142,10 +142,8 @@ class StreamHandlerIT {
     @ValueSource(
             strings = {
                 "answer; exit 0",
-                "answer; answer",
-                "answer; until read -t 0; do :; done; exit 65",
-                "answer; read -r next; answer",
-                "answer; read -r next; echo done"
+                "answer; answer; tail -f /dev/null",
+                "answer; until read -t 0; do :; done; exit 65"
             })
     void handle_commandMisbehavesAfterItsAnswer_doesNotFailTheNextEntry(String action) throws Exception {
         start();
@@ -183,14 +181,29 @@ class StreamHandlerIT {
         assertThat(warnings).isEmpty();
     }
 
-    @Test
-    void handle_messageAfterTheFirstAnswer_runsTheEntryInANewCommand() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"echo working; answer", "answer; echo done", "printf working; answer; seq 100"})
+    void handle_messagesAroundEveryAnswer_runsEachEntryOnceInOneProcess(String action) throws Exception {
         start();
         long first = answeringProcess("answer");
 
-        assertThat(answeringProcess("echo working; answer")).isNotEqualTo(first);
+        for (int i = 0; i < 5; i++) {
+            assertThat(answeringProcess("echo >> runs; " + action)).isEqualTo(first);
+        }
 
-        assertThat(warnings).singleElement().asString().contains("not an answer: malformed JSON", "standard error");
+        assertThat(Files.readAllLines(folder.resolve("runs"))).hasSize(5);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void handle_answerWithAnEarlierTicket_failsTheAttemptWithoutRepeatingIt() throws Exception {
+        start();
+        answeringProcess("earlier=$ticket; answer");
+
+        assertThat(failure("echo >> runs; ticket=$earlier; answer")).contains("ticket");
+
+        assertThat(Files.readAllLines(folder.resolve("runs"))).hasSize(1);
+        assertThat(warnings).isEmpty();
     }
 
     @Test
