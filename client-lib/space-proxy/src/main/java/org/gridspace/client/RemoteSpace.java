@@ -316,7 +316,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
      * exported listener, that object is called instead.
      *
      * <p>The events of one registration are delivered one at a time, in order. A gap in their sequence numbers means
-     * that the listener's queue of 10,000 events overflowed. If the listener throws {@code RemoteException}, delivery
+     * that too many were undelivered. If the listener throws {@code RemoteException}, delivery
      * is retried at increasing intervals until the lease ends. {@code UnknownEventException} and
      * {@code NoSuchObjectException} cancel the registration.
      *

@@ -259,13 +259,14 @@ final class RemoteTypedSpace implements TypedSpace {
     }
 
     private <T> Watch watch(QuerySet<T> queries, Listener<? super T> listener) {
-        var receiver = new TypedListenerAdapter<T>(queries, listener);
-        SpaceLease lease = await(client().registerPacked(
+        SpaceClient client = client();
+        var receiver = new TypedListenerAdapter<T>(queries, listener, client);
+        SpaceLease lease = await(client.registerPacked(
                                 EventKind.VISIBLE, queries.templates(), Long.MAX_VALUE, receiver, transaction))
                 .lease();
         return () -> {
-            receiver.close();
             lease.cancelAsync();
+            receiver.close();
         };
     }
 

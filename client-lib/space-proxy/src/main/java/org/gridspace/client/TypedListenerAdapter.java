@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import net.jini.core.event.UnknownEventException;
 import java.util.Objects;
 import org.gridspace.client.session.EventReceiver;
 import org.gridspace.entry.PackedEntry;
@@ -12,29 +13,42 @@ import org.jspecify.annotations.Nullable;
  * time.
  */
 final class TypedListenerAdapter<T> implements EventReceiver {
+    private static final System.Logger LOG = System.getLogger(TypedSpace.Watch.class.getName());
+
     private final QuerySet<T> queries;
     private final TypedSpace.Listener<? super T> listener;
+    private final SpaceClient client;
     private volatile boolean closed;
+    private volatile @Nullable RuntimeException failure;
     private long last;
 
-    TypedListenerAdapter(QuerySet<T> queries, TypedSpace.Listener<? super T> listener) {
+    TypedListenerAdapter(QuerySet<T> queries, TypedSpace.Listener<? super T> listener, SpaceClient client) {
         this.queries = queries;
         this.listener = Objects.requireNonNull(listener, "listener must not be null");
+        this.client = client;
     }
 
-    /** Stops calling the listener. */
+    /** Stops calling the listener, and throws the watch's failure if it has one. */
     void close() {
         closed = true;
+        RuntimeException thrown = failure;
+        failure = null;
+        if (thrown != null) {
+            throw thrown;
+        }
     }
 
     @Override
-    public void receive(long registration, long sequenceNumber, boolean visibility, @Nullable PackedEntry entry) {
-        long missed = last == 0 ? 0 : sequenceNumber - last - 1;
+    public void receive(long registration, long sequenceNumber, boolean visibility, @Nullable PackedEntry entry)
+            throws UnknownEventException {
+        long missed = sequenceNumber - last - 1; // the space numbers a registration's events from 1
         last = sequenceNumber;
-        if (missed > 0 && !closed) {
-            listener.missed(missed);
+        if (missed > 0) {
+            report(() -> listener.missed(missed));
         }
-        if (entry != null && !closed) {
+        if (closed) {
+            throw new UnknownEventException("the watch has ended");
+        } else if (entry != null) {
             MemoryOrder.acquire();
             listener.found(queries.unpack(entry));
         }
@@ -42,8 +56,21 @@ final class TypedListenerAdapter<T> implements EventReceiver {
 
     @Override
     public void ended(Exception reason) {
-        if (!closed) {
-            listener.ended(new SessionLost("the session with the space has ended: " + reason.getMessage(), reason));
+        report(() -> listener.ended(new SessionLost("the session with the space has ended: " + reason.getMessage(), reason)));
+    }
+
+    /** Tells the listener of a loss. The failure is logged as well as thrown, because many programs never close their watch. */
+    private void report(Runnable call) {
+        try {
+            if (!closed) {
+                call.run();
+            }
+        } catch (RuntimeException e) {
+            closed = true;
+            if (!client.isClosed()) { // otherwise the program is ending
+                failure = e;
+                LOG.log(System.Logger.Level.ERROR, "A watch of the space " + client.address().name() + " has stopped", e);
+            }
         }
     }
 }

@@ -476,26 +476,34 @@ public interface TypedSpace {
         void found(T entry);
 
         /**
-         * Called when notifications were dropped because entries arrived faster than this listener handled them. The
-         * entries themselves are not removed from the space.
+         * Called when notifications were dropped because too many were undelivered. The entries themselves are not removed
+         * from the space. By default, the watch {@linkplain Watch#close fails}.
          *
          * @param entries the number of entries that were not reported
          */
-        default void missed(long entries) {}
+        default void missed(long entries) {
+            throw new IllegalStateException("the listener has missed " + entries + " entries that arrived faster than it"
+                    + " handled them; use a consumer, or override Listener.missed to continue after such a gap");
+        }
 
         /**
          * Called when the watch has ended because the space no longer knows it or is gone. Not called when the watch is
-         * closed by the program.
+         * closed by the program. By default, the watch {@linkplain Watch#close fails}.
          *
          * @param reason the reason why the watch ended
          */
-        default void ended(RuntimeException reason) {}
+        default void ended(RuntimeException reason) {
+            throw reason;
+        }
     }
 
     /** A handle for an active listener registration. Thread-safe. */
     interface Watch extends AutoCloseable {
         /**
          * Stops the notifications without waiting. No new calls to the listener start, but one in progress may finish.
+         *
+         * @throws RuntimeException the exception of {@link Listener#missed} or {@link Listener#ended}, if one has thrown.
+         *     The watch has then already stopped, and has logged an error
          */
         @Override
         void close();

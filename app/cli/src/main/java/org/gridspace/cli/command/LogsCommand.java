@@ -91,7 +91,16 @@ public final class LogsCommand extends OneJobCommand {
             printAll(at, queries, lines);
             return;
         }
-        try (TypedSpace.Watch watch = at.watch(queries, incoming::add)) {
+        var listener = new TypedSpace.Listener<Entry>() {
+            @Override
+            public void found(Entry entry) {
+                incoming.add(entry);
+            }
+
+            @Override
+            public void missed(long entries) {} // the numbers of the next lines show the gap
+        };
+        try (TypedSpace.Watch watch = at.watch(queries, listener)) {
             boolean over = printAll(at, queries, lines);
             boolean wasAlive = true;
             while (!over && !out().checkError()) {

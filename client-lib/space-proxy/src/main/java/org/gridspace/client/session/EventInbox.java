@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the events of one session and routes them to their subscriptions. Duplicate events are ignored. When
- * {@link #arrived} returns, an event is either in its subscription's queue or was dropped because the queue is full;
- * only then is the event acknowledged.
+ * {@link #arrived} returns, an event is in its subscription's queue; only then is the event acknowledged.
  *
  * <p>When the session ends, its event registrations may continue in the next session. A registration that completes
  * after the session has ended is also passed on to the next session. From the end of the session on, this inbox counts

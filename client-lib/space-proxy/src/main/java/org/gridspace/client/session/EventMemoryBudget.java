@@ -3,29 +3,20 @@ package org.gridspace.client.session;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory used by events that are queued for their listeners. One budget is shared by all spaces that a
+ * Limits the memory used by events that are queued for their listeners to an eighth of the heap. One budget is shared by all spaces that a
  * process uses. Thread-safe.
  */
 final class EventMemoryBudget {
-    /** Maximum total size of queued events. The first queued event of each registration may exceed this limit. */
-    private static final long MAX_BYTES = 64 << 20;
-
+    private final long maxBytes = Runtime.getRuntime().maxMemory() / 8;
     private final AtomicLong bytes = new AtomicLong();
 
-    /**
-     * Tries to reserve memory for an event and returns whether it succeeded. The memory must be returned with
-     * {@link #release}.
-     */
-    boolean reserve(int eventBytes) {
-        if (bytes.addAndGet(eventBytes) <= MAX_BYTES) {
-            return true;
-        }
-        bytes.addAndGet(-eventBytes);
-        return false;
+    /** Returns whether an event fits beside those that its registration has queued. One registration gets half the budget. */
+    boolean hasRoom(long queuedBytes, int eventBytes) {
+        return queuedBytes + eventBytes <= maxBytes / 2 && bytes.get() + eventBytes <= maxBytes;
     }
 
-    /** Reserves memory for an event even if this exceeds the limit. */
-    void forceReserve(int eventBytes) {
+    /** Counts an event until {@link #release}, even if it does not fit. */
+    void reserve(int eventBytes) {
         bytes.addAndGet(eventBytes);
     }
 

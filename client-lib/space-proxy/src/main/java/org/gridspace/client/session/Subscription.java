@@ -17,15 +17,14 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the events of one registration and delivers them in order to its receiver. The queue is bounded: an event that
- * arrives while {@value #MAX_EVENTS} events or 4 MiB of entries are queued is dropped, which leaves a gap in the
- * sequence numbers. At most one thread delivers at a time, and no thread is occupied while an event waits for a retry.
+ * Queues the events of one registration and delivers them in order to its receiver. If the {@link EventMemoryBudget} is used
+ * up, an event replaces the newest one in the queue. The last event therefore always arrives, and its sequence number shows the gap. At most one thread delivers at a time, and no thread is occupied while an event waits for a retry.
  * Thread-safe.
  */
 final class Subscription implements Runnable {
     private static final System.Logger LOG = System.getLogger(Subscription.class.getName());
-    private static final int MAX_EVENTS = 10_000;
-    private static final long MAX_BYTES = 4 << 20;
+    /** The approximate size of a queued event without the fields of its entry. */
+    private static final int EVENT_BYTES = 128;
     private static final Backoff RETRY_PAUSE_MILLIS = new Backoff(50, 30_000);
     /** Retry pause from which a listener is reported as failing rather than briefly unavailable. */
     private static final long FAILING_PAUSE_MILLIS = 1_000;
@@ -106,13 +105,17 @@ final class Subscription implements Runnable {
         return id;
     }
 
-    /** Queues an event, or drops it if the queue is full or the subscription has ended. */
+    /** Queues an event, unless the subscription has ended. */
     void add(Reply.Event event) {
         int bytes = bytes(event);
         synchronized (this) {
-            if (ended || !reserveMemory(bytes)) {
+            if (ended) {
                 return;
             }
+            if (queue.size() > 1 && !memoryBudget.hasRoom(queuedBytes, bytes)) { // the first one is being delivered
+                release(queue.removeLast());
+            }
+            memoryBudget.reserve(bytes);
             long now = environment.currentTimeMillis();
             if (leaseEnds < now - LATE_MILLIS) { // another process has renewed the lease
                 leaseEnds = now + RENEWED_MILLIS;
@@ -152,19 +155,15 @@ final class Subscription implements Runnable {
         return receiver.letsCallersGoOn() && sinceAskedNanos < RECENT_REQUEST_NANOS ? HEAD_START_MILLIS : 0;
     }
 
-    /** Reserves memory for an event and returns whether it succeeded. Always succeeds if the queue is empty. */
     @GuardedBy("this")
-    private boolean reserveMemory(int bytes) {
-        if (queue.isEmpty()) {
-            memoryBudget.forceReserve(bytes);
-            return true;
-        }
-        return queue.size() < MAX_EVENTS && queuedBytes + bytes <= MAX_BYTES && memoryBudget.reserve(bytes);
+    private void release(Reply.Event event) {
+        queuedBytes -= bytes(event);
+        memoryBudget.release(bytes(event));
     }
 
     private static int bytes(Reply.Event event) {
         FoundEntry entry = event.entry();
-        return 64 + (entry == null ? 0 : entry.fields().length);
+        return EVENT_BYTES + (entry == null ? 0 : entry.fields().length);
     }
 
     /** Sets the locally known expiry time of the lease. */
@@ -293,9 +292,7 @@ final class Subscription implements Runnable {
     private synchronized void done(Reply.Event event) {
         pauseMillis = 0;
         if (queue.peek() == event) { // otherwise the queue was cleared in the meantime
-            queue.poll();
-            queuedBytes -= bytes(event);
-            memoryBudget.release(bytes(event));
+            release(queue.remove());
         }
     }
 
