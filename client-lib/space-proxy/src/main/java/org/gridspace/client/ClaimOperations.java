@@ -227,6 +227,7 @@ final class ClaimOperations {
                         sequence -> Guards.over(
                                 space.guards(),
                                 new ClaimRequest.Throttle(sequence, className, kind, claims, periodMillis))));
+        space.throttles().record(session.space().spaceId(), className, kind, claims, periodMillis);
     }
 
     long remove(Query<?> query) {

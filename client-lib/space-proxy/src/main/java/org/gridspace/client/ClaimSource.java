@@ -55,6 +55,7 @@ final class ClaimSource<T> {
             Session session = ClaimOperations.open(client);
             if (session.version() >= consumer.query.claimVersion()) {
                 if (session != current) {
+                    space.throttles().repeatIn(space.newest());
                     if (isOfNewSpace(session)) {
                         consumer.options.onNewSpace().run();
                     }

@@ -81,6 +81,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
     private transient volatile @Nullable Supplier<SpaceClient> finder;
 
     private transient volatile @Nullable RemoteSpace successor;
+    private transient volatile DeclaredThrottles throttles = new DeclaredThrottles();
 
     /** Creates a proxy for the space at the given address. It connects on first use. */
     @Internal
@@ -156,7 +157,12 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
     /** Makes the typed views of this proxy use a new space of the same name, which has taken the place of this one. */
     @Internal
     public void setSuccessor(RemoteSpace proxy) {
+        proxy.throttles = throttles;
         successor = proxy;
+    }
+
+    DeclaredThrottles throttles() {
+        return throttles;
     }
 
     /** Returns the proxy of the newest space that has taken the place of this one, or else this proxy. */
@@ -507,6 +513,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
 
     private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
         in.defaultReadObject();
+        throttles = new DeclaredThrottles();
         if (address == null) {
             throw new InvalidObjectException("the serialized RemoteSpace has no address");
         }

@@ -143,9 +143,9 @@ public final class CurrentSpace implements AutoCloseable {
         var proxy = new RemoteSpace(address, null, known.identity());
         proxy.setFinder(this::findAgain);
         try {
-            RemoteSpace previous = place.proxy();
-            place = new Place(proxy, proxy.client());
-            previous.setSuccessor(proxy); // or the calls of a consumer's handler would fail every entry
+            var next = new Place(proxy, proxy.client());
+            place.proxy().setSuccessor(proxy); // or the calls of a consumer's handler would fail every entry
+            place = next;
         } catch (RemoteException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot connect to the restarted space; trying again", e);
         }
