@@ -43,7 +43,6 @@ final class SpaceProxies implements AutoCloseable {
     private final GridConnection connection;
     private final Declarations declarations;
     private final Duration timeout;
-    private final SpringTransactions transactions = new SpringTransactions();
 
     /** A call that has reached the session cannot be cut short, so it runs on another thread than the one that waits for it. */
     private final ExecutorService callers = Executors.newCachedThreadPool(DaemonThreads.numbered("gridspace-call-"));
@@ -82,7 +81,7 @@ final class SpaceProxies implements AutoCloseable {
 
     private @Nullable Object callSpace(Method method, Object[] arguments) throws Throwable {
         boolean isWrite = method.getName().startsWith("write") || CHANGES.contains(method.getName());
-        transactions.onDirectCall(method.getName());
+        SpringTransactions.refuseDirectChange(method.getName());
         if (declarations.areOpen() && CONSUMERS.contains(method.getName())) {
             return declarations.addConsumer(describe(method, arguments), target ->
                     (EntryConsumer) ReflectionUtils.invokeMethod(method, target, arguments));

@@ -1,18 +1,19 @@
 package org.gridspace.spring;
 
+import java.util.List;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** Recognizes Spring's transactions, whose library an application may lack, and warns of a call that ignores one. Thread-safe. */
+/** Recognizes Spring's transactions, whose library an application may lack, and refuses a call that would ignore one. Stateless. */
 final class SpringTransactions {
-    private static final System.Logger LOG = System.getLogger(SpringTransactions.class.getName());
+    private static final List<String> CHANGES = List.of("write", "take", "remove", "revive");
     private static final boolean ARE_AVAILABLE = ClassUtils.isPresent(
             "org.springframework.transaction.support.TransactionSynchronizationManager",
             SpringTransactions.class.getClassLoader());
 
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private SpringTransactions() {}
 
     /** Returns whether this thread has a transaction. While Spring reports a transaction's end, it is active but takes no callbacks. */
     static boolean isOneOpen() {
@@ -21,16 +22,15 @@ final class SpringTransactions {
                 && TransactionSynchronizationManager.isSynchronizationActive();
     }
 
-    /** Warns, the first time, if a method of {@code TypedSpace} writes or removes entries inside a transaction. */
-    void onDirectCall(String method) {
-        if ((method.startsWith("write") || method.equals("remove")) && isOneOpen() && !hasWarned.getAndSet(true)) {
+    /** Throws if a method of {@code TypedSpace} would write or remove entries inside a transaction. */
+    static void refuseDirectChange(String method) {
+        if (isOneOpen() && !Immediately.isAllowed() && CHANGES.stream().anyMatch(method::startsWith)) {
             String name = TransactionSynchronizationManager.getCurrentTransactionName();
-            LOG.log(
-                    Level.WARNING,
-                    "TypedSpace." + method + " was called in "
-                            + (name == null ? "a transaction" : "the transaction " + name)
-                            + ". It takes effect at once, even if the transaction rolls back. To follow the transaction,"
-                            + " use SpaceOutbox; see docs/guides/spring-outbox.md. Further calls are not reported");
+            throw new IllegalStateException("TypedSpace." + method + " was called in "
+                    + (name == null ? "a transaction" : "the transaction " + name)
+                    + ", whose rollback would not undo it. To follow the transaction, use SpaceOutbox"
+                    + " (docs/guides/spring-outbox.md), or return the entries from a listener. To take effect at once, make the"
+                    + " call inside Immediately.call or Immediately.run");
         }
     }
 }

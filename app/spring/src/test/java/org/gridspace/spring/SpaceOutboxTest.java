@@ -1,5 +1,6 @@
 package org.gridspace.spring;
 
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -143,23 +144,28 @@ class SpaceOutboxTest {
     }
 
     @Test
-    void directCalls_inATransaction_takeEffectAtOnceAndWarnOnce() {
-        try (var context = start();
-                var log = new Warnings(SpringTransactions.class)) {
+    void directChanges_inATransaction_throwUnlessTheyAreImmediate() {
+        try (var context = start()) {
             TypedSpace space = context.getBean(TypedSpace.class);
-            space.write(Write.of(new Mail("ada")));
-            assertThat(log.records).isEmpty();
+            Write ada = Write.of(new Mail("ada"));
+            List<ThrowingCallable> changes = List.of(
+                    () -> space.write(ada),
+                    () -> space.writeAll(List.of(ada)),
+                    () -> space.writeAsync(new Mail("ada"), TypedSpace.FOREVER).join(),
+                    () -> space.remove(MAILS),
+                    () -> space.takeIfExists(MAILS, Duration.ZERO),
+                    () -> space.removeDead(MAILS));
             context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
-                space.remove(MAILS);
-                space.write(Write.of(new Mail("bob")));
+                Immediately.run(() -> assertThat(Immediately.call(() -> space.write(Write.of(new Mail("bob")))))
+                        .isTrue());
+                changes.forEach(change -> assertThatThrownBy(change)
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessageContainingAll("a transaction", "SpaceOutbox", "Immediately"));
+                assertThat(space.count(MAILS).total()).isOne();
                 status.setRollbackOnly();
             });
 
             awaitMails(context, "bob");
-            assertThat(log.records.stream().map(LogRecord::getMessage))
-                    .singleElement()
-                    .satisfies(message ->
-                            assertThat(message).contains("TypedSpace.remove", "a transaction", "SpaceOutbox"));
         }
     }
 
