@@ -1,5 +1,6 @@
 package org.gridspace.spring;
 
+import java.util.Map;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -18,7 +19,8 @@ import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 
 /**
- * Gives each test context a temporary folder as {@code gridspace.data}. The value ranks below the test's own annotations and dynamic
+ * Gives each test context a temporary folder as {@code gridspace.data}, and an empty {@code gridspace.uri}. The values rank
+ * below the test's own annotations and dynamic
  * properties, and above the application's configuration. All instances are equal, so test classes share their contexts as usual.
  * Spring finds this class in {@code spring.factories}.
  */
@@ -36,12 +38,13 @@ record PrivateTestFolder() implements ContextCustomizerFactory, ContextCustomize
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
         Path folder = Path.of(System.getProperty("java.io.tmpdir"), "gridspace-test-" + UUID.randomUUID());
         ConfigurableEnvironment environment = context.getEnvironment();
+        Map<String, String> values = Map.of("gridspace.data", folder.toString(), "gridspace.uri", "");
         var data = new PropertySource<>(NAME, folder) {
             @Override
             public @Nullable Object getProperty(String name) {
-                return name.equals("gridspace.data")
-                                && environment.getProperty("gridspace.private-test-folder", Boolean.class, true)
-                        ? folder.toString()
+                String value = values.get(name);
+                return value != null && environment.getProperty("gridspace.private-test-folder", Boolean.class, true)
+                        ? value
                         : null;
             }
         };

@@ -88,7 +88,8 @@ class PrivateTestFolderTest {
     @TestPropertySource(properties = {"spring.config.import=" + FILE, "gridspace.private-test-folder=false"})
     static class TurnedOff extends KeepsTheFolder {}
 
-    @SpringBootTest(classes = {OnlyProperties.class, Remote.class})
+    @SpringBootTest(classes = OnlyProperties.class)
+    @TestPropertySource("classpath:remote-queue.properties")
     static class WithAnAddress {
         @Test
         void keepsIt(@Autowired GridspaceProperties properties) {
@@ -96,8 +97,19 @@ class PrivateTestFolderTest {
         }
     }
 
-    @PropertySource("classpath:remote-queue.properties")
-    static class Remote {}
+    @SpringBootTest(classes = OnlyProperties.class, properties = "spring.config.import=classpath:remote-queue.properties")
+    static class WithTheApplicationsAddress {
+        @Test
+        void usesAFolder(@Autowired GridspaceProperties properties) {
+            assertThat(properties.uri()).isEmpty();
+            assertThat(properties.data()).contains("gridspace-test-");
+        }
+    }
+
+    @Test
+    void addressInTheApplicationsConfiguration_isIgnored() {
+        assertPasses(WithTheApplicationsAddress.class);
+    }
 
     @ParameterizedTest
     @ValueSource(
