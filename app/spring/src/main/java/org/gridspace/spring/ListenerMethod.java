@@ -93,9 +93,9 @@ record ListenerMethod(
         return query.atATime(atATime, per);
     }
 
-    /** Returns whether another listener selects the same entries. */
-    boolean competesWith(ListenerMethod other) {
-        return query.type() == other.query.type() && conditions.equals(other.conditions);
+    /** Returns whether this listener selects every entry that another one selects. */
+    boolean includes(ListenerMethod other) {
+        return query.type().isAssignableFrom(other.query.type()) && other.conditions.containsAll(conditions);
     }
 
     /** Returns the exception that stops the start because of a listener. */

@@ -34,8 +34,6 @@ import org.springframework.util.ClassUtils;
  * unknown until then, so each bean that is created later is inspected too. Thread-safe.
  */
 final class Listeners implements SmartInitializingSingleton, BeanPostProcessor {
-    private static final System.Logger LOG = System.getLogger(SpaceListener.class.getName());
-
     private final ConfigurableListableBeanFactory beans;
     private final Set<String> uninspected = ConcurrentHashMap.newKeySet();
     private final List<ListenerMethod> found = new CopyOnWriteArrayList<>();
@@ -90,7 +88,7 @@ final class Listeners implements SmartInitializingSingleton, BeanPostProcessor {
         var signature = new ListenerSignature(type, declaredType(target(bean)));
         methods.forEach((method, annotation) -> {
             var listener = ListenerMethod.of(bean, signature, method, annotation, this::resolve, properties.grace());
-            found.stream().filter(listener::competesWith).findFirst().ifPresent(other -> warnOfSplit(other, listener));
+            found.forEach(other -> requireOwnEntries(other, listener));
             found.add(listener);
             if (properties.listenersEnabled()) {
                 if (hasWebScope(target(bean))) {
@@ -125,11 +123,14 @@ final class Listeners implements SmartInitializingSingleton, BeanPostProcessor {
                 : null;
     }
 
-    private static void warnOfSplit(ListenerMethod one, ListenerMethod other) {
-        LOG.log(
-                Level.WARNING,
-                "The listeners " + one.name() + " and " + other.name() + " have the same query, so each entry goes to"
-                        + " only one of them. To do both for each entry, let one listener return an entry for each step");
+    private static void requireOwnEntries(ListenerMethod one, ListenerMethod other) {
+        if (one.includes(other) || other.includes(one)) {
+            throw ListenerMethod.invalid(
+                    other.name(),
+                    "it competes with " + one.name() + " for the same entries, and each entry would go to only one of them. Give"
+                            + " them conditions that exclude each other, or let one listener return an entry for each step",
+                    null);
+        }
     }
 
     /** A bean that wants to know which classes of entries the listeners consume. It is told again when listeners are added. */

@@ -169,26 +169,31 @@ public class ListenerBeansTest {
                 .hasMessageContainingAll("invalid @SpaceListener", ".send", cause);
     }
 
-    static class Competing extends Warnings {
+    static class Counting {
         @SpaceListener(where = {"kind=Sms", "size>1"})
         void count(Sent sent) {}
-
-        @SpaceListener(
-                where = {"size > 1", "kind=Sms"},
-                threads = 2)
-        void bill(Sent sent) {}
 
         @SpaceListener(where = {"kind=Email", "size>1"})
         void archive(Sent sent) {}
     }
 
-    @Test
-    void listeners_withTheSameQuery_areWarnedOf() {
-        try (var context = Applications.inMemory(Competing.class)) {
-            assertThat(context.getBean(Warnings.class).records)
-                    .singleElement()
-                    .satisfies(each -> assertThat(each.getMessage()).contains("count(Sent)", "bill(Sent)", "only one"));
-        }
+    static class SameQuery extends Counting {
+        @SpaceListener(
+                where = {"size > 1", "kind=Sms"},
+                threads = 2)
+        void bill(Sent sent) {}
+    }
+
+    static class WiderQuery extends Counting {
+        @SpaceListener(where = "kind=Sms")
+        void bill(Sent sent) {}
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {SameQuery.class, WiderQuery.class})
+    void listeners_thatCompeteForEntries_areRefused(Class<?> bean) {
+        assertThatThrownBy(() -> Applications.inMemory(bean))
+                .hasMessageContainingAll("count(Sent)", "bill(Sent)", "only one");
     }
 
     /** Compiles the signatures that Kotlin's compiler makes of {@code suspend} and {@code Unit?}. */
