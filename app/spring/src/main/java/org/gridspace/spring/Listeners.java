@@ -1,7 +1,6 @@
 package org.gridspace.spring;
 
 import io.micrometer.observation.ObservationRegistry;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -127,7 +126,8 @@ final class Listeners implements SmartInitializingSingleton, BeanPostProcessor {
         if (one.includes(other) || other.includes(one)) {
             throw ListenerMethod.invalid(
                     other.name(),
-                    "it competes with " + one.name() + " for the same entries, and each entry would go to only one of them. Give"
+                    "it competes with " + one.name()
+                            + " for the same entries, and each entry would go to only one of them. Give"
                             + " them conditions that exclude each other, or let one listener return an entry for each step",
                     null);
         }

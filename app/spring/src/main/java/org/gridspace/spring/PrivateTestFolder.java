@@ -1,8 +1,8 @@
 package org.gridspace.spring;
 
-import java.util.Map;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.gridspace.disk.TreeDeleter;

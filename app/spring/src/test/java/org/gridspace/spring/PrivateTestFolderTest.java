@@ -13,7 +13,6 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.PropertySource;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
@@ -97,7 +96,9 @@ class PrivateTestFolderTest {
         }
     }
 
-    @SpringBootTest(classes = OnlyProperties.class, properties = "spring.config.import=classpath:remote-queue.properties")
+    @SpringBootTest(
+            classes = OnlyProperties.class,
+            properties = "spring.config.import=classpath:remote-queue.properties")
     static class WithTheApplicationsAddress {
         @Test
         void usesAFolder(@Autowired GridspaceProperties properties) {

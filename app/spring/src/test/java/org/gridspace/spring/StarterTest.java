@@ -307,7 +307,9 @@ class StarterTest {
                         space.write(new Order(id), FOREVER);
                         assertThat(space.take(SHIPMENTS, LONG)).contains(new Shipment(id));
                         assertThat(space.take(Query.of(Tick.class), LONG)).isPresent();
-                        assertThat(context.getBean(GridspaceEndpoint.class).queues(SecurityContext.NONE).getBody())
+                        assertThat(context.getBean(GridspaceEndpoint.class)
+                                        .queues(SecurityContext.NONE)
+                                        .getBody())
                                 .asString()
                                 .as("has the declared limit")
                                 .contains("claims=1000");

@@ -34,7 +34,11 @@ final class DeclaredThrottles {
             Setting setting = each.getValue();
             if (!setting.space().equals(space.address().spaceId())) {
                 new ClaimOperations(space.typed())
-                        .throttle(each.getKey().className(), each.getKey().kind(), setting.claims(), setting.periodMillis());
+                        .throttle(
+                                each.getKey().className(),
+                                each.getKey().kind(),
+                                setting.claims(),
+                                setting.periodMillis());
             }
         }
     }

@@ -262,7 +262,7 @@ final class RemoteTypedSpace implements TypedSpace {
         SpaceClient client = client();
         var receiver = new TypedListenerAdapter<T>(queries, listener, client);
         SpaceLease lease = await(client.registerPacked(
-                                EventKind.VISIBLE, queries.templates(), Long.MAX_VALUE, receiver, transaction))
+                        EventKind.VISIBLE, queries.templates(), Long.MAX_VALUE, receiver, transaction))
                 .lease();
         return () -> {
             lease.cancelAsync();

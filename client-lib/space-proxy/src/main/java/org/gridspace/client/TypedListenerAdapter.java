@@ -1,7 +1,7 @@
 package org.gridspace.client;
 
-import net.jini.core.event.UnknownEventException;
 import java.util.Objects;
+import net.jini.core.event.UnknownEventException;
 import org.gridspace.client.session.EventReceiver;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.SessionLost;
@@ -56,7 +56,8 @@ final class TypedListenerAdapter<T> implements EventReceiver {
 
     @Override
     public void ended(Exception reason) {
-        report(() -> listener.ended(new SessionLost("the session with the space has ended: " + reason.getMessage(), reason)));
+        report(() -> listener.ended(
+                new SessionLost("the session with the space has ended: " + reason.getMessage(), reason)));
     }
 
     /** Tells the listener of a loss. The failure is logged as well as thrown, because many programs never close their watch. */
@@ -69,7 +70,10 @@ final class TypedListenerAdapter<T> implements EventReceiver {
             closed = true;
             if (!client.isClosed()) { // otherwise the program is ending
                 failure = e;
-                LOG.log(System.Logger.Level.ERROR, "A watch of the space " + client.address().name() + " has stopped", e);
+                LOG.log(
+                        System.Logger.Level.ERROR,
+                        "A watch of the space " + client.address().name() + " has stopped",
+                        e);
             }
         }
     }

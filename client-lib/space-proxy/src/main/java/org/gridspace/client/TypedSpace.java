@@ -482,8 +482,9 @@ public interface TypedSpace {
          * @param entries the number of entries that were not reported
          */
         default void missed(long entries) {
-            throw new IllegalStateException("the listener has missed " + entries + " entries that arrived faster than it"
-                    + " handled them; use a consumer, or override Listener.missed to continue after such a gap");
+            throw new IllegalStateException(
+                    "the listener has missed " + entries + " entries that arrived faster than it"
+                            + " handled them; use a consumer, or override Listener.missed to continue after such a gap");
         }
 
         /**

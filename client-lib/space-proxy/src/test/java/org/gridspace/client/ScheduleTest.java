@@ -8,12 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.util.Queue;
 import java.util.Random;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
-import org.gridspace.client.consumer.CronExpression;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,7 +109,10 @@ class ScheduleTest {
     void parse_storedScheduleWithBothKindsOfDay_isDueOnEither() {
         Schedule stored = Schedule.parse("0 0 13 * FRI in UTC");
 
-        assertThat(Stream.iterate(Instant.parse("2027-01-01T00:00:00Z"), stored::next).skip(1).limit(3).map(Instant::toString))
+        assertThat(Stream.iterate(Instant.parse("2027-01-01T00:00:00Z"), stored::next)
+                        .skip(1)
+                        .limit(3)
+                        .map(Instant::toString))
                 .containsExactly("2027-01-08T00:00:00Z", "2027-01-13T00:00:00Z", "2027-01-15T00:00:00Z");
     }
 }

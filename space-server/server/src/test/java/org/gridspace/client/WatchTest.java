@@ -61,7 +61,8 @@ class WatchTest {
     }
 
     private TypedListenerAdapter<Item> adapter(TypedSpace.Listener<Item> listener) throws Exception {
-        return new TypedListenerAdapter<>(QuerySet.of(ITEMS), listener, space.standard().client());
+        return new TypedListenerAdapter<>(
+                QuerySet.of(ITEMS), listener, space.standard().client());
     }
 
     @Test
@@ -71,7 +72,8 @@ class WatchTest {
             release.join();
             count.incrementAndGet();
         })) {
-            space.writeAll(IntStream.range(0, 30_000).mapToObj(i -> new Item(i, "")).toList(), LONG);
+            space.writeAll(
+                    IntStream.range(0, 30_000).mapToObj(i -> new Item(i, "")).toList(), LONG);
             release.complete(null);
 
             await().atMost(LONG).until(() -> count.get() == 30_000);

@@ -134,12 +134,15 @@ final class StreamHandler implements EntryHandler<byte[]> {
             } catch (StreamAnswer.Malformed e) {
                 return Exchange.failed("the command's answer is invalid: " + e.getMessage(), false);
             } catch (IllegalArgumentException e) {
-                return Exchange.failed("the command has printed a line that is not an answer: "
-                        + e.getMessage() + "; print messages to standard error", !process.hasRead());
+                return Exchange.failed(
+                        "the command has printed a line that is not an answer: " + e.getMessage()
+                                + "; print messages to standard error",
+                        !process.hasRead());
             }
         } else if (output instanceof LineProcess.Overflow overflow) {
             return Exchange.failed(
-                    "the command has printed a line of more than " + (overflow.limitBytes() >> 20) + " MiB", !process.hasRead());
+                    "the command has printed a line of more than " + (overflow.limitBytes() >> 20) + " MiB",
+                    !process.hasRead());
         }
         String reason = output == null ? process.withErrors(timeoutReason()) : process.endReason();
         if (!isNew && !process.hasRead()) {

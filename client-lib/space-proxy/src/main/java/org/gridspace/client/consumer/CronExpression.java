@@ -1,19 +1,16 @@
 package org.gridspace.client.consumer;
 
-import java.lang.System.Logger.Level;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gridspace.common.LruMap;
 import org.gridspace.common.Texts;
 import org.jspecify.annotations.Nullable;
 
@@ -120,8 +117,9 @@ public final class CronExpression {
     /** Refuses an expression that restricts both kinds of day. Stored schedules may have one, and keep crontab's meaning. */
     public void requireOneKindOfDay() {
         if (!needsBothDays) {
-            throw invalid("it restricts both kinds of day. In crontab, a date must match either, and in Spring both. For either,"
-                    + " declare two schedules. " + BOTH_DAYS);
+            throw invalid(
+                    "it restricts both kinds of day. In crontab, a date must match either, and in Spring both. For either,"
+                            + " declare two schedules. " + BOTH_DAYS);
         }
     }
 

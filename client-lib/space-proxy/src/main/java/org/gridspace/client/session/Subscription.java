@@ -25,6 +25,7 @@ final class Subscription implements Runnable {
     private static final System.Logger LOG = System.getLogger(Subscription.class.getName());
     /** The approximate size of a queued event without the fields of its entry. */
     private static final int EVENT_BYTES = 128;
+
     private static final Backoff RETRY_PAUSE_MILLIS = new Backoff(50, 30_000);
     /** Retry pause from which a listener is reported as failing rather than briefly unavailable. */
     private static final long FAILING_PAUSE_MILLIS = 1_000;
