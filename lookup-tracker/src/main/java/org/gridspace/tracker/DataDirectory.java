@@ -26,7 +26,7 @@ final class DataDirectory implements AutoCloseable {
      */
     static DataDirectory open(Path directory) throws IOException {
         try {
-            PrivateFiles.createDirectory(directory);
+            PrivateFiles.createDirectory(directory, "lock");
             ExclusiveFileLock claim =
                     ExclusiveFileLock.tryAcquire(directory.resolve("lock")).orElse(null);
             if (claim != null) {

@@ -1,5 +1,6 @@
 package org.gridspace.disk;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.FileAlreadyExistsException;
@@ -60,10 +61,13 @@ public final class PrivateFiles {
     }
 
     /**
-     * Creates a directory that only this user can enter. If it exists already and all users can enter it, logs a warning
-     * and leaves it as it is. Missing parents get the usual permissions.
+     * Creates a data directory that only this user can enter. Missing parents get the usual permissions.
+     *
+     * @param marker the name of a file that such a directory has once it is in use
+     * @throws IOException if the directory exists and is open to all users, unless it can be closed. That requires a
+     *     directory of this user that is empty or has the marker, because any other may serve further purposes
      */
-    public static Path createDirectory(Path directory) throws IOException {
+    public static Path createDirectory(Path directory, String marker) throws IOException {
         try {
             return Files.createDirectory(directory, Os.mode(directory, "rwx------"));
         } catch (
@@ -76,17 +80,21 @@ public final class PrivateFiles {
                 throw e;
             }
         }
-        if (isOpenToAll(directory.toRealPath())) {
-            String remedy = OwnFolders.isOwn(directory.toRealPath())
-                    ? "run: chmod 700 " + directory
-                    : "keep the data in a subfolder of your own, because only the folder's owner can close it";
-            System.getLogger(PrivateFiles.class.getName())
-                    .log(
-                            Level.WARNING,
-                            "Other users of this machine can read the data in " + directory + "; to prevent that, "
-                                    + remedy);
+        Path real = directory.toRealPath();
+        if (isOpenToAll(real)) {
+            if (!OwnFolders.isOwn(real) || !(Files.exists(real.resolve(marker)) || isEmpty(real))) {
+                throw new IOException("other users of this machine could read the data in " + directory
+                        + "; use a new subfolder, or let the folder's owner run: chmod o-rwx " + directory);
+            }
+            Os.setMode(real, "rwx------");
         }
         return directory;
+    }
+
+    private static boolean isEmpty(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.findAny().isEmpty();
+        }
     }
 
     /** Returns whether all users can enter a directory and each of its ancestors. */

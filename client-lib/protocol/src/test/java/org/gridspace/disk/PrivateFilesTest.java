@@ -1,5 +1,9 @@
 package org.gridspace.disk;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,7 +19,7 @@ class PrivateFilesTest {
 
     @Test
     void createDirectory_newPath_isClosedToOthers() throws IOException {
-        Path data = PrivateFiles.createDirectory(folder.resolve("spaces/data"));
+        Path data = PrivateFiles.createDirectory(folder.resolve("spaces/data"), "lock");
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(data)))
                 .isEqualTo("rwx------");
@@ -25,8 +29,35 @@ class PrivateFilesTest {
     void createDirectory_existingDirectory_keepsItsPermissions() throws IOException {
         Path data = Os.setMode(Files.createDirectory(folder.resolve("data")), "rwxr-x---");
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(PrivateFiles.createDirectory(data))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(PrivateFiles.createDirectory(data, "lock"))))
                 .isEqualTo("rwxr-x---");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void createDirectory_openDirectoryThatIsEmptyOrInUse_isClosed(boolean isInUse) throws IOException {
+        Path data = openDirectory();
+        if (isInUse) {
+            Files.createFile(data.resolve("lock"));
+        }
+
+        PrivateFiles.createDirectory(data, "lock");
+
+        assertThat(Os.hasAtMostPermissions(data, "rwx------")).isTrue();
+    }
+
+    @Test
+    void createDirectory_openDirectoryWithOtherFiles_isRefusedAndStaysOpen() throws IOException {
+        Path data = openDirectory();
+        Files.createFile(data.resolve("index.html"));
+
+        assertThatThrownBy(() -> PrivateFiles.createDirectory(data, "lock")).hasMessageContainingAll("chmod", "subfolder");
+        assertThat(PrivateFiles.isOpenToAll(data)).isTrue();
+    }
+
+    private Path openDirectory() throws IOException {
+        assumeTrue(PrivateFiles.isOpenToAll(Os.setMode(folder, "rwxr-xr-x")), "the temporary directory is private");
+        return Os.setMode(Files.createDirectory(folder.resolve("data")), "rwxr-xr-x");
     }
 
     @Test

@@ -264,6 +264,6 @@ class SharedMachineIT {
         assertThat(String.join("\n", space.err()))
                 .containsOnlyOnce("every user of this machine has full access")
                 .doesNotContain("chmod");
-        assertThat(String.join("\n", open.err())).containsOnlyOnce("chmod 700");
+        assertThat(outputOf(as(NEIGHBOUR, "stat -c %a open"))).containsExactly("700");
     }
 }

@@ -127,7 +127,7 @@ public final class HostDirectory implements AutoCloseable {
      * @throws IOException if another process uses it; the message names that process
      */
     public static HostDirectory lockAndOpen(Path directory) throws IOException {
-        PrivateFiles.createDirectory(directory);
+        PrivateFiles.createDirectory(directory, "lock");
         Path lock = directory.resolve("lock");
         ExclusiveFileLock claim = ExclusiveFileLock.tryAcquireRenewed(lock).orElse(null);
         if (claim == null) {
