@@ -145,7 +145,7 @@ public record JobOptions(
         private boolean secondCopies;
         private boolean picksWorkers;
         private boolean isIdempotent;
-        private boolean trustedWorkersOnly;
+        private JobTrust.Admission admission = JobTrust.Admission.UNSTATED;
         private final Set<String> trustedOwners = new HashSet<>();
         private final List<String> acceptedResults = new ArrayList<>();
         private long maxResultBytes = JobTrust.MAX_RESULT_BYTES;
@@ -163,7 +163,6 @@ public record JobOptions(
          *
          * @param name the name of the resource, without the leading slash
          * @param bytes the content; must not be modified while the job is open
-         * @return this builder
          */
         public Builder resource(String name, byte[] bytes) {
             resources.put(name, Objects.requireNonNull(bytes, "bytes must not be null"));
@@ -177,7 +176,6 @@ public record JobOptions(
          *
          * @param name the name under which tasks request the input
          * @param path the file or folder
-         * @return this builder
          * @throws IllegalArgumentException if the path is not readable, or the name is not a valid file name
          */
         public Builder input(String name, Path path) {
@@ -194,7 +192,6 @@ public record JobOptions(
          * sandbox.
          *
          * @param weakest the minimum sandbox level
-         * @return this builder
          */
         public Builder sandbox(SandboxDemand weakest) {
             sandbox = Objects.requireNonNull(weakest, "weakest must not be null");
@@ -206,7 +203,6 @@ public record JobOptions(
          * one minute.
          *
          * @param duration the lease, at least 1 second
-         * @return this builder
          */
         public Builder lease(Duration duration) {
             lease = duration;
@@ -217,7 +213,6 @@ public record JobOptions(
          * Sets how the lines that tasks print or log are handled. The default is {@link TaskOutput#SHOWN}.
          *
          * @param wish the output mode
-         * @return this builder
          */
         public Builder output(TaskOutput wish) {
             output = wish;
@@ -228,7 +223,6 @@ public record JobOptions(
          * Sets the priority of the job relative to other jobs of the same owner. The default is 0.
          *
          * @param higherFirst the priority; workers serve jobs with a higher value first
-         * @return this builder
          */
         public Builder priority(int higherFirst) {
             priority = higherFirst;
@@ -240,8 +234,6 @@ public record JobOptions(
          * offers. By default, workers pull tasks from a queue. Setting {@link #needs}, {@link #memory}, {@link #slots},
          * {@link #quorum(int)} or {@link #secondCopies} to a value other than the
          * default also enables assignment.
-         *
-         * @return this builder
          */
         public Builder pickWorkers() {
             picksWorkers = true;
@@ -252,7 +244,6 @@ public record JobOptions(
          * Requires workers that were started with all of the given labels. By default, no labels are required.
          *
          * @param wanted the labels, such as {@code gpu}; case is ignored
-         * @return this builder
          * @throws IllegalArgumentException if a label is invalid, or there are more than 64
          */
         public Builder needs(String... wanted) {
@@ -266,7 +257,6 @@ public record JobOptions(
          *
          * @param size a size such as {@code 4g}, {@code 512mb} or {@code 2 GB}; units are powers of 1,024, and a number
          *     without a unit means bytes
-         * @return this builder
          * @throws IllegalArgumentException if the size is malformed, or has no unit and is less than 16 MiB
          */
         public Builder memory(String size) {
@@ -284,7 +274,6 @@ public record JobOptions(
          * The worker runs that many fewer other tasks, and sets {@code OMP_NUM_THREADS} for granted programs. The default is 1.
          *
          * @param each the number of slots per task, at least 1
-         * @return this builder
          */
         public Builder slots(int each) {
             slots = each;
@@ -296,7 +285,6 @@ public record JobOptions(
          * programs get what the worker's policy grants for the task's slots.
          *
          * @param size a size such as {@code 4g}
-         * @return this builder
          */
         public Builder programMemory(String size) {
             String label = JobNeeds.PROGRAM_MEMORY + "=" + ByteSizes.parseClamped(size, MAX_PROGRAM_MEMORY);
@@ -311,11 +299,10 @@ public record JobOptions(
          * values. The default is 1, which accepts the first result.
          *
          * @param owners the number of owners that must agree, from 1 to 9
-         * @return this builder
          */
         public Builder quorum(int owners) {
             quorum = owners;
-            return this;
+            return owners > 1 ? implyAnyWorker() : this;
         }
 
         /**
@@ -325,7 +312,6 @@ public record JobOptions(
          * @param owners the number of owners that must agree, from 1 to 9
          * @param agree tests whether two results agree. It runs in this program; if it throws an exception, the task
          *     fails
-         * @return this builder
          */
         @SuppressWarnings("unchecked")
         public <T> Builder quorum(int owners, BiPredicate<T, T> agree) {
@@ -337,8 +323,6 @@ public record JobOptions(
         /**
          * Makes a quorum check every task. By default, once 100 results of an owner have agreed and none was outvoted,
          * some of that owner's results are accepted without a check.
-         *
-         * @return this builder
          */
         public Builder checkAll() {
             checksAll = true;
@@ -350,7 +334,6 @@ public record JobOptions(
          * another worker if there is one. The default is 0.
          *
          * @param most the maximum number of retries, from 0 to 100
-         * @return this builder
          */
         public Builder retries(int most) {
             retries = most;
@@ -361,7 +344,6 @@ public record JobOptions(
          * Sets the time after which an unfinished task is stopped and fails. By default, there is no deadline.
          *
          * @param afterSubmission the time limit, measured from the submission of each task; must be positive
-         * @return this builder
          */
         public Builder deadline(Duration afterSubmission) {
             deadline = afterSubmission;
@@ -371,8 +353,6 @@ public record JobOptions(
         /**
          * Declares that a task may run again after it has changed a shared object, a synchronizer or a shared value. By default,
          * such a task fails if its attempt is lost or given back, because the next attempt would repeat the changes.
-         *
-         * @return this builder
          */
         public Builder idempotent() {
             isIdempotent = true;
@@ -382,8 +362,6 @@ public record JobOptions(
         /**
          * Enables speculative execution: an idle worker may start a second attempt of a slow task, and the first result
          * is used. Use this only for tasks that can safely run twice at the same time. Disabled by default.
-         *
-         * @return this builder
          */
         public Builder secondCopies() {
             secondCopies = true;
@@ -392,13 +370,25 @@ public record JobOptions(
 
         /**
          * Runs the job's tasks only on trusted workers: those of this program's owner, and of the owners named with
-         * {@link #trust}. The hosts of the space still see the job. By default, any worker may run the tasks.
-         *
-         * @return this builder
+         * {@link #trust}. The hosts of the space still see the job. This is the default in a secured grid; the call
+         * overrides {@code gridspace run --any-worker} and the options that imply {@link #anyWorker}.
          */
         public Builder trustedWorkersOnly() {
-            trustedWorkersOnly = true;
+            admission = JobTrust.Admission.TRUSTED;
             return this;
+        }
+
+        /**
+         * Lets untrusted workers run the job's tasks, and so see its code and all that the tasks hold. A {@link #quorum(int)},
+         * {@link #acceptResults} and {@link #acceptResultSize} imply this option.
+         */
+        public Builder anyWorker() {
+            admission = JobTrust.Admission.ANY;
+            return this;
+        }
+
+        private Builder implyAnyWorker() {
+            return admission == JobTrust.Admission.UNSTATED ? anyWorker() : this;
         }
 
         /**
@@ -406,7 +396,6 @@ public record JobOptions(
          * results are deserialized without restrictions, so they can run code in this program. Requires a secured grid.
          *
          * @param owners the names of the owners, as shown by {@code gridspace keys list}
-         * @return this builder
          * @throws IllegalArgumentException if a name is invalid
          */
         public Builder trust(String... owners) {
@@ -422,13 +411,12 @@ public record JobOptions(
          *
          * @param patterns class names; {@code org.acme.*} stands for a package, and {@code org.acme.**} also for its
          *     subpackages
-         * @return this builder
          * @throws IllegalArgumentException if a pattern is malformed
          */
         public Builder acceptResults(String... patterns) {
             ClassPatterns.check(List.of(patterns));
             acceptedResults.addAll(List.of(patterns));
-            return this;
+            return implyAnyWorker();
         }
 
         /**
@@ -436,19 +424,17 @@ public record JobOptions(
          * task with a larger result runs again on a trusted worker, or fails.
          *
          * @param size a size such as {@code 1g} or {@code 512mb}; units are powers of 1,024
-         * @return this builder
          * @throws IllegalArgumentException if the size is malformed
          */
         public Builder acceptResultSize(String size) {
             maxResultBytes = ByteSizes.parse(size);
-            return this;
+            return implyAnyWorker();
         }
 
         /**
          * Sends system properties to every worker, including untrusted ones, even if they look like credentials.
          *
          * @param names the names of the properties
-         * @return this builder
          */
         public Builder property(String... names) {
             properties.addAll(List.of(names));
@@ -462,7 +448,6 @@ public record JobOptions(
          *
          * @param type the class
          * @param serializer a subclass of Kryo's {@code Serializer} that has a constructor without parameters
-         * @return this builder
          * @throws IllegalArgumentException if {@code serializer} is no such class
          */
         public Builder kryoSerializer(Class<?> type, Class<?> serializer) {
@@ -480,7 +465,6 @@ public record JobOptions(
          * Sends environment variables to every worker, including untrusted ones, so that tasks get them from {@link System#getenv}.
          *
          * @param names the names of the variables; those that are not set are ignored
-         * @return this builder
          * @throws IllegalArgumentException if a name contains {@code =}
          */
         public Builder env(String... names) {
@@ -499,7 +483,6 @@ public record JobOptions(
          * elements of a mapping instead, use {@link Mapping#progress}.
          *
          * @param label the text in front of the bar
-         * @return this builder
          */
         public Builder progress(String label) {
             progress = progress.withBar(label);
@@ -511,7 +494,6 @@ public record JobOptions(
          * has finished. It runs on a thread of the grid, one call at a time.
          *
          * @param listener receives the number of finished tasks
-         * @return this builder
          */
         public Builder onProgress(Consumer<? super Progress> listener) {
             progress = progress.withListener(listener);
@@ -520,8 +502,6 @@ public record JobOptions(
 
         /**
          * Lets tasks change their copies of captured, static and broadcast values. By default, such a task fails.
-         *
-         * @return this builder
          */
         public Builder allowLocalChanges() {
             resources.put(MutationDetector.ALLOWED_FILE, new byte[0]);
@@ -531,8 +511,6 @@ public record JobOptions(
         /**
          * Turns every warning about a possible difference from threads into a failure, for tests: {@code submit} throws
          * an {@code IllegalArgumentException}, or the task fails. Disabled by default.
-         *
-         * @return this builder
          */
         public Builder failOnWarnings() {
             failOnWarnings = true;
@@ -544,7 +522,6 @@ public record JobOptions(
          * same. A reused result repeats neither output nor side effects. Disabled by default.
          *
          * @param name the name of the cache, as {@code gridspace cache} shows it
-         * @return this builder
          */
         public Builder cache(String name) {
             return cache(new CacheSettings(name, null, CacheSettings.Rules.PLAIN));
@@ -555,7 +532,6 @@ public record JobOptions(
          *
          * @param name the name of the cache
          * @param dataVersion any text that you change whenever that data changes
-         * @return this builder
          */
         public Builder cache(String name, String dataVersion) {
             return cache(new CacheSettings(
@@ -582,7 +558,7 @@ public record JobOptions(
             var scheduling = new Scheduling(
                     priority, needs, same, checksAll, retries, deadline, secondCopies, picksWorkers, isIdempotent);
             var trust = new JobTrust(
-                    trustedWorkersOnly, trustedOwners, acceptedResults, properties, variables, maxResultBytes);
+                    admission, trustedOwners, acceptedResults, properties, variables, maxResultBytes);
             return new JobOptions(
                     resources,
                     sandbox,

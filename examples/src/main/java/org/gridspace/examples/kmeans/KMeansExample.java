@@ -1,5 +1,6 @@
 package org.gridspace.examples.kmeans;
 
+import org.gridspace.grid.JobOptions;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class KMeansExample implements Example {
             throw new ExampleArgumentException("--clusters " + clusters + " must not exceed --points " + count);
         }
         long[][] points = KMeans.randomPoints(count, dimensions, arguments.number(SEED, 1, 0, Long.MAX_VALUE));
-        try (GridExecutor pool = grid.executor(name())) {
+        try (GridExecutor pool = grid.executor(name(), JobOptions.builder().anyWorker().build())) {
             for (long[] center : KMeans.onGrid(pool, points, clusters, rounds, progress)) {
                 out.println("center " + Arrays.toString(center));
             }

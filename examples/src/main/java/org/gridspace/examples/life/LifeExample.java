@@ -1,5 +1,6 @@
 package org.gridspace.examples.life;
 
+import org.gridspace.grid.JobOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -83,7 +84,7 @@ public final class LifeExample implements Example {
         int shown = (int)
                 arguments.number(GENERATIONS, patternFile.isPresent() ? 240 : PINWHEEL_PERIOD, 1, MAX_GENERATIONS);
         int last = first + shown - 1;
-        try (GridExecutor pool = grid.executor(name());
+        try (GridExecutor pool = grid.executor(name(), JobOptions.builder().anyWorker().build());
                 var film = new LifeGifWriter(file, size, first)) {
             Life.play(pool, (int) arguments.number(TASKS, 4, 1, MAX_TASKS), start, last, (generation, cells) -> {
                 film.add(generation, cells);

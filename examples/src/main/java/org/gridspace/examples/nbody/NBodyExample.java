@@ -1,5 +1,6 @@
 package org.gridspace.examples.nbody;
 
+import org.gridspace.grid.JobOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ public final class NBodyExample implements Example {
         int tasks = (int) arguments.number(TASKS, 4, 1, MAX_TASKS);
         Bodies galaxies = Bodies.galaxies(stars, arguments.number(SEED, 1, 0, Long.MAX_VALUE));
         int steps = (frames - 1) * STEPS_PER_FRAME;
-        try (GridExecutor pool = grid.executor(name());
+        try (GridExecutor pool = grid.executor(name(), JobOptions.builder().anyWorker().build());
                 var film = new GalaxyGifWriter(file, Bodies.firstGalaxySize(stars))) {
             NBody.simulate(pool, tasks, galaxies, steps, (step, places) -> {
                 if (step % STEPS_PER_FRAME == 0) {

@@ -1,5 +1,6 @@
 package org.gridspace.examples.primes;
 
+import org.gridspace.grid.JobOptions;
 import java.io.PrintWriter;
 import java.util.List;
 import org.gridspace.examples.Example;
@@ -35,7 +36,7 @@ public final class PrimesExample implements Example {
     @Override
     public int run(Grid grid, ExampleArguments arguments, PrintWriter out, ProgressListener progress) {
         long limit = arguments.number("limit", DEFAULT_LIMIT, 0, Primes.MAX_LIMIT);
-        try (GridExecutor pool = grid.executor(name())) {
+        try (GridExecutor pool = grid.executor(name(), JobOptions.builder().anyWorker().build())) {
             out.println("primes<=" + limit + ": " + Primes.count(pool, limit, progress));
         }
         return 0;

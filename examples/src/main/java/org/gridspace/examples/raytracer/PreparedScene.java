@@ -59,7 +59,7 @@ final class PreparedScene implements AutoCloseable {
         Mesh.check(mesh); // fail here instead of in every task
         return new PreparedScene(
                 new SceneSource.Resource("/" + RayTracer.SCENE_RESOURCE),
-                JobOptions.builder().resource(RayTracer.SCENE_RESOURCE, obj).build(),
+                JobOptions.builder().anyWorker().resource(RayTracer.SCENE_RESOURCE, obj).build(),
                 null);
     }
 
@@ -70,7 +70,7 @@ final class PreparedScene implements AutoCloseable {
             surfaces.write(file);
             return new PreparedScene(
                     new SceneSource.Built(INPUT),
-                    JobOptions.builder().input(INPUT, file).build(),
+                    JobOptions.builder().anyWorker().input(INPUT, file).build(),
                     file);
         } catch (IOException | RuntimeException e) {
             Files.delete(file);

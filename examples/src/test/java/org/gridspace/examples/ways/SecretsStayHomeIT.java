@@ -63,7 +63,7 @@ class SecretsStayHomeIT {
                     System.setProperty("db.url", "jdbc:postgresql://db/x?password=MOCK");
                     System.setProperty("shop.name", "MOCK");
                     System.setProperty("listed.token", "for everyone");
-                    var options = org.gridspace.grid.JobOptions.builder().property("listed.token").build();
+                    var options = org.gridspace.grid.JobOptions.builder().anyWorker().property("listed.token").build();
                     try (var grid = org.gridspace.grid.Grid.connect(args[0]); var pool = grid.executor("secrets", options)) {
                         pool.submit(() -> found()).get();
                         System.setProperty("shop.name", "MOCK 2"); // the next task gets a new sandbox process

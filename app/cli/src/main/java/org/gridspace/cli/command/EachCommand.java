@@ -174,6 +174,11 @@ public final class EachCommand extends BaseCommand {
     private int cores = 1;
 
     @Option(
+            names = "--any-worker",
+            description = "Let untrusted workers run the commands, and so see their files and variables. Default: off.")
+    private boolean admitsAnyWorker;
+
+    @Option(
             names = "--program-memory",
             paramLabel = "SIZE",
             description = "On a grid, the memory that each command needs, such as 4g. Default: what the policy grants.")
@@ -352,7 +357,8 @@ public final class EachCommand extends BaseCommand {
     private int runOnGrid(EachRun run, List<String> command, JobLimit limit, @Nullable Workers workers)
             throws Exception {
         JobOptions.Builder options =
-                options(run, command).slots(cores).env(variablesToSend(command)).trustedWorkersOnly();
+                options(run, command).slots(cores).env(variablesToSend(command));
+        options = admitsAnyWorker ? options.anyWorker() : options.trustedWorkersOnly();
         if (programMemory != null) {
             options.programMemory(programMemory);
         }

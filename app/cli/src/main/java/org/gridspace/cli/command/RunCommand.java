@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.job.JobTrust;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                     + " grid given by --tracker or found on this network. If no grid is found, a"
                     + " temporary grid with two workers is started on this machine, except for a bundled example.",
             "With --ssh, --slurm, --kubernetes or --launch-with, Grid.connect() gets a temporary grid whose workers run on other machines.",
-            "The options --cache, --console, --data, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
+            "The options --any-worker, --cache, --console, --data, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
         })
 public final class RunCommand extends BaseCommand implements ExampleRunningCommand {
     private static final String CONSOLE = "--console";
@@ -98,6 +99,12 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
             description =
                     "Keep the results of every job under the job's name, and reuse those of earlier runs whose code, values and settings are the same. Default: off.")
     private boolean caches;
+
+    @Option(
+            names = "--any-worker",
+            preprocessor = BeforeProgramOnly.class,
+            description = "Let untrusted workers of a secured grid run the program's jobs, and so see their code and data. Default: off.")
+    private boolean admitsAnyWorker;
 
     @Option(
             names = "--data",
@@ -175,6 +182,9 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         args.replaceAll(argument -> argument.replace(ESCAPE, ""));
         if (UsageErrors.validate(LocalConsole::requestedPort) == ConsoleProvider.NO_PORT && console) {
             System.setProperty(LocalConsole.PROPERTY, "true"); // for the program's own call to Grid.local
+        }
+        if (admitsAnyWorker) {
+            System.setProperty(JobTrust.ANY_WORKER_PROPERTY, "true");
         }
         if (caches) {
             System.setProperty(CacheSettings.PROPERTY, "true");

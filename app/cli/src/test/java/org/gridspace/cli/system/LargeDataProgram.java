@@ -94,7 +94,7 @@ public final class LargeDataProgram {
             classPath.add(jar.toString());
         }
         System.setProperty("java.class.path", String.join(File.pathSeparator, classPath));
-        var options = JobOptions.builder();
+        var options = JobOptions.builder().anyWorker();
         if (kind == Kind.FILE || kind == Kind.FOLDER) {
             Path file = Files.write(folder.resolve("data.bin"), data);
             options.input("data", kind == Kind.FILE ? file : folder);

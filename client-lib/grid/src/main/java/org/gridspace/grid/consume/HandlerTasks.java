@@ -108,8 +108,11 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
                 : new HandlerTask.Timed<T>(
                         handler, timeoutMillis, context.grid().placement() != WorkerPlacement.IN_PROCESS);
         this.accepted = options.results().acceptedFromUntrusted();
-        this.areAllTrusted = context.grid().placement() != WorkerPlacement.STANDING
-                || context.trusted().isRequired();
+        boolean isStanding = context.grid().placement() == WorkerPlacement.STANDING;
+        if (isStanding && !accepted.isEmpty()) {
+            context.trusted().admitUntrusted();
+        }
+        this.areAllTrusted = !isStanding || context.trusted().isRequired();
         if (!areAllTrusted) {
             context.trusted().requireKey("a consumer needs a trusted worker");
         }

@@ -1,5 +1,7 @@
 package org.gridspace.grid.state;
 
+import org.gridspace.job.JobTrust.Admission;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.UUID;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.JobTrust;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which workers a job trusts. These are the workers of the program's owner and of the owners that the job
- * names. Immutable.
+ * names. Thread-safe.
  */
 public final class TrustedWorkers {
     private final JobTrust options;
@@ -20,6 +22,9 @@ public final class TrustedWorkers {
     private final @Nullable JobKey key;
     private final boolean isInProcess;
     private final boolean isOwnGrid;
+
+    /** Whether only trusted workers may run the tasks. Null until the answer is first needed, after which it cannot change. */
+    private final AtomicReference<@Nullable Boolean> isRequired = new AtomicReference<>();
 
     /** @throws IllegalArgumentException if the options cannot be honored, because workers cannot prove who they are */
     public TrustedWorkers(GridContext grid, UUID job, JobTrust options) {
@@ -32,8 +37,29 @@ public final class TrustedWorkers {
         if (credentials == null && !options.owners().isEmpty() && grid.placement() == WorkerPlacement.STANDING) {
             throw new IllegalArgumentException("the job trusts the owners " + options.owners()
                     + ", but owners can prove who they are only in a secured grid; see `gridspace keys init`");
-        } else if (isRequired()) {
+        }
+        if (isInProcess || options.admission() == Admission.ANY) {
+            isRequired.set(false);
+        } else if (options.admission() == Admission.TRUSTED) {
+            isRequired.set(true);
+        } else if (credentials == null || Boolean.getBoolean(JobTrust.ANY_WORKER_PROPERTY)) {
+            isRequired.set(false);
+        }
+        if (!Boolean.FALSE.equals(isRequired.get())) {
             requireKey("the job is for trusted workers only");
+        }
+    }
+
+    /**
+     * Admits untrusted workers for a consumer that accepts their results, unless the job's options exclude them.
+     *
+     * @throws IllegalStateException if the job has already begun as one for trusted workers
+     */
+    public void admitUntrusted() {
+        isRequired.compareAndSet(null, false);
+        if (isRequired() && options.admission() == Admission.UNSTATED) {
+            throw new IllegalStateException("the consumer accepts results from untrusted workers, but its executor has already"
+                    + " been used for trusted workers only; give the consumer its own executor, or set the job option anyWorker()");
         }
     }
 
@@ -62,7 +88,8 @@ public final class TrustedWorkers {
 
     /** Returns whether only trusted workers may run the job's tasks. */
     public boolean isRequired() {
-        return options.trustedWorkersOnly() && !isInProcess;
+        Boolean decided = isRequired.get();
+        return decided == null ? !Boolean.FALSE.equals(isRequired.compareAndExchange(null, true)) : decided;
     }
 
     /** Returns whether every result needs a proof, as it also does in a grid that the program has started for itself. */

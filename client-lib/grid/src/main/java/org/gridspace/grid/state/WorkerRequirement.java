@@ -77,7 +77,7 @@ public record WorkerRequirement(
         if (fit.isEmpty()) {
             return Optional.of(
                     wait
-                            + "for a trusted worker, but the grid has none; start a worker of this program's owner. A Java program can also name another owner with JobOptions.Builder.trust");
+                            + "for a trusted worker, but the grid has none; start a worker of this program's owner. To let untrusted workers run and see the job, use the job option anyWorker() or --any-worker. To trust another owner, use the job option trust");
         }
         List<Map<String, String>> suitable = fit.stream()
                 .filter(worker -> needs == null || needs.lackOf(forJob(worker)).isEmpty())

@@ -115,7 +115,7 @@ public final class JobEntryWriter {
                                 && !context.outage().isClosed(),
                         context::print,
                         Timeout.SPACE_OUTAGE.nanos()));
-        inputs.files().setWorkersTrusted(trusted.needsProof());
+        inputs.files().setWorkersTrusted(trusted::needsProof);
         this.large = new LargeValueRegistry(inputs::storeCaptured);
         this.factories = captured(null);
         var uploader = new ClassPathUploader(inputs, session.classPathCache(), PrivateFolders.ofUser());

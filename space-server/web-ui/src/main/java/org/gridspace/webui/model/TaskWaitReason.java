@@ -71,8 +71,8 @@ record TaskWaitReason(JobVerdict verdict, List<GridWorker> available) {
         if (admitted.isEmpty()) {
             return bad(
                     wait + " for a trusted worker, but the grid has none.",
-                    "The job has the option trustedWorkersOnly.",
-                    "Start a worker of the job's owner, or name another owner with the job option trust.");
+                    "The job does not have the option anyWorker.",
+                    "Start a worker of the job's owner, or give the job the option anyWorker or trust.");
         }
         TaskWaitReason ofAll = among(admitted, wait, running, demand, obstacle);
         if (ofAll.isBad()) {

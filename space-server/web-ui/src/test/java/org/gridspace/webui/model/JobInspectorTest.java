@@ -237,7 +237,7 @@ class JobInspectorTest {
         currentJob(true);
         GridWorker untrusted = current("full", "0ff1ce ada"); // only the display name is the same
         assertThat(lines(untrusted).get(0).waitsFor())
-                .contains("for a trusted worker, but the grid has none", "trustedWorkersOnly");
+                .contains("for a trusted worker, but the grid has none", "anyWorker");
         assertThat(lines(untrusted, current("jvm", "lab lab")).get(0).waitsFor())
                 .contains("for a trusted worker with sandbox level os");
         for (String trusted : List.of("5ec2e7 ada", "ada ada", "office office")) {

@@ -1,5 +1,6 @@
 package org.gridspace.cli.system.credentials;
 
+import org.gridspace.grid.JobOptions;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -74,7 +75,7 @@ public final class EachRight {
     private Map<String, Deed> deeds(long entry) {
         var deeds = new LinkedHashMap<String, Deed>();
         deeds.put("task", grid -> {
-            try (GridExecutor pool = grid.executor("one")) {
+            try (GridExecutor pool = grid.executor("one", JobOptions.builder().anyWorker().build())) {
                 pool.submit((GridCallable<Integer>) () -> 1).get(1, TimeUnit.MINUTES);
             }
         });

@@ -51,9 +51,9 @@ class GuideWorkersIT extends GuideTerminal {
         return start("GRIDSPACE_KEYS='" + folder.resolve("keys/" + member) + "' " + command);
     }
 
-    private List<String> runProgram(String statements) throws Exception {
+    private List<String> runProgram(String options, String statements) throws Exception {
         save("Guide.java", program(SHOW, with("Grid grid = Grid.connect()", statements)));
-        return finish(startAs("bob", "gridspace run --space render Guide.java"), 0);
+        return finish(startAs("bob", "gridspace run --space render " + options + " Guide.java"), 0);
     }
 
     private void awaitLine(String command, String pattern) {
@@ -70,7 +70,7 @@ class GuideWorkersIT extends GuideTerminal {
         String partner =
                 startAs("lab-b", "gridspace worker --slots 1").awaitReady().get(2);
         String gpu = large.awaitReady().get(2);
-        String steps = scheduling.blockAfter("## Require particular workers")
+        String steps = scheduling.blockAfter("## Require particular workers").replace(".build()", ".anyWorker().build()")
                 + scheduling.blockAfter("## Choose which workers a job trusts")
                 + scheduling.blockAfter("## Verify results with a quorum")
                 + """
@@ -86,7 +86,7 @@ class GuideWorkersIT extends GuideTerminal {
                 show(grid, approximate, noisy);
                 """;
 
-        assertThat(runProgram(steps))
+        assertThat(runProgram("", steps))
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("true " + gpu),
                         line -> assertThat(line).isEqualTo("false " + partner),
@@ -120,7 +120,7 @@ class GuideWorkersIT extends GuideTerminal {
                         secrets,
                         guide("untrusted-results").blockAfter("## Accept more classes"));
 
-        assertThat(runProgram(steps))
+        assertThat(runProgram("--any-worker", steps))
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("[false, false, false]"),
                         line -> assertThat(line).isEqualTo("[true, true, false]"),

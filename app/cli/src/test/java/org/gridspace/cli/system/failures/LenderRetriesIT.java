@@ -100,7 +100,7 @@ class LenderRetriesIT {
             throws Exception {
         start(role, owner);
         try (GridExecutor pool =
-                grid.executor("map", JobOptions.builder().retries(1).build())) {
+                grid.executor("map", JobOptions.builder().anyWorker().retries(1).build())) {
             var results = new FutureTask<>(() -> pool.map(NUMBERS, Work::slowly).toList());
             new Thread(results).start();
 

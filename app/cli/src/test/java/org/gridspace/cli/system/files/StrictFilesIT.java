@@ -1,5 +1,6 @@
 package org.gridspace.cli.system.files;
 
+import org.gridspace.grid.JobOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +31,7 @@ class StrictFilesIT {
                         .withSlots(1))) {
             assertThat(worker.awaitRegistered(SecuredGrid.TIMEOUT)).isTrue();
             try (GridExecutor pool = secured.connect(secured.issue("jos-laptop", Role.USER, "jo"))
-                    .executor("strict")) {
+                    .executor("strict", JobOptions.builder().anyWorker().build())) {
                 var files =
                         sizes.stream().map(size -> GridFile.write("f", out -> out.write(new byte[size.intValue()])));
 

@@ -1,5 +1,8 @@
 package org.gridspace.cli.system.trust;
 
+import org.gridspace.client.ResultOptions;
+import org.gridspace.client.Query;
+import org.gridspace.client.ConsumeOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -76,7 +79,7 @@ class TrustedWorkersIT {
 
     @Test
     void refusedResult_withoutATrustedWorker_namesTheClassAndTheOption() {
-        try (GridExecutor pool = job(JobOptions.builder())) {
+        try (GridExecutor pool = job(JobOptions.builder().anyWorker())) {
             assertThatThrownBy(() -> pool.submit(new Link()).get())
                     .hasMessageContainingAll("java.net.URL", "acceptResults");
         }
@@ -84,17 +87,17 @@ class TrustedWorkersIT {
 
     @Test
     void trust_ofTheLendersOwner_admitsItsWorkerAndAnyResult() throws Exception {
-        try (GridExecutor pool = job(JobOptions.builder().trust("lab").trustedWorkersOnly())) {
+        try (GridExecutor pool = job(JobOptions.builder().trust("lab"))) {
             assertThat(pool.submit(new Link()).get()).hasToString(ADDRESS);
         }
     }
 
     @Test
-    void trustedWorkersOnly_waitsForAWorkerOfItsOwner_whileOtherJobsRunOnTheLender() throws Exception {
-        try (GridExecutor pulled = job(JobOptions.builder().trustedWorkersOnly());
+    void defaultJob_waitsForAWorkerOfItsOwner_whileOtherJobsRunOnTheLender() throws Exception {
+        try (GridExecutor pulled = job(JobOptions.builder());
                 GridExecutor assigned =
-                        job(JobOptions.builder().trustedWorkersOnly().pickWorkers());
-                GridExecutor open = job(JobOptions.builder())) {
+                        job(JobOptions.builder().trustedWorkersOnly().acceptResultSize("1m").pickWorkers());
+                GridExecutor open = job(JobOptions.builder().anyWorker())) {
             List<GridFuture<Integer>> confidential =
                     List.of(pulled.submit(new Square(2)), assigned.submit(new Square(3)));
             assertThat(open.submit(new Square(4)).get()).isEqualTo(16);
@@ -109,9 +112,25 @@ class TrustedWorkersIT {
     }
 
     @Test
+    void consume_forUntrustedWorkersInAJobThatHasBegunWithout_namesTheOption() {
+        try (GridExecutor pool = job(JobOptions.builder())) {
+            pool.submit(new Square(2)).cancel(true);
+            ConsumeOptions open = ConsumeOptions.builder()
+                    .results(ResultOptions.DEFAULT.acceptFromUntrusted(Work.class))
+                    .build();
+
+            assertThatThrownBy(() -> pool.consume(Query.of(Work.class), open, work -> List.of()))
+                    .isInstanceOf(IllegalStateException.class)
+                    .hasMessageContaining("anyWorker()");
+        }
+    }
+
+    record Work(int number) {}
+
+    @Test
     void refusedResult_withATrustedWorker_isComputedThere() throws Exception {
         try (WorkerNode own = secured.worker("jos-desktop", Role.LENDER, "jo");
-                GridExecutor pool = job(JobOptions.builder())) {
+                GridExecutor pool = job(JobOptions.builder().anyWorker())) {
             await().atMost(SecuredGrid.TIMEOUT.multipliedBy(2)).until(() -> {
                 List<GridFuture<Object>> links = List.of(pool.submit(new Link()), pool.submit(new Link()));
                 assertThat(links).extracting(link -> link.get().toString()).containsOnly(ADDRESS);
