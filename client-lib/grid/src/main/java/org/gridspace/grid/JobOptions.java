@@ -557,8 +557,7 @@ public record JobOptions(
             var needs = new JobNeeds(labels, memoryBytes, slots, quorum);
             var scheduling = new Scheduling(
                     priority, needs, same, checksAll, retries, deadline, secondCopies, picksWorkers, isIdempotent);
-            var trust = new JobTrust(
-                    admission, trustedOwners, acceptedResults, properties, variables, maxResultBytes);
+            var trust = new JobTrust(admission, trustedOwners, acceptedResults, properties, variables, maxResultBytes);
             return new JobOptions(
                     resources,
                     sandbox,

@@ -1,14 +1,13 @@
 package org.gridspace.disk;
 
-import java.util.stream.Stream;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Atomically writes small files that only their owner may read. Files in a {@linkplain #isShared shared} directory are

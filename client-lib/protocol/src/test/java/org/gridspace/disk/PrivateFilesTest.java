@@ -1,10 +1,8 @@
 package org.gridspace.disk;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PrivateFilesTest {
     @TempDir
@@ -29,7 +29,8 @@ class PrivateFilesTest {
     void createDirectory_existingDirectory_keepsItsPermissions() throws IOException {
         Path data = Os.setMode(Files.createDirectory(folder.resolve("data")), "rwxr-x---");
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(PrivateFiles.createDirectory(data, "lock"))))
+        assertThat(PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(PrivateFiles.createDirectory(data, "lock"))))
                 .isEqualTo("rwxr-x---");
     }
 
@@ -51,7 +52,8 @@ class PrivateFilesTest {
         Path data = openDirectory();
         Files.createFile(data.resolve("index.html"));
 
-        assertThatThrownBy(() -> PrivateFiles.createDirectory(data, "lock")).hasMessageContainingAll("chmod", "subfolder");
+        assertThatThrownBy(() -> PrivateFiles.createDirectory(data, "lock"))
+                .hasMessageContainingAll("chmod", "subfolder");
         assertThat(PrivateFiles.isOpenToAll(data)).isTrue();
     }
 

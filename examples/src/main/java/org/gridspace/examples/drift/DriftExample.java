@@ -63,7 +63,8 @@ public final class DriftExample implements Example {
     private List<DetectedSignal> search(
             Grid grid, Path file, SampleFormat format, SearchParameters plan, Path picture, ProgressListener progress)
             throws IOException, InterruptedException, ExecutionException {
-        var options = JobOptions.builder().anyWorker().input(Recording.INPUT, file).build();
+        var options =
+                JobOptions.builder().anyWorker().input(Recording.INPUT, file).build();
         var recording = new Recording(null, format);
         try (GridExecutor pool = grid.executor(name(), options)) {
             List<DetectedSignal> hits = DriftSearch.search(pool, recording, plan, progress);

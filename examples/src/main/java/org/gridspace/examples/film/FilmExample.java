@@ -78,7 +78,8 @@ public final class FilmExample implements Example {
         OutputFileValidator.check(OUT, file.toString());
         int framesPerSecond = (int) arguments.number("fps", 25, 1, MAX_FRAMES_PER_SECOND);
         Optional<Path> folder = arguments.path(PICTURES);
-        JobOptions.Builder job = folder.isPresent() ? JobOptions.builder() : JobOptions.builder().anyWorker();
+        JobOptions.Builder job =
+                folder.isPresent() ? JobOptions.builder() : JobOptions.builder().anyWorker();
         Film.Frames frames = folder.isPresent()
                 ? pictures(PictureFolder.of(folder.get()), arguments, job, out)
                 : new Film.Dance(

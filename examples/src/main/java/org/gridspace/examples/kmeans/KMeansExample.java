@@ -1,6 +1,5 @@
 package org.gridspace.examples.kmeans;
 
-import org.gridspace.grid.JobOptions;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.gridspace.examples.ExampleOption;
 import org.gridspace.examples.ProgressListener;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
 
 /** Implements the {@code kmeans} example, which groups random points into clusters on a grid. */
 public final class KMeansExample implements Example {
@@ -58,7 +58,8 @@ public final class KMeansExample implements Example {
             throw new ExampleArgumentException("--clusters " + clusters + " must not exceed --points " + count);
         }
         long[][] points = KMeans.randomPoints(count, dimensions, arguments.number(SEED, 1, 0, Long.MAX_VALUE));
-        try (GridExecutor pool = grid.executor(name(), JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                grid.executor(name(), JobOptions.builder().anyWorker().build())) {
             for (long[] center : KMeans.onGrid(pool, points, clusters, rounds, progress)) {
                 out.println("center " + Arrays.toString(center));
             }

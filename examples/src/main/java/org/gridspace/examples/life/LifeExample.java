@@ -1,6 +1,5 @@
 package org.gridspace.examples.life;
 
-import org.gridspace.grid.JobOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.gridspace.examples.OutputFileValidator;
 import org.gridspace.examples.ProgressListener;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
 
 /** Implements the {@code life} example, which runs the Game of Life on a grid and records it as an animated GIF. */
 public final class LifeExample implements Example {
@@ -84,7 +84,8 @@ public final class LifeExample implements Example {
         int shown = (int)
                 arguments.number(GENERATIONS, patternFile.isPresent() ? 240 : PINWHEEL_PERIOD, 1, MAX_GENERATIONS);
         int last = first + shown - 1;
-        try (GridExecutor pool = grid.executor(name(), JobOptions.builder().anyWorker().build());
+        try (GridExecutor pool =
+                        grid.executor(name(), JobOptions.builder().anyWorker().build());
                 var film = new LifeGifWriter(file, size, first)) {
             Life.play(pool, (int) arguments.number(TASKS, 4, 1, MAX_TASKS), start, last, (generation, cells) -> {
                 film.add(generation, cells);

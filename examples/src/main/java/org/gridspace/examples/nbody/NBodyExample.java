@@ -1,6 +1,5 @@
 package org.gridspace.examples.nbody;
 
-import org.gridspace.grid.JobOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.gridspace.examples.OutputFileValidator;
 import org.gridspace.examples.ProgressListener;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
 
 /**
  * Implements the {@code nbody} example, which simulates an encounter of two galaxies on a grid and records it as an
@@ -68,7 +68,8 @@ public final class NBodyExample implements Example {
         int tasks = (int) arguments.number(TASKS, 4, 1, MAX_TASKS);
         Bodies galaxies = Bodies.galaxies(stars, arguments.number(SEED, 1, 0, Long.MAX_VALUE));
         int steps = (frames - 1) * STEPS_PER_FRAME;
-        try (GridExecutor pool = grid.executor(name(), JobOptions.builder().anyWorker().build());
+        try (GridExecutor pool =
+                        grid.executor(name(), JobOptions.builder().anyWorker().build());
                 var film = new GalaxyGifWriter(file, Bodies.firstGalaxySize(stars))) {
             NBody.simulate(pool, tasks, galaxies, steps, (step, places) -> {
                 if (step % STEPS_PER_FRAME == 0) {

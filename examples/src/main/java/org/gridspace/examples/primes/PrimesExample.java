@@ -1,6 +1,5 @@
 package org.gridspace.examples.primes;
 
-import org.gridspace.grid.JobOptions;
 import java.io.PrintWriter;
 import java.util.List;
 import org.gridspace.examples.Example;
@@ -9,6 +8,7 @@ import org.gridspace.examples.ExampleOption;
 import org.gridspace.examples.ProgressListener;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
 
 /** Implements the {@code primes} example, which counts prime numbers on a grid. */
 public final class PrimesExample implements Example {
@@ -36,7 +36,8 @@ public final class PrimesExample implements Example {
     @Override
     public int run(Grid grid, ExampleArguments arguments, PrintWriter out, ProgressListener progress) {
         long limit = arguments.number("limit", DEFAULT_LIMIT, 0, Primes.MAX_LIMIT);
-        try (GridExecutor pool = grid.executor(name(), JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                grid.executor(name(), JobOptions.builder().anyWorker().build())) {
             out.println("primes<=" + limit + ": " + Primes.count(pool, limit, progress));
         }
         return 0;

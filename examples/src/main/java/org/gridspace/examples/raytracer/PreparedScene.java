@@ -59,7 +59,10 @@ final class PreparedScene implements AutoCloseable {
         Mesh.check(mesh); // fail here instead of in every task
         return new PreparedScene(
                 new SceneSource.Resource("/" + RayTracer.SCENE_RESOURCE),
-                JobOptions.builder().anyWorker().resource(RayTracer.SCENE_RESOURCE, obj).build(),
+                JobOptions.builder()
+                        .anyWorker()
+                        .resource(RayTracer.SCENE_RESOURCE, obj)
+                        .build(),
                 null);
     }
 

@@ -356,8 +356,7 @@ public final class EachCommand extends BaseCommand {
 
     private int runOnGrid(EachRun run, List<String> command, JobLimit limit, @Nullable Workers workers)
             throws Exception {
-        JobOptions.Builder options =
-                options(run, command).slots(cores).env(variablesToSend(command));
+        JobOptions.Builder options = options(run, command).slots(cores).env(variablesToSend(command));
         options = admitsAnyWorker ? options.anyWorker() : options.trustedWorkersOnly();
         if (programMemory != null) {
             options.programMemory(programMemory);

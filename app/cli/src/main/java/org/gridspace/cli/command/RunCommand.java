@@ -1,6 +1,5 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.job.JobTrust;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.Workers;
+import org.gridspace.job.JobTrust;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.local.CommandLineAccess;
 import org.gridspace.local.console.ConsoleStay;
@@ -103,7 +103,8 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     @Option(
             names = "--any-worker",
             preprocessor = BeforeProgramOnly.class,
-            description = "Let untrusted workers of a secured grid run the program's jobs, and so see their code and data. Default: off.")
+            description =
+                    "Let untrusted workers of a secured grid run the program's jobs, and so see their code and data. Default: off.")
     private boolean admitsAnyWorker;
 
     @Option(

@@ -1,10 +1,10 @@
 package org.gridspace.grid.state;
 
-import org.gridspace.job.JobTrust.Admission;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import org.gridspace.job.JobKey;
 import org.gridspace.job.JobTrust;
+import org.gridspace.job.JobTrust.Admission;
 import org.gridspace.job.Owner;
 import org.gridspace.job.OwnerSecret;
 import org.gridspace.job.TaskResultEntry;
@@ -58,8 +58,9 @@ public final class TrustedWorkers {
     public void admitUntrusted() {
         isRequired.compareAndSet(null, false);
         if (isRequired() && options.admission() == Admission.UNSTATED) {
-            throw new IllegalStateException("the consumer accepts results from untrusted workers, but its executor has already"
-                    + " been used for trusted workers only; give the consumer its own executor, or set the job option anyWorker()");
+            throw new IllegalStateException(
+                    "the consumer accepts results from untrusted workers, but its executor has already"
+                            + " been used for trusted workers only; give the consumer its own executor, or set the job option anyWorker()");
         }
     }
 

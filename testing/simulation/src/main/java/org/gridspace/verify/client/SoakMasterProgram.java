@@ -61,7 +61,8 @@ public final class SoakMasterProgram {
     }
 
     private String run(int workers, PrintStream out) throws IOException, InterruptedException, ExecutionException {
-        JobOptions options = JobOptions.builder().anyWorker()
+        JobOptions options = JobOptions.builder()
+                .anyWorker()
                 .onProgress(progress -> reportedDone.set(progress.done()))
                 .build();
         Grid grid = Grid.connect(); // closed only on success, because closing waits for the tasks

@@ -1,6 +1,5 @@
 package org.gridspace.cli.system.credentials;
 
-import org.gridspace.grid.JobOptions;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.URI;
@@ -28,6 +27,7 @@ import org.gridspace.discovery.WaitLimit;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridLock;
+import org.gridspace.grid.JobOptions;
 import org.gridspace.insight.Question;
 import org.gridspace.server.access.Right;
 import org.gridspace.task.GridCallable;
@@ -75,7 +75,8 @@ public final class EachRight {
     private Map<String, Deed> deeds(long entry) {
         var deeds = new LinkedHashMap<String, Deed>();
         deeds.put("task", grid -> {
-            try (GridExecutor pool = grid.executor("one", JobOptions.builder().anyWorker().build())) {
+            try (GridExecutor pool =
+                    grid.executor("one", JobOptions.builder().anyWorker().build())) {
                 pool.submit((GridCallable<Integer>) () -> 1).get(1, TimeUnit.MINUTES);
             }
         });

@@ -190,7 +190,8 @@ class RevocationIT {
                 .withSlots(1)
                 .withSecret(OwnerSecret.file(revoked));
         try (WorkerNode worker = WorkerNode.start(config);
-                GridExecutor pool = program.executor("lent", JobOptions.builder().anyWorker().build())) {
+                GridExecutor pool = program.executor(
+                        "lent", JobOptions.builder().anyWorker().build())) {
             assertThat(worker.awaitRegistered(SecuredGrid.TIMEOUT)).isTrue();
             assertThat(pool.submit(new Password()).get()).isEqualTo("withheld");
             assertThatThrownBy(() -> pool.submit(new Link()).get())

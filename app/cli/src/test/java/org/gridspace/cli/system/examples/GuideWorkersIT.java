@@ -70,10 +70,11 @@ class GuideWorkersIT extends GuideTerminal {
         String partner =
                 startAs("lab-b", "gridspace worker --slots 1").awaitReady().get(2);
         String gpu = large.awaitReady().get(2);
-        String steps = scheduling.blockAfter("## Require particular workers").replace(".build()", ".anyWorker().build()")
-                + scheduling.blockAfter("## Choose which workers a job trusts")
-                + scheduling.blockAfter("## Verify results with a quorum")
-                + """
+        String steps =
+                scheduling.blockAfter("## Require particular workers").replace(".build()", ".anyWorker().build()")
+                        + scheduling.blockAfter("## Choose which workers a job trusts")
+                        + scheduling.blockAfter("## Verify results with a quorum")
+                        + """
                 for (JobOptions each : List.of(options, withPartner)) {
                     try (GridExecutor pool = grid.executor("guide", each)) {
                         var tasks = Stream.generate(() -> pool.submit(() -> Math.round(Runtime.getRuntime().maxMemory() / 1e9))).limit(6).toList();

@@ -114,7 +114,8 @@ class FilesOnGridIT {
             ImageIO.write(image, "bmp", pictures.resolve(i + ".bmp").toFile());
         }
         WorkerNode leaving = lender("cellar");
-        try (GridExecutor pool = grid.executor("thumbnails", JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                grid.executor("thumbnails", JobOptions.builder().anyWorker().build())) {
             pool.map(GridFile.list(pictures, "*"), picture -> Thumbnails.of(picture, 400)).stream()
                     .forEach(thumbnail -> {
                         thumbnail.saveIn(folder.resolve("out"));
@@ -150,7 +151,8 @@ class FilesOnGridIT {
             }
             out.append("x".repeat(3 << 20));
         }
-        try (GridExecutor pool = grid.executor("text", JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                grid.executor("text", JobOptions.builder().anyWorker().build())) {
             pool.map(GridFile.split(Files.writeString(folder.resolve("first"), "a\n".repeat(50)), "2"), TextStats::of)
                     .toList();
             long before = fetchedBytes();
@@ -174,7 +176,8 @@ class FilesOnGridIT {
 
     @Test
     void manySmallFiles_beyondTheLimitOnAResult_comeBack() throws Exception {
-        try (GridExecutor pool = grid.executor("small", JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                grid.executor("small", JobOptions.builder().anyWorker().build())) {
             assertThat(pool.submit(new Noise(400, 50_000)).get()).hasSize(400).allMatch(file -> file.size() == 50_000);
         }
     }
@@ -203,7 +206,8 @@ class FilesOnGridIT {
     void exception_withALargeFile_bringsItBack() {
         byte[] expected = new byte[BYTES];
         new Random(1).nextBytes(expected);
-        try (GridExecutor pool = grid.executor("exception", JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                grid.executor("exception", JobOptions.builder().anyWorker().build())) {
             assertThatThrownBy(pool.submit(new FailWithFile())::get)
                     .cause()
                     .isInstanceOfSatisfying(
@@ -248,7 +252,8 @@ class FilesOnGridIT {
     @Test
     void forgedFile_thatNamesALocalOneOrAFalseSize_failsItsTask() throws IOException {
         String secret = Files.writeString(folder.resolve("secret"), "text").toString();
-        try (GridExecutor pool = grid.executor("forged", JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                grid.executor("forged", JobOptions.builder().anyWorker().build())) {
             assertThat(List.of(new Forge("blob", secret), new Forge("blob", null), new Forge("size", 1L)))
                     .allSatisfy(task ->
                             assertThatThrownBy(pool.submit(task)::get).hasMessageContaining("without its content"));
@@ -257,7 +262,8 @@ class FilesOnGridIT {
 
     @Test
     void program_ofAStranger_isNotStarted() {
-        try (GridExecutor pool = grid.executor("stranger", JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                grid.executor("stranger", JobOptions.builder().anyWorker().build())) {
             assertThatThrownBy(pool.submit(
                             () -> new ProcessBuilder("/usr/bin/true").start().waitFor())::get)
                     .hasMessageContaining("limit processes")

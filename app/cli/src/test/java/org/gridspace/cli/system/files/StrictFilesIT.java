@@ -1,6 +1,5 @@
 package org.gridspace.cli.system.files;
 
-import org.gridspace.grid.JobOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.gridspace.cli.SecuredGrid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Role;
 import org.gridspace.task.GridFile;

@@ -233,7 +233,8 @@ class LenderIT {
 
     @Test
     void batches_runAndAreSplitOnLenders() throws Exception {
-        try (GridExecutor pool = ada.executor("batches", JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                ada.executor("batches", JobOptions.builder().anyWorker().build())) {
             List<Integer> numbers = IntStream.range(0, 1_000).boxed().toList();
             List<GridFuture<Integer>> futures = numbers.stream()
                     .map(number -> pool.submit(Tasks.sometimesReporting(number)))
@@ -252,7 +253,8 @@ class LenderIT {
         GridAtomicLong counter = ada.atomicLong("counter");
         var logOfJob = new LogEntry();
         try (GridExecutor pool = ada.executor(
-                "everything", JobOptions.builder().anyWorker().input("text", input).build())) {
+                "everything",
+                JobOptions.builder().anyWorker().input("text", input).build())) {
             assertThat(pool.submit(Tasks.usingEverything(counter)).get(5, MINUTES))
                     .isEqualTo("input saved 2 42");
             assertThat(counter.get()).isEqualTo(1);
@@ -269,7 +271,8 @@ class LenderIT {
     @SetSystemProperty(key = "lender.test.size", value = "512")
     @SetSystemProperty(key = "lender.test.password", value = "MOCK")
     void lender_returnsALibraryObject_andGetsNoSecret() throws Exception {
-        try (GridExecutor pool = ada.executor("library", JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                ada.executor("library", JobOptions.builder().anyWorker().build())) {
             assertThat(pool.submit(Tasks.statistics()).get(5, MINUTES).getMean())
                     .isEqualTo(3);
             assertThat(pool.submit(Tasks.properties()).get(5, MINUTES)).isEqualTo("512 null");
@@ -281,7 +284,8 @@ class LenderIT {
         var stored = Pieces.referenceOnly();
         stored.write(new byte[WireLimits.CHUNK_BYTES]);
         BlobReference zeros = stored.finish();
-        try (GridExecutor pool = ada.executor("frames", JobOptions.builder().anyWorker().build())) {
+        try (GridExecutor pool =
+                ada.executor("frames", JobOptions.builder().anyWorker().build())) {
             assertThat(pool.submit(Tasks.large()).get(5, MINUTES)).hasSize(9 << 20);
 
             await().until(() -> !((RemoteSpace) ada.space()).client().pieces().renew(zeros));
@@ -301,7 +305,8 @@ class LenderIT {
 
     @Test
     void runningJob_canBeCancelledOnlyByItsOwner() throws Exception {
-        GridExecutor pool = closing(ada.executor("endless", JobOptions.builder().anyWorker().build()));
+        GridExecutor pool =
+                closing(ada.executor("endless", JobOptions.builder().anyWorker().build()));
         open.push(pool::shutdownNow);
         Future<Object> task = pool.submit(Tasks.endless());
         assertThat(ada.space().read(Started.of("endless"), null, LONG.toMillis()))

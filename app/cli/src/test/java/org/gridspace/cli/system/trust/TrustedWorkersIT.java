@@ -1,8 +1,5 @@
 package org.gridspace.cli.system.trust;
 
-import org.gridspace.client.ResultOptions;
-import org.gridspace.client.Query;
-import org.gridspace.client.ConsumeOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import org.gridspace.cli.SecuredGrid;
+import org.gridspace.client.ConsumeOptions;
+import org.gridspace.client.Query;
+import org.gridspace.client.ResultOptions;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
@@ -95,8 +95,10 @@ class TrustedWorkersIT {
     @Test
     void defaultJob_waitsForAWorkerOfItsOwner_whileOtherJobsRunOnTheLender() throws Exception {
         try (GridExecutor pulled = job(JobOptions.builder());
-                GridExecutor assigned =
-                        job(JobOptions.builder().trustedWorkersOnly().acceptResultSize("1m").pickWorkers());
+                GridExecutor assigned = job(JobOptions.builder()
+                        .trustedWorkersOnly()
+                        .acceptResultSize("1m")
+                        .pickWorkers());
                 GridExecutor open = job(JobOptions.builder().anyWorker())) {
             List<GridFuture<Integer>> confidential =
                     List.of(pulled.submit(new Square(2)), assigned.submit(new Square(3)));
