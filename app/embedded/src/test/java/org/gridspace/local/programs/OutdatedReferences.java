@@ -19,7 +19,7 @@ public abstract class OutdatedReferences implements Function<ExecutorService, St
     static final class Box extends SharedObject {
         private static final long serialVersionUID = 1L;
 
-        final List<Integer> items = new ArrayList<>();
+        List<Integer> items = new ArrayList<>();
         final Lock lock = new GridReadWriteLock().writeLock();
         final GridCountDownLatch read = new GridCountDownLatch(1);
         final GridCountDownLatch changed = new GridCountDownLatch(1);
@@ -96,6 +96,38 @@ public abstract class OutdatedReferences implements Function<ExecutorService, St
                     return held.add(2);
                 }
             };
+        }
+    }
+
+    /** Keeps a list that it has assigned to the field, and has never read from there. */
+    public static final class AfterAssigning extends OutdatedReferences {
+        @Override
+        GridCallable<?> task(Box box) {
+            return () -> {
+                List<Integer> own = new ArrayList<>(List.of(0));
+                synchronized (box) {
+                    box.items = own;
+                }
+                box.awaitChange();
+                synchronized (box) {
+                    return own.add(2);
+                }
+            };
+        }
+    }
+
+    /** Keeps the list in the master, which reads newer copies while tasks add to it. */
+    public static final class AcrossSeveralChanges extends InAMonitor {
+        @Override
+        void run(ExecutorService pool, Box box) throws InterruptedException, ExecutionException {
+            List<Integer> held = box.items;
+            for (int i = 0; i < 4; i++) {
+                pool.submit((GridRunnable) () -> box.add(1)).get();
+                box.add(3);
+            }
+            synchronized (box) {
+                held.add(2);
+            }
         }
     }
 

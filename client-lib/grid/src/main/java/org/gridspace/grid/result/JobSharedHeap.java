@@ -44,6 +44,7 @@ public final class JobSharedHeap {
 
     /** Why the program's shared objects lack their final state, or null if they do not. */
     private volatile @Nullable String missingState;
+    private volatile @Nullable String lostChange;
 
     @GuardedBy("this")
     private final List<SharedHeap> withoutWaits = new ArrayList<>();
@@ -197,13 +198,12 @@ public final class JobSharedHeap {
 
     private void finish(SharedHeap opened, boolean hasState) {
         try {
-            List<String> lostChanges = new ArrayList<>(0);
             try {
-                opened.checkValues(lostChanges::add);
+                opened.checkValues(change -> lostChange = change);
             } finally {
                 opened.finish();
             }
-            missingState = lostChanges.isEmpty() ? null : "this program " + lostChanges.get(0);
+            missingState = null;
         } catch (HeapFailure | IllegalArgumentException e) {
             missingState = hasState ? e.getMessage() : null;
         }
@@ -212,9 +212,12 @@ public final class JobSharedHeap {
     /**
      * Checks that {@link #close} has fetched the final state of the shared objects.
      *
-     * @throws GridUnavailable if it has not
+     * @throws GridUnavailable if it has not, or if a change of this program is missing from that state
      */
-    public void requireFinalState(String jobName) {
+    public void requireFinalState(String jobName, boolean allowsLocalChanges) {
+        if (lostChange != null && !allowsLocalChanges) {
+            throw new GridUnavailable("job " + jobName + " has lost a change: this program " + lostChange);
+        }
         String why = missingState;
         if (why != null) {
             throw new GridUnavailable("job " + jobName + " has ended without the final state of its shared objects: "

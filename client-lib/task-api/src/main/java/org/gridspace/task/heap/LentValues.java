@@ -24,8 +24,12 @@ final class LentValues implements Cell.EndAction {
     private static final class Copies {
         WeakReference<Object> latest = new WeakReference<>(null);
 
+        /** The oldest replaced copy, which a variable outside a loop holds. */
         @Nullable
-        Replaced replaced;
+        Replaced first;
+
+        @Nullable
+        Replaced last;
     }
 
     /** @param pinned the value again, unless it refers to shared objects */
@@ -37,7 +41,7 @@ final class LentValues implements Cell.EndAction {
         this.heap = heap;
     }
 
-    /** Records that the program may hold a field's mutable value, because it has read the field or shared the object. */
+    /** Records that the program may hold a field's mutable value, because it has read or assigned the field, or shared the object. */
     void onLent(ObjectNode node, int field, @Nullable Object value) {
         heap.lock().lock();
         try {
@@ -60,11 +64,15 @@ final class LentValues implements Cell.EndAction {
         Copies copies = fields.getOrDefault(node, Map.of()).get(field);
         Object value = copies == null ? null : valueIfLent(node, field, copies);
         if (copies != null && value != null) {
-            checkReplaced(node, field, copies);
+            check(node, field, copies.last);
             byte[] slot = node.known[field];
             copies.latest.clear();
-            copies.replaced =
-                    new Replaced(new WeakReference<>(value), HeapReference.hasReferences(slot) ? null : value, slot);
+            var replaced = new Replaced(new WeakReference<>(value), HeapReference.hasReferences(slot) ? null : value, slot);
+            if (copies.first == null) {
+                copies.first = replaced;
+            } else {
+                copies.last = replaced;
+            }
         }
     }
 
@@ -97,7 +105,8 @@ final class LentValues implements Cell.EndAction {
         heap.lock().lock();
         try {
             fields.forEach((node, its) -> its.forEach((field, copies) -> {
-                checkReplaced(node, field, copies);
+                check(node, field, copies.first);
+                check(node, field, copies.last);
                 if (isOfTask && !heap.threads().isDirty(node, field)) {
                     check(node, field, valueIfLent(node, field, copies), node.known[field]);
                 }
@@ -121,8 +130,7 @@ final class LentValues implements Cell.EndAction {
         return isKnown && copies.latest.refersTo(value) ? value : null;
     }
 
-    private void checkReplaced(ObjectNode node, int field, Copies copies) {
-        Replaced replaced = copies.replaced;
+    private void check(ObjectNode node, int field, @Nullable Replaced replaced) {
         if (replaced != null) {
             check(node, field, replaced.value.get(), replaced.slot);
         }
@@ -133,7 +141,7 @@ final class LentValues implements Cell.EndAction {
             lostChange = "changes the " + value.getClass().getSimpleName() + " in the shared field "
                     + node.fields.name(field) + " through an outdated reference, so the change would be lost. Read the"
                     + " field and change the value under one monitor or lock, and do not keep it in a variable beyond"
-                    + " that (docs/guides/shared-objects.md)";
+                    + " that. To take the value over, copy it or set the field to null (docs/guides/shared-objects.md)";
         }
     }
 

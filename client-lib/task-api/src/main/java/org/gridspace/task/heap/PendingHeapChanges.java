@@ -124,9 +124,14 @@ final class PendingHeapChanges {
                         node, field, known[field], slot, null, by, isOwn, isOwn && dirtyFields.isWriteThrough(field)));
                 if (isOwn && isMutable(node, slot)) {
                     usedValues.put(new HeldValues.Field(node, field), !dirtyFields.isOutsideMonitor);
+                    lend(node, field);
                 }
             }
         }
+    }
+
+    private void lend(ObjectNode node, int field) {
+        heap.dirtyMarker().lentValues().onLent(node, field, node.object.fields().sharedField(field));
     }
 
     /** A cell's value is stored again after each change. */
@@ -223,9 +228,7 @@ final class PendingHeapChanges {
                 for (int field = 0; field < object.known.length; field++) {
                     object.known[field] = slot(object, field, SlotCodec.NULL);
                     if (isMutable(object, object.known[field])) {
-                        heap.dirtyMarker()
-                                .lentValues()
-                                .onLent(object, field, object.object.fields().sharedField(field));
+                        lend(object, field);
                     }
                 }
             } else if (node instanceof ArrayNode array && array.array() instanceof Object[] elements) {
