@@ -302,7 +302,7 @@ public record JobOptions(
          */
         public Builder quorum(int owners) {
             quorum = owners;
-            return owners > 1 ? implyAnyWorker() : this;
+            return owners > 1 && admission == JobTrust.Admission.UNSTATED ? anyWorker() : this;
         }
 
         /**
@@ -379,16 +379,12 @@ public record JobOptions(
         }
 
         /**
-         * Lets untrusted workers run the job's tasks, and so see its code and all that the tasks hold. A {@link #quorum(int)},
-         * {@link #acceptResults} and {@link #acceptResultSize} imply this option.
+         * Lets untrusted workers run the job's tasks, and so see its code and all that the tasks hold. A {@link #quorum(int)}
+         * implies this option.
          */
         public Builder anyWorker() {
             admission = JobTrust.Admission.ANY;
             return this;
-        }
-
-        private Builder implyAnyWorker() {
-            return admission == JobTrust.Admission.UNSTATED ? anyWorker() : this;
         }
 
         /**
@@ -416,7 +412,7 @@ public record JobOptions(
         public Builder acceptResults(String... patterns) {
             ClassPatterns.check(List.of(patterns));
             acceptedResults.addAll(List.of(patterns));
-            return implyAnyWorker();
+            return this;
         }
 
         /**
@@ -428,7 +424,7 @@ public record JobOptions(
          */
         public Builder acceptResultSize(String size) {
             maxResultBytes = ByteSizes.parse(size);
-            return implyAnyWorker();
+            return this;
         }
 
         /**

@@ -23,10 +23,10 @@ final class PreparedScene implements AutoCloseable {
     private static final String INPUT = "scene";
 
     private final SceneSource source;
-    private final JobOptions jobOptions;
+    private final JobOptions.Builder jobOptions;
     private final @Nullable Path built;
 
-    private PreparedScene(SceneSource source, JobOptions jobOptions, @Nullable Path built) {
+    private PreparedScene(SceneSource source, JobOptions.Builder jobOptions, @Nullable Path built) {
         this.source = source;
         this.jobOptions = jobOptions;
         this.built = built;
@@ -60,9 +60,7 @@ final class PreparedScene implements AutoCloseable {
         return new PreparedScene(
                 new SceneSource.Resource("/" + RayTracer.SCENE_RESOURCE),
                 JobOptions.builder()
-                        .anyWorker()
-                        .resource(RayTracer.SCENE_RESOURCE, obj)
-                        .build(),
+                        .resource(RayTracer.SCENE_RESOURCE, obj),
                 null);
     }
 
@@ -73,7 +71,7 @@ final class PreparedScene implements AutoCloseable {
             surfaces.write(file);
             return new PreparedScene(
                     new SceneSource.Built(INPUT),
-                    JobOptions.builder().anyWorker().input(INPUT, file).build(),
+                    JobOptions.builder().input(INPUT, file),
                     file);
         } catch (IOException | RuntimeException e) {
             Files.delete(file);
@@ -87,7 +85,7 @@ final class PreparedScene implements AutoCloseable {
     }
 
     /** Returns the job options that send the scene to the workers. */
-    JobOptions jobOptions() {
+    JobOptions.Builder jobOptions() {
         return jobOptions;
     }
 

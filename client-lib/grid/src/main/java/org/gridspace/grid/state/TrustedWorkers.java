@@ -93,6 +93,11 @@ public final class TrustedWorkers {
         return decided == null ? !Boolean.FALSE.equals(isRequired.compareAndExchange(null, true)) : decided;
     }
 
+    /** Returns whether input folders may include secrets. Other members can read inputs, so the default is not enough. */
+    public boolean receiveSecretFiles() {
+        return options.admission() == Admission.TRUSTED || isOwnGrid;
+    }
+
     /** Returns whether every result needs a proof, as it also does in a grid that the program has started for itself. */
     public boolean needsProof() {
         return isRequired() || isOwnGrid;

@@ -115,7 +115,7 @@ public final class JobEntryWriter {
                                 && !context.outage().isClosed(),
                         context::print,
                         Timeout.SPACE_OUTAGE.nanos()));
-        inputs.files().setWorkersTrusted(trusted::needsProof);
+        inputs.files().setWorkersTrusted(trusted.receiveSecretFiles());
         this.large = new LargeValueRegistry(inputs::storeCaptured);
         this.factories = captured(null);
         var uploader = new ClassPathUploader(inputs, session.classPathCache(), PrivateFolders.ofUser());
@@ -168,7 +168,7 @@ public final class JobEntryWriter {
         synchronized (sendLock) {
             if (storedInputs == null) {
                 storedInputs = warnings.whileSending(
-                        () -> inputs.store(options.inputs(), PrivateFolders.ofUser(), trusted.needsProof()));
+                        () -> inputs.store(options.inputs(), PrivateFolders.ofUser(), trusted.receiveSecretFiles()));
             }
             return storedInputs;
         }

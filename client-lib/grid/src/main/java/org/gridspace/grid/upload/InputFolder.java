@@ -92,7 +92,7 @@ final class InputFolder implements JobInputStore.ContentWriter {
         String ofSecret = secretFiles.isEmpty()
                 ? ""
                 : " " + shown(secretFiles)
-                        + ", because files that look like secrets are sent only if the job is for trusted workers, as with the job option trustedWorkersOnly";
+                        + ", because files that look like secrets are sent only with the job option trustedWorkersOnly";
         return ofPrivate.isEmpty() && ofSecret.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The input " + name + " is sent without" + ofPrivate

@@ -1,5 +1,6 @@
 package org.gridspace.benchmarks.scale;
 
+import org.gridspace.grid.JobOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public final class ScaleMaster {
     }
 
     private GridExecutor newJob(String owner) {
-        return Objects.requireNonNull(grids.get(owner)).executor("scale");
+        return Objects.requireNonNull(grids.get(owner)).executor("scale", JobOptions.builder().anyWorker().build());
     }
 
     private long run(String owner, int tasks) throws ExecutionException, InterruptedException {

@@ -185,7 +185,7 @@ class FilesOnGridIT {
     @Test
     void files_beyondWhatTheJobAcceptsFromLenders_areRefused() {
         try (GridExecutor pool = grid.executor(
-                "large", JobOptions.builder().acceptResultSize("3m").build())) {
+                "large", JobOptions.builder().anyWorker().acceptResultSize("3m").build())) {
             assertThatThrownBy(pool.submit(new Noise(2, BYTES))::get).hasMessageContaining("acceptResultSize");
         }
     }
@@ -219,7 +219,7 @@ class FilesOnGridIT {
     @Test
     void exception_withMoreThanTheJobAcceptsFromLenders_saysWhyItsFileIsMissing() {
         try (GridExecutor pool = grid.executor(
-                "large-exception", JobOptions.builder().acceptResultSize("1m").build())) {
+                "large-exception", JobOptions.builder().anyWorker().acceptResultSize("1m").build())) {
             assertThatThrownBy(pool.submit(new FailWithFile())::get)
                     .cause()
                     .hasStackTraceContaining("acceptResultSize")
@@ -243,7 +243,7 @@ class FilesOnGridIT {
     @Test
     void folder_whoseEntriesTakeMoreThanTheJobAccepts_isRefused() throws Exception {
         try (GridExecutor pool = grid.executor(
-                "entries", JobOptions.builder().acceptResultSize("100k").build())) {
+                "entries", JobOptions.builder().anyWorker().acceptResultSize("100k").build())) {
             assertThat(pool.submit(new EmptyFolders(20)).get().isFolder()).isTrue();
             assertThatThrownBy(pool.submit(new EmptyFolders(30))::get).hasMessageContaining("acceptResultSize");
         }

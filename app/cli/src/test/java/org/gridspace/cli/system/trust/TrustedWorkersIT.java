@@ -97,7 +97,6 @@ class TrustedWorkersIT {
         try (GridExecutor pulled = job(JobOptions.builder());
                 GridExecutor assigned = job(JobOptions.builder()
                         .trustedWorkersOnly()
-                        .acceptResultSize("1m")
                         .pickWorkers());
                 GridExecutor open = job(JobOptions.builder().anyWorker())) {
             List<GridFuture<Integer>> confidential =
