@@ -92,7 +92,7 @@ public final class PrivateFiles {
 
     private static boolean isEmpty(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.findAny().isEmpty();
+            return files.allMatch(file -> file.endsWith("lost+found"));
         }
     }
 
