@@ -55,7 +55,7 @@ final class ClaimSource<T> {
             Session session = ClaimOperations.open(client);
             if (session.version() >= consumer.query.claimVersion()) {
                 if (session != current) {
-                    space.throttles().repeatIn(space.newest());
+                    space.throttles().repeatIn(space.newest(), consumer.log::tell);
                     if (isOfNewSpace(session)) {
                         consumer.options.onNewSpace().run();
                     }

@@ -1,5 +1,6 @@
 package org.gridspace.client;
 
+import java.util.function.Consumer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +29,8 @@ final class DeclaredThrottles {
         }
     }
 
-    /** Repeats the settings that were made in another space, and returns once the given one has them all. */
-    synchronized void repeatIn(RemoteSpace space) {
+    /** Repeats the settings that were made in another space, and returns once the given one has them all. Reports each. */
+    synchronized void repeatIn(RemoteSpace space, Consumer<String> log) {
         for (Map.Entry<Subject, Setting> each : List.copyOf(settings.entrySet())) {
             Setting setting = each.getValue();
             if (!setting.space().equals(space.address().spaceId())) {
@@ -39,6 +40,8 @@ final class DeclaredThrottles {
                                 each.getKey().kind(),
                                 setting.claims(),
                                 setting.periodMillis());
+                log.accept("has repeated this program's " + (each.getKey().kind() == Kind.PAUSE ? "pause" : "limit") + " of "
+                        + each.getKey().className() + " in the new space");
             }
         }
     }
