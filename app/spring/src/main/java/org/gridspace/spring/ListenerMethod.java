@@ -93,9 +93,13 @@ record ListenerMethod(
         return query.atATime(atATime, per);
     }
 
-    /** Returns whether this listener selects every entry that another one selects. */
-    boolean includes(ListenerMethod other) {
-        return query.type().isAssignableFrom(other.query.type()) && other.conditions.containsAll(conditions);
+    /** Returns whether an entry could match both this listener and another one. */
+    boolean competesWith(ListenerMethod other) {
+        Class<?> own = query.type();
+        Class<?> its = other.query.type();
+        return (own.isAssignableFrom(its) || its.isAssignableFrom(own))
+                && conditions.stream()
+                        .noneMatch(one -> other.conditions.stream().anyMatch(two -> ListenerQuery.exclude(own, one, two)));
     }
 
     /** Returns the exception that stops the start because of a listener. */

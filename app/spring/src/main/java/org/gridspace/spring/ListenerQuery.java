@@ -1,5 +1,6 @@
 package org.gridspace.spring;
 
+import java.util.stream.IntStream;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.gridspace.client.Query;
@@ -31,9 +32,7 @@ final class ListenerQuery {
     /** @throws IllegalArgumentException if the condition does not fit the class */
     static <T> Query<T> where(Query<T> query, ConditionText condition) {
         Query<T>.Field field = query.where(condition.field());
-        Class<?> type = Objects.requireNonNull(ReflectionUtils.findField(query.type(), condition.field()))
-                .getType();
-        Object value = convert(condition, ClassUtils.resolvePrimitiveIfNecessary(type));
+        Object value = valueOf(query.type(), condition);
         return switch (condition.operator()) {
             case "!=" -> field.isNot(value);
             case "<" -> field.lessThan(bound(value));
@@ -42,6 +41,38 @@ final class ListenerQuery {
             case ">=" -> field.atLeast(bound(value));
             default -> field.is(value);
         };
+    }
+
+    /** Returns whether no entry can meet both conditions. The first must fit the class. */
+    @SuppressWarnings("unchecked")
+    static boolean exclude(Class<?> entry, ConditionText one, ConditionText other) {
+        if (!one.field().equals(other.field())) {
+            return false;
+        }
+        Object first = valueOf(entry, one);
+        Object second = valueOf(entry, other);
+        int order = first instanceof Comparable<?> && first.getClass() == second.getClass()
+                ? Integer.signum(((Comparable<Object>) first).compareTo(second))
+                : first.equals(second) ? 0 : 1;
+        // With the two values at 2 * order and at 0, these points stand for all values below, between and above them.
+        return IntStream.rangeClosed(-3, 3).noneMatch(point -> holds(one, point - 2 * order) && holds(other, point));
+    }
+
+    /** Returns whether a condition holds for a value that exceeds its own by the given amount. */
+    private static boolean holds(ConditionText condition, int excess) {
+        return switch (condition.operator()) {
+            case "!=" -> excess != 0;
+            case "<" -> excess < 0;
+            case "<=" -> excess <= 0;
+            case ">" -> excess > 0;
+            case ">=" -> excess >= 0;
+            default -> excess == 0;
+        };
+    }
+
+    private static Object valueOf(Class<?> entry, ConditionText condition) {
+        Class<?> type = Objects.requireNonNull(ReflectionUtils.findField(entry, condition.field())).getType();
+        return convert(condition, ClassUtils.resolvePrimitiveIfNecessary(type));
     }
 
     /** Leaves the classes that commands do not have, such as enums, to Spring. */

@@ -123,7 +123,7 @@ final class Listeners implements SmartInitializingSingleton, BeanPostProcessor {
     }
 
     private static void requireOwnEntries(ListenerMethod one, ListenerMethod other) {
-        if (one.includes(other) || other.includes(one)) {
+        if (one.competesWith(other)) {
             throw ListenerMethod.invalid(
                     other.name(),
                     "it competes with " + one.name()

@@ -189,8 +189,25 @@ public class ListenerBeansTest {
         void bill(Sent sent) {}
     }
 
+    static class OverlappingQuery extends Counting {
+        @SpaceListener(where = {"kind!=Email", "size<=2"})
+        void bill(Sent sent) {}
+    }
+
+    static class SeparateQueries extends Counting {
+        @SpaceListener(where = "size<=1")
+        void ignore(Sent sent) {}
+    }
+
+    @Test
+    void listeners_whoseConditionsExcludeEachOther_start() {
+        try (var context = Applications.inMemory(SeparateQueries.class)) {
+            assertThat(context.getBean(Declarations.class).all()).hasSize(3);
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(classes = {SameQuery.class, WiderQuery.class})
+    @ValueSource(classes = {SameQuery.class, WiderQuery.class, OverlappingQuery.class})
     void listeners_thatCompeteForEntries_areRefused(Class<?> bean) {
         assertThatThrownBy(() -> Applications.inMemory(bean))
                 .hasMessageContainingAll("count(Sent)", "bill(Sent)", "only one");
