@@ -99,7 +99,8 @@ record ListenerMethod(
         Class<?> its = other.query.type();
         return (own.isAssignableFrom(its) || its.isAssignableFrom(own))
                 && conditions.stream()
-                        .noneMatch(one -> other.conditions.stream().anyMatch(two -> ListenerQuery.exclude(own, one, two)));
+                        .noneMatch(
+                                one -> other.conditions.stream().anyMatch(two -> ListenerQuery.exclude(own, one, two)));
     }
 
     /** Returns the exception that stops the start because of a listener. */

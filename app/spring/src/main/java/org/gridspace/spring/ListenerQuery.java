@@ -1,8 +1,8 @@
 package org.gridspace.spring;
 
-import java.util.stream.IntStream;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.gridspace.client.Query;
 import org.gridspace.codec.ConditionText;
 import org.gridspace.codec.FieldValueTextConverter;
@@ -71,7 +71,8 @@ final class ListenerQuery {
     }
 
     private static Object valueOf(Class<?> entry, ConditionText condition) {
-        Class<?> type = Objects.requireNonNull(ReflectionUtils.findField(entry, condition.field())).getType();
+        Class<?> type = Objects.requireNonNull(ReflectionUtils.findField(entry, condition.field()))
+                .getType();
         return convert(condition, ClassUtils.resolvePrimitiveIfNecessary(type));
     }
 

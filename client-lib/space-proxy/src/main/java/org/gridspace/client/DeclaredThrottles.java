@@ -1,11 +1,11 @@
 package org.gridspace.client;
 
-import java.util.function.Consumer;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.gridspace.wire.ClaimRequest.Throttle.Kind;
 
 /**
@@ -40,8 +40,8 @@ final class DeclaredThrottles {
                                 each.getKey().kind(),
                                 setting.claims(),
                                 setting.periodMillis());
-                log.accept("has repeated this program's " + (each.getKey().kind() == Kind.PAUSE ? "pause" : "limit") + " of "
-                        + each.getKey().className() + " in the new space");
+                log.accept("has repeated this program's " + (each.getKey().kind() == Kind.PAUSE ? "pause" : "limit")
+                        + " of " + each.getKey().className() + " in the new space");
             }
         }
     }

@@ -46,14 +46,19 @@ public final class DriftExample implements Example {
             SearchParameters plan = DriftArguments.plan(arguments, inputFile.get());
             SampleFormat format = DriftArguments.format(inputFile.get().toString());
             return report(
-                    search(grid, JobOptions.builder(), inputFile.get(), format, plan, picture, progress), List.of(), plan, picture, out);
+                    search(grid, JobOptions.builder(), inputFile.get(), format, plan, picture, progress),
+                    List.of(),
+                    plan,
+                    picture,
+                    out);
         }
         var synthetic = SyntheticRecording.standard(DriftArguments.seed(arguments));
         SearchParameters plan = DriftArguments.plan(arguments, synthetic);
         Path generated = Files.createTempFile("gridspace-sky", ".cs8");
         try {
             synthetic.write(generated);
-            List<DetectedSignal> hits = search(grid, JobOptions.builder().anyWorker(), generated, SampleFormat.CS8, plan, picture, progress);
+            List<DetectedSignal> hits = search(
+                    grid, JobOptions.builder().anyWorker(), generated, SampleFormat.CS8, plan, picture, progress);
             return report(hits, synthetic.signals(), plan, picture, out);
         } finally {
             Files.delete(generated);
@@ -61,7 +66,13 @@ public final class DriftExample implements Example {
     }
 
     private List<DetectedSignal> search(
-            Grid grid, JobOptions.Builder job, Path file, SampleFormat format, SearchParameters plan, Path picture, ProgressListener progress)
+            Grid grid,
+            JobOptions.Builder job,
+            Path file,
+            SampleFormat format,
+            SearchParameters plan,
+            Path picture,
+            ProgressListener progress)
             throws IOException, InterruptedException, ExecutionException {
         JobOptions options = job.input(Recording.INPUT, file).build();
         var recording = new Recording(null, format);

@@ -59,8 +59,7 @@ final class PreparedScene implements AutoCloseable {
         Mesh.check(mesh); // fail here instead of in every task
         return new PreparedScene(
                 new SceneSource.Resource("/" + RayTracer.SCENE_RESOURCE),
-                JobOptions.builder()
-                        .resource(RayTracer.SCENE_RESOURCE, obj),
+                JobOptions.builder().resource(RayTracer.SCENE_RESOURCE, obj),
                 null);
     }
 
@@ -70,9 +69,7 @@ final class PreparedScene implements AutoCloseable {
         try {
             surfaces.write(file);
             return new PreparedScene(
-                    new SceneSource.Built(INPUT),
-                    JobOptions.builder().input(INPUT, file),
-                    file);
+                    new SceneSource.Built(INPUT), JobOptions.builder().input(INPUT, file), file);
         } catch (IOException | RuntimeException e) {
             Files.delete(file);
             throw e;

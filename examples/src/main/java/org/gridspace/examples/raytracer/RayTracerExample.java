@@ -90,7 +90,12 @@ public final class RayTracerExample implements Example {
         try (PreparedScene scene = sceneFile.isPresent()
                         ? FileArguments.scene(sceneFile.get(), options.roundings())
                         : PreparedScene.of(RayTracer.teapot(), options.roundings());
-                GridExecutor pool = grid.executor(name(), (sceneFile.isPresent() ? scene.jobOptions() : scene.jobOptions().anyWorker()).build())) {
+                GridExecutor pool = grid.executor(
+                        name(),
+                        (sceneFile.isPresent()
+                                        ? scene.jobOptions()
+                                        : scene.jobOptions().anyWorker())
+                                .build())) {
             var previewPublisher = new PreviewPublisher(
                     grid.space(), file.toString(), arguments.number("preview", 0, 0, MAX_PREVIEW_SECONDS));
             picture = RayTracer.render(pool, scene.source(), options, progress, previewPublisher::update);

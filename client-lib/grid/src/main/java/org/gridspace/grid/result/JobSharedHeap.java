@@ -44,6 +44,7 @@ public final class JobSharedHeap {
 
     /** Why the program's shared objects lack their final state, or null if they do not. */
     private volatile @Nullable String missingState;
+
     private volatile @Nullable String lostChange;
 
     @GuardedBy("this")

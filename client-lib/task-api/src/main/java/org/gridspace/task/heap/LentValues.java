@@ -67,7 +67,8 @@ final class LentValues implements Cell.EndAction {
             check(node, field, copies.last);
             byte[] slot = node.known[field];
             copies.latest.clear();
-            var replaced = new Replaced(new WeakReference<>(value), HeapReference.hasReferences(slot) ? null : value, slot);
+            var replaced =
+                    new Replaced(new WeakReference<>(value), HeapReference.hasReferences(slot) ? null : value, slot);
             if (copies.first == null) {
                 copies.first = replaced;
             } else {

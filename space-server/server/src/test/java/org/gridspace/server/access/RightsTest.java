@@ -209,7 +209,7 @@ class RightsTest {
         await().untilAsserted(() ->
                 assertThatThrownBy(() -> heap.catchUp(System.nanoTime())).hasMessageContaining("lacks the right"));
         heap.close(Runnable::run).get();
-        assertThatThrownBy(() -> heap.requireFinalState("sums"))
+        assertThatThrownBy(() -> heap.requireFinalState("sums", false))
                 .isInstanceOf(GridUnavailable.class)
                 .hasMessageContainingAll("job sums", "final state", "lacks the right");
     }

@@ -1,6 +1,5 @@
 package org.gridspace.benchmarks.scale;
 
-import org.gridspace.grid.JobOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import java.util.concurrent.Future;
 import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
+import org.gridspace.grid.JobOptions;
 
 /**
  * Main class of the process that submits jobs, through the public API. Each owner has its own credentials and uses the
@@ -76,7 +76,8 @@ public final class ScaleMaster {
     }
 
     private GridExecutor newJob(String owner) {
-        return Objects.requireNonNull(grids.get(owner)).executor("scale", JobOptions.builder().anyWorker().build());
+        return Objects.requireNonNull(grids.get(owner))
+                .executor("scale", JobOptions.builder().anyWorker().build());
     }
 
     private long run(String owner, int tasks) throws ExecutionException, InterruptedException {

@@ -219,7 +219,8 @@ class FilesOnGridIT {
     @Test
     void exception_withMoreThanTheJobAcceptsFromLenders_saysWhyItsFileIsMissing() {
         try (GridExecutor pool = grid.executor(
-                "large-exception", JobOptions.builder().anyWorker().acceptResultSize("1m").build())) {
+                "large-exception",
+                JobOptions.builder().anyWorker().acceptResultSize("1m").build())) {
             assertThatThrownBy(pool.submit(new FailWithFile())::get)
                     .cause()
                     .hasStackTraceContaining("acceptResultSize")
@@ -243,7 +244,8 @@ class FilesOnGridIT {
     @Test
     void folder_whoseEntriesTakeMoreThanTheJobAccepts_isRefused() throws Exception {
         try (GridExecutor pool = grid.executor(
-                "entries", JobOptions.builder().anyWorker().acceptResultSize("100k").build())) {
+                "entries",
+                JobOptions.builder().anyWorker().acceptResultSize("100k").build())) {
             assertThat(pool.submit(new EmptyFolders(20)).get().isFolder()).isTrue();
             assertThatThrownBy(pool.submit(new EmptyFolders(30))::get).hasMessageContaining("acceptResultSize");
         }

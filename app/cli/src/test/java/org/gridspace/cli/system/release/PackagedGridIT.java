@@ -55,7 +55,8 @@ class PackagedGridIT {
 
     /** Starts a job that finishes once the given number of workers have each run one of its tasks. */
     private Launched job(List<String> machine, int workers) {
-        return machines.start(machine, "cd " + folder + " && exec gridspace run --any-worker near.jar everywhere " + workers);
+        return machines.start(
+                machine, "cd " + folder + " && exec gridspace run --any-worker near.jar everywhere " + workers);
     }
 
     @Test

@@ -95,9 +95,8 @@ class TrustedWorkersIT {
     @Test
     void defaultJob_waitsForAWorkerOfItsOwner_whileOtherJobsRunOnTheLender() throws Exception {
         try (GridExecutor pulled = job(JobOptions.builder());
-                GridExecutor assigned = job(JobOptions.builder()
-                        .trustedWorkersOnly()
-                        .pickWorkers());
+                GridExecutor assigned =
+                        job(JobOptions.builder().trustedWorkersOnly().pickWorkers());
                 GridExecutor open = job(JobOptions.builder().anyWorker())) {
             List<GridFuture<Integer>> confidential =
                     List.of(pulled.submit(new Square(2)), assigned.submit(new Square(3)));

@@ -67,8 +67,8 @@ class MappingSharedStateIT {
 
     @Test
     void collect_accumulatorFailsHalfwayAndIsRetried_countsNothingTwice() {
-        try (GridExecutor pool =
-                grid.executor("retry", JobOptions.builder().retries(1).build())) {
+        try (GridExecutor pool = grid.executor(
+                "retry", JobOptions.builder().retries(1).idempotent().build())) {
             GridAtomicLong attempts = grid.atomicLong("attempts");
             Collector<Integer, ?, Long> parts = Collectors.flatMapping(
                     n -> upTo(2).peek(part -> {

@@ -69,7 +69,16 @@ class SharedObjectsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UnderALock", "InAMonitor", "OfALargeList", "FromAGetter", "InTheMaster", "AfterAssigning", "AcrossSeveralChanges"})
+    @ValueSource(
+            strings = {
+                "UnderALock",
+                "InAMonitor",
+                "OfALargeList",
+                "FromAGetter",
+                "InTheMaster",
+                "AfterAssigning",
+                "AcrossSeveralChanges"
+            })
     void list_changedThroughAnOutdatedReference_fails(String way) {
         assertThatThrownBy(() -> asTasks("OutdatedReferences$" + way, () -> Grid.local(1)))
                 .hasStackTraceContaining("ArrayList in the shared field")
