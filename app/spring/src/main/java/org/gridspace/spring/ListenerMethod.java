@@ -93,14 +93,19 @@ record ListenerMethod(
         return query.atATime(atATime, per);
     }
 
-    /** Returns whether an entry could match both this listener and another one. */
+    /** Returns whether the conditions show that this listener and another one select common entries. */
     boolean competesWith(ListenerMethod other) {
         Class<?> own = query.type();
         Class<?> its = other.query.type();
         return (own.isAssignableFrom(its) || its.isAssignableFrom(own))
+                && (fields().containsAll(other.fields()) || other.fields().containsAll(fields()))
                 && conditions.stream()
                         .noneMatch(
                                 one -> other.conditions.stream().anyMatch(two -> ListenerQuery.exclude(own, one, two)));
+    }
+
+    private List<String> fields() {
+        return conditions.stream().map(ConditionText::field).toList();
     }
 
     /** Returns the exception that stops the start because of a listener. */
