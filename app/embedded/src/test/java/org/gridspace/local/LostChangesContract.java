@@ -1,5 +1,7 @@
 package org.gridspace.local;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+import org.gridspace.failure.TaskFailed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -107,6 +109,23 @@ public abstract class LostChangesContract {
 
             assertLost(task, "`squares`" + HERE, "`sum`" + HERE, "GridAtomicLong");
         }
+    }
+
+    @Test
+    void close_taskWithALostChangeWhoseFutureIsIgnored_throws() {
+        var total = new AtomicLong();
+        GridExecutor own = grid.executor("ignored");
+        own.submit(() -> total.incrementAndGet() > 0);
+
+        assertThatThrownBy(own::close).isInstanceOf(TaskFailed.class).hasMessageContaining("`total`");
+    }
+
+    @Test
+    void close_taskThatHasThrownAndWhoseFutureIsIgnored_isSilentAsWithThreads() {
+        GridExecutor own = grid.executor("ignored");
+        own.submit(() -> Integer.parseInt("none"));
+
+        assertThatCode(own::close).doesNotThrowAnyException();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import org.gridspace.failure.TaskFailed;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -363,9 +364,9 @@ final class ConnectedGrid implements HostedGrid {
             for (SpaceExecutor executor : open) {
                 try {
                     executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-                } catch (GridUnavailable withoutFinalState) {
+                } catch (GridUnavailable | TaskFailed incomplete) {
                     open.remove(executor);
-                    loss.set(withoutFinalState);
+                    loss.set(incomplete);
                 }
             }
             if (used != null) {

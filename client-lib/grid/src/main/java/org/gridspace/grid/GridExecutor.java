@@ -298,6 +298,8 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
      *
      * @throws org.gridspace.failure.GridUnavailable if the final state of the job's shared objects cannot be fetched;
      *     {@link #awaitTermination} then throws it too
+     * @throws org.gridspace.failure.TaskFailed if a task's changes are missing because the grid has failed it, and the
+     *     program has seen no failure of this job; likewise thrown by {@link #awaitTermination}
      */
     @Override
     void close();

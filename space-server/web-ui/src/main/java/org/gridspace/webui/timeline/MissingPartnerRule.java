@@ -49,8 +49,8 @@ final class MissingPartnerRule {
                 Advice.PARTNER_MISSING,
                 says + " after " + text + ".",
                 evidence,
-                "A task that runs again starts from its beginning or its last checkpoint, and may never meet its"
-                        + " partners. If the tasks wait for each other, cancel the job and run it again."));
+                "A task that has changed shared state fails. Any other starts from its beginning or its last checkpoint,"
+                        + " and may never meet its partners. If the tasks wait for each other, cancel the job and run it again."));
     }
 
     /** Names the running attempts if recent reports show that the whole job is stalled; otherwise returns none. */
