@@ -1,5 +1,6 @@
 package org.gridspace.code;
 
+import org.objectweb.asm.Opcodes;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -42,6 +43,20 @@ final class CopiedWaits {
                 && owner.startsWith(CONCURRENT)
                 && (owner.endsWith("Queue") || owner.endsWith("Deque"))
                 && (QUEUE_WAITS.contains(target.name()) || target.descriptor().contains("TimeUnit"));
+    }
+
+    /** Returns whether the value that an instruction reads decides at once whether the innermost loop ends. */
+    static boolean isLoopCondition(AbstractInsnNode read, InsnList code) {
+        int start = -1;
+        int end = Integer.MAX_VALUE;
+        for (AbstractInsnNode each = read; each != null; each = each.getNext()) {
+            int target = each instanceof JumpInsnNode back ? code.indexOf(back.label) : -1;
+            if (target >= 0 && target >= start && target < code.indexOf(read)) {
+                start = target;
+                end = code.indexOf(each);
+            }
+        }
+        return read.getNext() instanceof JumpInsnNode exit && exit.getOpcode() != Opcodes.GOTO && code.indexOf(exit.label) > end;
     }
 
     /** A loop polls a flag that it reads, and any atomic value that it reads between pauses. */

@@ -57,6 +57,7 @@ final class TaskAnalysis {
     private final TaskEnvironment environment;
     private final TaskCodeClasses named;
     private final int java;
+    private final @Nullable String copiedMonitor;
     private final Map<List<Object>, String[]> labels = new ConcurrentHashMap<>();
     private final UnsentFieldWarnings unsentFields = new UnsentFieldWarnings(this);
     private final Map<Class<?>, Boolean> waits = new ConcurrentHashMap<>();
@@ -97,6 +98,7 @@ final class TaskAnalysis {
         this.usedFields = usedFields;
         this.fields = fields;
         this.java = javaOf(classes);
+        this.copiedMonitor = reachability == null ? null : new CopiedMonitors(reachability, classes.needed()).problem().orElse(null);
     }
 
     /**
@@ -177,6 +179,12 @@ final class TaskAnalysis {
                 unused -> targets().anyMatch(target -> CopiedWaits.blocks(type, target))
                         || reachability().neededMethods().stream()
                                 .anyMatch(method -> CopiedWaits.polls(type, method.node())));
+    }
+
+    /** See {@link CopiedMonitors#problem}; null if there is none. */
+    @Nullable
+    String copiedMonitor() {
+        return copiedMonitor;
     }
 
     /** Returns the methods that the tasks' own code calls, or to which it has method references. */

@@ -65,6 +65,69 @@ public abstract class LostUpdates implements Function<ExecutorService, String> {
         }
     }
 
+    /** Guards a shared object with the monitor of an ordinary one. */
+    public static final class InAnOrdinaryMonitor extends LostUpdates {
+        private final Counter counter = new Counter();
+
+        private synchronized int increment() {
+            return ++counter.count;
+        }
+
+        @Override
+        Callable<Integer> task() {
+            return this::increment;
+        }
+    }
+
+    /** Guards a shared object with the monitor of a class. */
+    public static final class InAStaticMonitor extends LostUpdates {
+        private static synchronized int increment(Counter counter) {
+            return ++counter.count;
+        }
+
+        @Override
+        Callable<Integer> task() {
+            var counter = new Counter();
+            return () -> increment(counter);
+        }
+    }
+
+    /** Counts until the master sets a flag of an ordinary object. */
+    public static final class UntilAFlagIsSet extends LostUpdates {
+        private volatile boolean isStopped;
+
+        @Override
+        Callable<Integer> task() {
+            return () -> {
+                int count = 0;
+                while (!isStopped) {
+                    count++;
+                }
+                return count;
+            };
+        }
+    }
+
+    /** Reads a flag in a loop that ends by itself, which is harmless. */
+    public static final class WithASetting extends LostUpdates {
+        private volatile boolean skips;
+
+        @Override
+        Callable<Integer> task() {
+            return () -> {
+                int count = 0;
+                int round = 0;
+                while (round++ < 3) {
+                    if (skips) {
+                        continue;
+                    }
+                    count++;
+                }
+                return count;
+            };
+        }
+    }
+
     /** Counts in a static field of a shared class. */
     public static final class InAStaticField extends LostUpdates {
         @Override

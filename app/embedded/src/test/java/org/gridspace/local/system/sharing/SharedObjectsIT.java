@@ -1,5 +1,6 @@
 package org.gridspace.local.system.sharing;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -88,6 +89,19 @@ class SharedObjectsIT {
     @Test
     void list_readAgainAfterAnotherProcessHasChangedIt_hasBothChanges() throws ReflectiveOperationException {
         assertThat(asTasks("OutdatedReferences$ReadAgain", () -> Grid.local(1))).isEqualTo("[1, 2]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"InAnOrdinaryMonitor, increment", "InAStaticMonitor, increment", "UntilAFlagIsSet, isStopped"})
+    void monitorOrFlag_ofAnOrdinaryClass_isRefused(String way, String member) {
+        assertThatThrownBy(() -> asTasks("LostUpdates$" + way, Grid::inProcess))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll(way + "." + member, "SharedObject");
+    }
+
+    @Test
+    void volatileSetting_thatEndsNoLoop_isAccepted() throws ReflectiveOperationException {
+        assertThat(asTasks("LostUpdates$WithASetting", Grid::inProcess)).isEqualTo("counted 3");
     }
 
     @Test
