@@ -1,8 +1,7 @@
 package org.gridspace.local;
 
-import static org.assertj.core.api.Assertions.assertThatCode;
-import org.gridspace.failure.TaskFailed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.security.MessageDigest;
@@ -25,6 +24,7 @@ import java.util.stream.IntStream;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;

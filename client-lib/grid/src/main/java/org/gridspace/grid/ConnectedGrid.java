@@ -1,6 +1,5 @@
 package org.gridspace.grid;
 
-import org.gridspace.failure.TaskFailed;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,6 +35,7 @@ import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.outcome.JobTasks;
 import org.gridspace.grid.space.CurrentSpace;
 import org.gridspace.grid.space.GridAddress;

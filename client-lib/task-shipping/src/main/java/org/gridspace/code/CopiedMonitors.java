@@ -51,14 +51,16 @@ final class CopiedMonitors {
         String owner = method.owner().name();
         boolean isCopied = (access & Opcodes.ACC_SYNCHRONIZED) != 0 && isCopied(owner, access);
         return isCopied && instructions(method).filter(this::usesSharedState).count() > 1
-                ? "the synchronized method " + nameOf(owner, method.node().name) + " uses shared state, but locks only within one"
+                ? "the synchronized method " + nameOf(owner, method.node().name)
+                        + " uses shared state, but locks only within one"
                         + " process. Make it an instance method of a class that extends SharedObject" + OPTION
                 : null;
     }
 
     private boolean usesSharedState(AbstractInsnNode instruction) {
         return instruction instanceof FieldInsnNode field && isShared(field.owner)
-                || instruction instanceof MethodInsnNode call && (call.owner.startsWith(SYNCHRONIZERS) || isShared(call.owner));
+                || instruction instanceof MethodInsnNode call
+                        && (call.owner.startsWith(SYNCHRONIZERS) || isShared(call.owner));
     }
 
     private @Nullable String flagOf(ReachableCode.Method method) {
@@ -67,7 +69,8 @@ final class CopiedMonitors {
                     && isCopiedFlag(read)
                     && CopiedWaits.isLoopCondition(read, method.node().instructions)
                     && !isAssigned(read)) {
-                return "it loops until the volatile field " + nameOf(read.owner, read.name) + " changes, but has its own copy of that"
+                return "it loops until the volatile field " + nameOf(read.owner, read.name)
+                        + " changes, but has its own copy of that"
                         + " field. Make it an instance field of a class that extends SharedObject" + OPTION;
             }
         }
@@ -96,7 +99,8 @@ final class CopiedMonitors {
 
     private boolean isShared(String name) {
         ParsedClass type = classes.get(name);
-        return name.equals(SHARED_OBJECT) || type != null && type.node().superName != null && isShared(type.node().superName);
+        return name.equals(SHARED_OBJECT)
+                || type != null && type.node().superName != null && isShared(type.node().superName);
     }
 
     private static Stream<AbstractInsnNode> instructions(ReachableCode.Method method) {

@@ -1,11 +1,11 @@
 package org.gridspace.code;
 
-import org.objectweb.asm.Opcodes;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.gridspace.code.ClassReferences.Member;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
@@ -56,7 +56,9 @@ final class CopiedWaits {
                 end = code.indexOf(each);
             }
         }
-        return read.getNext() instanceof JumpInsnNode exit && exit.getOpcode() != Opcodes.GOTO && code.indexOf(exit.label) > end;
+        return read.getNext() instanceof JumpInsnNode exit
+                && exit.getOpcode() != Opcodes.GOTO
+                && code.indexOf(exit.label) > end;
     }
 
     /** A loop polls a flag that it reads, and any atomic value that it reads between pauses. */

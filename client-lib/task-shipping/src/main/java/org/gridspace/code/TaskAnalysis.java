@@ -98,7 +98,9 @@ final class TaskAnalysis {
         this.usedFields = usedFields;
         this.fields = fields;
         this.java = javaOf(classes);
-        this.copiedMonitor = reachability == null ? null : new CopiedMonitors(reachability, classes.needed()).problem().orElse(null);
+        this.copiedMonitor = reachability == null
+                ? null
+                : new CopiedMonitors(reachability, classes.needed()).problem().orElse(null);
     }
 
     /**

@@ -216,7 +216,8 @@ public final class TaskPacker {
             Object task, TaskAnalysis kind, TaskWriteHooks graph, boolean allowsWaits, BlobStore blobs) {
         boolean sharesObjects = blobs.shared() != null;
         if (!allowsWaits && kind.copiedMonitor() != null) {
-            throw new IllegalArgumentException(TaskDescriber.of(task) + " cannot be sent to a worker: " + kind.copiedMonitor());
+            throw new IllegalArgumentException(
+                    TaskDescriber.of(task) + " cannot be sent to a worker: " + kind.copiedMonitor());
         }
         graph.processLocalCopies().forEach((type, remedy) -> {
             String problem = "each task gets its own copy of the " + type.getName() + " that it captures: " + remedy;

@@ -1,5 +1,6 @@
 package org.gridspace.grid.executor;
 
+import org.gridspace.failure.GridException;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -124,7 +125,7 @@ public final class JvmKeepAlive implements Executor {
     private static void awaitEnd(ExecutorService job) throws InterruptedException {
         try {
             job.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
-        } catch (GridUnavailable reportedToTheProgram) {
+        } catch (GridException reportedToTheProgram) {
             return; // the job has ended, and the program's own wait throws this
         }
     }

@@ -32,12 +32,13 @@ final class UnnoticedFailures {
         }
     }
 
-    /** Throws {@link TaskFailed} once if there was such a failure, and the program has seen no failure of the job. */
+    /** Throws {@link TaskFailed} if there was such a failure, and the program has seen no failure of the job. */
     void requireNone(String job) {
-        TaskFuture<?> task = first.getAndSet(null);
+        TaskFuture<?> task = first.get();
         if (task != null && !hasSeenOne && !task.hasStage()) {
             throw new TaskFailed(
-                    "task " + task.task() + " of job " + job + " has failed, so its effects are missing, and the program has not"
+                    "task " + task.task() + " of job " + job
+                            + " has failed, so its effects are missing, and the program has not"
                             + " asked for its outcome: " + task.failure(),
                     task.failure());
         }

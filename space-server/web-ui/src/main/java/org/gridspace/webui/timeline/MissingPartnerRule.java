@@ -45,12 +45,13 @@ final class MissingPartnerRule {
                     "Tasks that wait for each other must all run at the same time. Start or resume a worker, or give"
                             + " a worker more memory (--memory)."));
         }
-        return interruption.map(text -> new Advice(
-                Advice.PARTNER_MISSING,
-                says + " after " + text + ".",
-                evidence,
-                "A task that has changed shared state fails. Any other starts from its beginning or its last checkpoint,"
-                        + " and may never meet its partners. If the tasks wait for each other, cancel the job and run it again."));
+        return interruption.map(
+                text -> new Advice(
+                        Advice.PARTNER_MISSING,
+                        says + " after " + text + ".",
+                        evidence,
+                        "A task that has changed shared state fails. Any other starts from its beginning or its last checkpoint,"
+                                + " and may never meet its partners. If the tasks wait for each other, cancel the job and run it again."));
     }
 
     /** Names the running attempts if recent reports show that the whole job is stalled; otherwise returns none. */
