@@ -5,14 +5,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
 import org.gridspace.cli.command.NodeSettings;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Checks that the generated reference pages match the help texts. {@code -Dupdate=true} regenerates them. */
 class CommandReferenceTest {
+    @Test
+    void durationOptions_ofAllCommands_readABareNumberAsSecondsOrRefuseIt() throws Exception {
+        var commands = new ArrayDeque<>(List.of(GridspaceCommand.commandLine("")));
+        int refusals = 0;
+        while (!commands.isEmpty()) {
+            CommandLine command = commands.remove();
+            commands.addAll(command.getSubcommands().values());
+            for (OptionSpec option : command.getCommandSpec().options()) {
+                if (option.paramLabel().equals("TIME") && option.converters().length > 0) {
+                    try {
+                        assertThat(option.converters()[0].convert("3600")).isEqualTo(Duration.ofHours(1));
+                    } catch (CommandLine.TypeConversionException e) {
+                        assertThat(e).hasMessageContainingAll("3600s", "3600ms");
+                        refusals++;
+                    }
+                }
+            }
+        }
+        assertThat(refusals).isPositive();
+    }
+
     @Test
     void commandsPage_always_matchesTheHelp() throws IOException {
         assertCurrent("commands.md", CommandReference.commands(GridspaceCommand.commandLine("")));

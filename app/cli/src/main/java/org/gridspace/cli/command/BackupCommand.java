@@ -43,9 +43,9 @@ public final class BackupCommand extends OneSpaceCommand {
             names = "--timeout",
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
-            defaultValue = "60000",
-            description = "Duration to wait for a response from the host before giving up, such as 90s or 5m;"
-                    + " a bare number means milliseconds. Default: ${DEFAULT-VALUE}.")
+            defaultValue = "1m",
+            description =
+                    "Duration to wait for a response from the host before giving up, such as 90s or 5m. Default: ${DEFAULT-VALUE}.")
     private long timeoutMillis;
 
     @Override

@@ -37,10 +37,9 @@ public final class CancelCommand extends OneJobCommand {
             names = "--timeout",
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
-            defaultValue = "5000",
+            defaultValue = "5s",
             description = "Duration to wait for the program to cancel the job itself before"
-                    + " this command does so, such as 500ms or 90s; a bare number"
-                    + " means milliseconds. Default: ${DEFAULT-VALUE}.")
+                    + " this command does so, such as 500ms or 90s. Default: ${DEFAULT-VALUE}.")
     private long timeoutMillis;
 
     @Override

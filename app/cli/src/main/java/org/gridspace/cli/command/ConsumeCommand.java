@@ -185,9 +185,8 @@ public final class ConsumeCommand extends BaseCommand {
             names = "--lease",
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
-            description =
-                    "Duration after which the new entries expire, such as 90s or 5m; a bare number means milliseconds, and causes a warning."
-                            + " Default: they stay until they are taken.")
+            description = "Duration after which the new entries expire, such as 90s or 5m."
+                    + " Default: they stay until they are taken.")
     private @Nullable Long leaseMillis;
 
     @Option(
@@ -226,7 +225,6 @@ public final class ConsumeCommand extends BaseCommand {
         }
         ConditionArguments wanted = ConditionArguments.parse(words.subList(0, words.size() - command.size()))
                 .forTemplate();
-        warnOfBareLease();
         ClientNameProperty.setFromProgram(
                 NAME,
                 command.stream()
@@ -260,16 +258,6 @@ public final class ConsumeCommand extends BaseCommand {
             }
         }
         return exitCode();
-    }
-
-    /** The other options of this command read a bare number as seconds, and an expired result cannot be made again. */
-    private void warnOfBareLease() {
-        for (String text : spec().findOption("--lease").originalStringValues()) {
-            if (text.strip().matches("\\+?\\d+")) {
-                warn("--lease " + text + " means " + text + " milliseconds, after which the results expire; write "
-                        + text + "s for seconds, or " + text + "ms to avoid this warning");
-            }
-        }
     }
 
     private Retry retry() {

@@ -62,9 +62,9 @@ public final class DeadCommand extends EntriesCommand {
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
             defaultValue = "0",
-            description = "Duration to wait for a matching dead entry, such as 500ms or 90s; a bare number means"
-                    + " milliseconds. The exit code is 1 if the wait times out."
-                    + " Default: ${DEFAULT-VALUE} (do not wait).")
+            description =
+                    "Duration to wait for a matching dead entry, such as 500ms or 90s. The exit code is 1 if the wait times out."
+                            + " Default: ${DEFAULT-VALUE} (do not wait).")
     private long timeoutMillis;
 
     @Mixin

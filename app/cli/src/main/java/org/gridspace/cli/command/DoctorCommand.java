@@ -44,8 +44,7 @@ public final class DoctorCommand extends BaseCommand {
             names = "--timeout",
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
-            description = "Duration to wait for each answer from another machine, such as 3s or 1m; a"
-                    + " bare number means milliseconds. Default: 10s.")
+            description = "Duration to wait for each answer from another machine, such as 3s or 1m. Default: 10s.")
     private long timeoutMillis = DEFAULT_TIMEOUT_MILLIS;
 
     private final List<Finding> findings = new ArrayList<>();

@@ -50,9 +50,9 @@ public final class HistoryCommand extends EntriesCommand {
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
             defaultValue = "0",
-            description = "Duration to wait for a matching entry, such as 500ms or 90s; a bare number means"
-                    + " milliseconds. The exit code is 1 if the wait times out."
-                    + " Default: ${DEFAULT-VALUE} (do not wait).")
+            description =
+                    "Duration to wait for a matching entry, such as 500ms or 90s. The exit code is 1 if the wait times out."
+                            + " Default: ${DEFAULT-VALUE} (do not wait).")
     private long timeoutMillis;
 
     @Override

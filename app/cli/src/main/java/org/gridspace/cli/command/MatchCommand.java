@@ -21,8 +21,8 @@ abstract class MatchCommand extends EntriesCommand {
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
             defaultValue = "0",
-            description = "Duration to wait for a matching entry, such as 500ms or 90s; a bare number"
-                    + " means milliseconds. Default: ${DEFAULT-VALUE} (do not wait).")
+            description =
+                    "Duration to wait for a matching entry, such as 500ms or 90s. Default: ${DEFAULT-VALUE} (do not wait).")
     private long timeoutMillis;
 
     /** Requests one matching entry from the space and prints it. Returns whether there was one. */

@@ -2,17 +2,13 @@ package org.gridspace.cli.command;
 
 import picocli.CommandLine.ITypeConverter;
 
-/**
- * Converts a duration option to milliseconds. Accepts a number with a unit, such as {@code 5s}, or a bare number of
- * milliseconds.
- */
+/** Converts a duration option to milliseconds. Only 0 needs no unit. */
 final class MillisecondsConverter implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-        try {
-            return Long.valueOf(text.strip());
-        } catch (NumberFormatException e) {
-            return new DurationConverter().convert(text).toMillis();
-        }
+        // A negative number passes, so that the command can report the valid range.
+        return text.strip().matches("0|-\\d{1,18}")
+                ? Long.parseLong(text.strip())
+                : new DurationConverter().convert(text).toMillis();
     }
 }

@@ -38,8 +38,7 @@ abstract class NodeAdminCommand extends BaseCommand {
             names = "--timeout",
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
-            description = "Duration to wait for the node to respond, such as 90s or 5m; a"
-                    + " bare number means milliseconds. Default: 1m.")
+            description = "Duration to wait for the node to respond, such as 90s or 5m. Default: 1m.")
     private long timeoutMillis = DEFAULT_TIMEOUT_MILLIS;
 
     /** Returns the admin command in the form that is sent to the node. */

@@ -163,6 +163,8 @@ record NodeSettingsFile(Path file, boolean isNamed, Map<String, List<String>> gi
                 default ->
                     throw errorAtLine(number, option.longestName().substring(2) + " must be yes or no, not " + value);
             };
+        } else if (value.matches("\\+?\\d+") && Set.of("--hold", "--idle-after").contains(option.longestName())) {
+            return value + "ms"; // the stored settings of earlier releases must keep their meaning
         } else if (option.type() == Path.class) {
             try {
                 return (value.startsWith("~/")

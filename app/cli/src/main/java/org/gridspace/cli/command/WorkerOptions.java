@@ -67,7 +67,7 @@ final class WorkerOptions {
             names = "--hold",
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
-            description = "Duration of the task lease, such as 30s or 5m; a bare number means milliseconds."
+            description = "Duration of the task lease, such as 30s or 5m."
                     + " If this worker is unresponsive for this long, its task is given to another"
                     + " worker. Default: 10s, or less for a task that has just started.")
     private @Nullable Long holdMillis;

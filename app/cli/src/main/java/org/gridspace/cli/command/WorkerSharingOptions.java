@@ -53,7 +53,7 @@ final class WorkerSharingOptions {
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
             description = "Duration for which the machine must be unused before it counts as idle, such as 90s or"
-                    + " 5m; a bare number means milliseconds. Requires --when idle. Default: 1m.")
+                    + " 5m. Requires --when idle. Default: 1m.")
     private @Nullable Long afterMillis;
 
     @Option(

@@ -52,8 +52,8 @@ public final class WriteCommand extends OneSpaceCommand {
             names = "--lease",
             paramLabel = "TIME",
             converter = MillisecondsConverter.class,
-            description = "Duration after which the entry expires, such as 90s or 5m; a bare number means"
-                    + " milliseconds. Default: the entry stays until it is taken.")
+            description =
+                    "Duration after which the entry expires, such as 90s or 5m. Default: the entry stays until it is taken.")
     private @Nullable Long leaseMillis;
 
     @Option(

@@ -112,4 +112,10 @@ class NodeSettingsFileTest {
         assertThat(worker(config).hold()).hasSeconds(90);
         assertThat(config.logBytes()).isEqualTo(512L << 20);
     }
+
+    @Test
+    void read_bareNumbersOfAnEarlierRelease_meanMilliseconds() throws IOException {
+        assertThat(worker(read("hold = 20000\nwhen = idle\nidle-after = 90000")))
+                .isEqualTo(worker(read("hold = 20s\nwhen = idle\nidle-after = 90s")));
+    }
 }

@@ -1,6 +1,7 @@
 package org.gridspace.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Objects;
@@ -57,9 +58,15 @@ class OptionUnitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"90s, 90000", "1h30m, 5400000", "45, 45", "-1, -1"})
-    void millisecondsOptions_acceptUnitsAndBareMilliseconds(String text, long expected) {
+    @CsvSource({"90s, 90000", "1h30m, 5400000", "45ms, 45", "0, 0", "-1, -1"})
+    void millisecondsOptions_acceptUnitsAndZero(String text, long expected) {
         assertThat(parsed(new WriteCommand(), "--lease", "--lease=" + text, "space", "Type"))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void lease_withoutAUnit_isRefused() {
+        assertThatThrownBy(() -> parsed(new WriteCommand(), "--lease", "--lease=3600", "space", "Type"))
+                .hasMessageContainingAll("--lease", "3600s");
     }
 }

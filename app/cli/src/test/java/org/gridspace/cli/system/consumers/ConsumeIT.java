@@ -199,20 +199,19 @@ class ConsumeIT extends ShopWithCommands {
     }
 
     @Test
-    void consume_withForceAndABareLease_startsAndWarnsOfTheUnit() {
+    void consume_withForce_startsDespiteADoubtfulCondition() {
         space.writeAll(MistakenConditions.orders(new Random(1), 1), TypedSpace.FOREVER);
 
         Launched consumer = consume(
                 MistakenConditions.Order.class,
                 "state!=LOST",
                 "--force",
-                "--lease=3600",
+                "--lease=1h",
                 "--timeout=1h30m",
                 "--",
                 "true");
 
         consumer.awaitErr("Consuming");
-        assertThat(consumer.err()).anyMatch(line -> line.contains("3600 milliseconds") && line.contains("3600s"));
     }
 
     @Test
@@ -294,6 +293,7 @@ class ConsumeIT extends ShopWithCommands {
         "--retry-for=1h --attempts=3, use one of them",
         "--retry-for=3600, unit",
         "--retry-for=1h --backoff=0, more than zero",
+        "--lease=3600, 3600s",
         "--reject-on=0, from 1 to 255",
         "--reject-on=3 --postpone-on=3, different"
     })

@@ -191,7 +191,7 @@ class HandmadeGridIT {
 
     @Test
     void entries_writtenReadAndTaken_withoutAnyClass() throws Exception {
-        assertThat(gridspace("read", "render", "shop.Order", "--timeout", "1").err())
+        assertThat(gridspace("read", "render", "shop.Order", "--timeout", "1ms").err())
                 .containsExactly(
                         "The space has no class shop.Order yet",
                         "gridspace read: nothing matched within 1 ms: the space has no class shop.Order");
@@ -208,7 +208,7 @@ class HandmadeGridIT {
         JsonNode taken = json(gridspace("take", "render", "shop.Order", "--json"));
         assertThat(taken.at("/class").asText()).isEqualTo("shop.Order");
         assertThat(taken.at("/fields/who").asText()).contains("Ada Lovelace");
-        Launched gone = gridspace("take", "render", "shop.Order", "--timeout", "100");
+        Launched gone = gridspace("take", "render", "shop.Order", "--timeout", "100ms");
         assertThat(gone.process().exitValue()).isEqualTo(1);
         assertThat(gone.err()).containsExactly("gridspace take: nothing matched within 100 ms");
     }
