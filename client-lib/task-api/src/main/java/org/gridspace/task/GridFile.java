@@ -174,8 +174,10 @@ public final class GridFile implements Serializable {
     }
 
     /**
-     * Saves the content at a path, and returns that. It appears whole or not at all, and replaces what is there, but never a
-     * folder with a file. A replaced file keeps its permissions.
+     * Saves the content at a path, and returns that. It appears whole or not at all, and replaces a file that is there. A
+     * replaced file keeps its permissions.
+     *
+     * @throws UncheckedIOException if a folder is at the path, unless it is empty and this is a folder too
      */
     public Path saveAs(Path path) {
         return unchecked(() -> FileSaver.saveAs(content, name, path));

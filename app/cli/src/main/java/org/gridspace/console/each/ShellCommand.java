@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.gridspace.disk.TreeDeleter;
 import org.gridspace.task.GridFile;
 import org.jspecify.annotations.Nullable;
 
@@ -167,7 +168,11 @@ record ShellCommand(
             Files.createDirectories(directory.resolve(name).resolveSibling(""));
         }
         // Copies, because programs such as tar and gzip treat links differently.
-        files.sent().forEach(file -> file.saveAs(directory.resolve(file.name())));
+        for (GridFile file : files.sent()) {
+            Path place = directory.resolve(file.name());
+            TreeDeleter.tryDelete(place); // a sent folder may contain other sent or returned names
+            file.saveAs(place);
+        }
         return directory;
     }
 

@@ -112,15 +112,16 @@ public final class FileSaver {
             throw new FileSystemException(target.toString(), null, "it is a folder; saveIn saves a file in a folder");
         } else if (Files.exists(target) && !FolderArchiver.hasContent(target)) {
             throw new FileSystemException(target.toString(), null, "it is a device, a pipe or a socket");
+        } else if (Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)
+                && !childrenOf(target).isEmpty()) {
+            throw new FileSystemException(
+                    target.toString(), null, "the folder is not empty; delete it first, or add to it with replaceIn");
         }
         return save(content, name, target, copy -> {
-            if (isFolder && Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
-                Path old = Files.move(target, hiddenBeside(target));
-                Files.move(copy, target);
-                TreeDeleter.tryDelete(old);
-            } else {
-                AtomicFiles.move(copy, target);
+            if (isFolder) {
+                Files.deleteIfExists(target); // fails if the folder has been filled in the meantime
             }
+            AtomicFiles.move(copy, target);
         });
     }
 

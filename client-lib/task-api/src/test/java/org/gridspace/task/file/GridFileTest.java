@@ -204,4 +204,18 @@ class GridFileTest {
         assertThat(Files.getAttribute(target, "user:readers")).isEqualTo(new byte[] {7});
         assertThat(Files.getPosixFilePermissions(target)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
     }
+
+    @Test
+    void saveAs_folderOverAFolder_replacesOnlyAnEmptyOne(@TempDir Path work) throws IOException {
+        Path source = Files.createDirectory(work.resolve("source"));
+        Files.writeString(source.resolve("a.csv"), "1");
+        Path results = Files.createDirectory(work.resolve("results"));
+        Path thesis = Files.writeString(results.resolve(".thesis"), "precious");
+
+        assertThatThrownBy(() -> GridFile.of(source).saveAs(results)).hasMessageContainingAll("not empty", "replaceIn");
+        assertThat(results.toFile().list()).containsExactly(".thesis");
+
+        Files.delete(thesis);
+        assertThat(GridFile.of(source).saveAs(results).resolve("a.csv")).hasContent("1");
+    }
 }
