@@ -35,7 +35,7 @@
   let asking: string = $state('');
   /** The ID that the space had when the open dialog appeared. */
   let spaceId: string = '';
-  let minutes: number = $state(60);
+  let minutes: number | null = $state(null);
   /** The entry as it was when its editor opened. The editor stays open if the entry is taken. */
   let editing = $state.raw<{ line: Line; copies: boolean } | null>(null);
   let looked: number = $state(0);
@@ -77,6 +77,7 @@
 
   function confirm(action: string): void {
     spaceId = listing?.spaceId ?? '';
+    minutes = null; // a proposed number could shorten the entry's life unnoticed
     asking = action;
   }
 
@@ -182,10 +183,19 @@
   <Ask
     title="Renew the lease of {name} {entry}"
     action="Renew"
-    act={() => change(`/entries/${entry}/renew`, { leaseMillis: minutes * 60_000 })}
+    act={() => change(`/entries/${entry}/renew`, { leaseMillis: (minutes ?? 0) * 60_000 })}
     close={() => (asking = '')}
   >
-    <label class="row">Minutes from now <input class="field" type="number" min="1" bind:value={minutes} /></label>
+    <label class="row">
+      Minutes from now <input class="field" type="number" min="1" required bind:value={minutes} />
+    </label>
+    {#if line}
+      <p class="dim">
+        {line.expires < 0
+          ? 'This entry never expires. With a lease, it is removed when the lease ends.'
+          : `The new lease replaces the ${time(Math.max(0, line.expires - now))} that are left.`}
+      </p>
+    {/if}
   </Ask>
 {:else if editing}
   <EntryEditor {space} line={editing.line} copies={editing.copies} {written} close={() => (editing = null)} />

@@ -280,6 +280,9 @@ final class SpaceApi {
 
     private static long leaseMillis(JsonNode body) {
         long lease = body.path("leaseMillis").asLong(-1);
+        if (lease == 0) {
+            throw new IllegalArgumentException("A lease of 0 would remove the entry. Give a longer one.");
+        }
         return lease < 0 ? Long.MAX_VALUE : lease;
     }
 

@@ -242,6 +242,17 @@ class EntryEditingTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"renew, 0", "renew, 0.5", "copy, 0"})
+    void change_withALeaseOfZero_isRefusedAndKeepsTheEntry(String how, double leaseMillis) throws Exception {
+        JsonNode line = write(new Order(1, State.OPEN));
+
+        JsonNode refusal = post("/entries/" + line.get("entry") + "/" + how, Map.of("leaseMillis", leaseMillis));
+
+        assertThat(refusal.path("problem").asText()).contains("lease of 0");
+        assertThat(newest()).isEqualTo(line);
+    }
+
     @Test
     void copy_ofALeasedEntry_expiresWithItUnlessALeaseIsGiven() throws Exception {
         space.write(new Order(1, State.OPEN), Duration.ofHours(3));
