@@ -187,7 +187,7 @@ public final class GridDiscovery implements AutoCloseable {
      * Waits for a space that is alive. The applicable limit depends on whether the trackers list the space, and is
      * measured from the time of that answer. While only other members answer, the limit for the trackers applies too.
      *
-     * @param name the name of the space, or null for any space
+     * @param name the name of the space, or null for any space that is not temporary
      * @param limit the time limits
      * @return the space, or an empty optional if none is found in time
      * @throws InterruptedException if the thread is interrupted while waiting
@@ -200,7 +200,10 @@ public final class GridDiscovery implements AutoCloseable {
         while (true) {
             long left = left(limit.longest(), start);
             TrackerClient.MemberList look = query(query, Math.max(left, TrackerClient.TIMEOUT_NANOS));
-            List<FoundSpace> listed = spaces(query, look.members());
+            List<FoundSpace> listed = spaces(query, look.members()).stream()
+                    .filter(space -> name != null
+                            || !GridSearch.isTemporary(space.address().name()))
+                    .toList();
             Optional<FoundSpace> alive =
                     listed.stream().filter(space -> space.isAlive(ALIVE)).findFirst();
             if (alive.isPresent()) {

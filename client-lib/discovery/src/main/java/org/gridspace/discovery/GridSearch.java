@@ -135,10 +135,15 @@ public final class GridSearch implements AutoCloseable {
         return name == null ? defaultSpace().orElse(found.get()) : found.get();
     }
 
+    /** Returns whether a name is that of a space which {@code gridspace run} serves inside a program, and which ends with it. */
+    public static boolean isTemporary(String space) {
+        return space.matches("run-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+    }
+
     /** Returns the only live space that does not belong to a node, or an empty optional if there is none. */
     private Optional<FoundSpace> defaultSpace() {
         List<FoundSpace> alive = discovery.spaces(MemberQuery.STANDALONE_SPACES).stream()
-                .filter(space -> space.isAlive(PROBE))
+                .filter(space -> !isTemporary(space.address().name()) && space.isAlive(PROBE))
                 .toList();
         if (alive.size() > 1) {
             throw new GridUnavailable(
@@ -152,7 +157,9 @@ public final class GridSearch implements AutoCloseable {
         if (members.isEmpty()) {
             return noList("spaces");
         }
-        List<FoundSpace> spaces = discovery.spacesAmong(members.get());
+        List<FoundSpace> spaces = discovery.spacesAmong(members.get()).stream()
+                .filter(space -> name != null || !isTemporary(space.address().name()))
+                .toList();
         if (name == null && !spaces.isEmpty()) {
             return "no space answers; registered spaces: " + names(spaces) + ADVICE;
         }

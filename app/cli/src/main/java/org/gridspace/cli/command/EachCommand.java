@@ -372,7 +372,8 @@ public final class EachCommand extends BaseCommand {
                 return runOnLaunched(run, pool, own.get(), limit);
             }
         }
-        try (ProgramGridSelector selected = ProgramGridSelector.join("each", network, space, err())) {
+        try (ProgramGridSelector selected =
+                ProgramGridSelector.join("each", network, space, ProgramGridSelector.Preference.NEAREST, err())) {
             int atOnce = jobsOnStandingGrid(limit);
             int exitCode;
             try (Grid grid = Grid.connect(network.network(), selected.space());

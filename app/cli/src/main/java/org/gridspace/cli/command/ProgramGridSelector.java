@@ -3,12 +3,16 @@ package org.gridspace.cli.command;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.gridspace.cli.node.NodeFiles;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.GridSearch;
 import org.gridspace.discovery.MemberQuery;
 import org.gridspace.discovery.NodeCard;
 import org.gridspace.failure.GridUnavailable;
@@ -31,7 +35,18 @@ final class ProgramGridSelector implements AutoCloseable {
     private static final long SSH_SECONDS = 60;
 
     private static final int LOCAL_WORKERS = 2;
+    private static final String OR_TEMPORARY = "For a space that ends with the program, pass --temporary-space";
     private static final String MESSAGE_PREFIX = "gridspace run: ";
+
+    /** The kind of space that a program gets if none is named. */
+    enum Preference {
+        /** The space that {@code Grid.connect()} would select, because the program may write entries that must last. */
+        LASTING,
+        /** The space of this machine's node or a temporary one, because the program only runs jobs. */
+        NEAREST,
+        /** A temporary space, which the user has asked for. */
+        TEMPORARY
+    }
 
     private final String space;
     private final String uri;
@@ -53,9 +68,10 @@ final class ProgramGridSelector implements AutoCloseable {
      * @param err receives messages about what the command is waiting for
      * @throws GridUnavailable if no tracker responds or the space does not exist
      */
-    static ProgramGridSelector join(String command, ConnectionOptions network, @Nullable String space, PrintWriter err)
+    static ProgramGridSelector join(
+            String command, ConnectionOptions network, @Nullable String space, Preference preference, PrintWriter err)
             throws Exception {
-        return join(command, network.findTracker(err), network, space, err);
+        return join(command, network.findTracker(err), network, space, preference, err);
     }
 
     /** Starts a grid with workers on other machines. If none can be started, the process exits, because no program on that grid can finish. */
@@ -84,16 +100,34 @@ final class ProgramGridSelector implements AutoCloseable {
     }
 
     /** Joins a grid without naming a space, or starts a local grid with two workers if no tracker responds. */
-    static ProgramGridSelector joinOrStart(ConnectionOptions network, PrintWriter err) throws Exception {
+    static ProgramGridSelector joinOrStart(ConnectionOptions network, Preference preference, PrintWriter err)
+            throws Exception {
         TrackerLookup lookup;
         try {
             lookup = network.findTracker(err);
         } catch (GridUnavailable e) {
-            err.println(MESSAGE_PREFIX + NodeCard.whyNot().orElse(e.getMessage())
-                    + ". Starting a temporary grid on this machine with " + LOCAL_WORKERS + " workers");
+            String why = NodeCard.whyNot().orElse(e.getMessage());
+            if (preference == Preference.LASTING) {
+                requireNoStoppedNode();
+                if (network.expectsGrid() || NodeCard.whyNot().isPresent()) {
+                    throw new GridUnavailable(why + ". " + OR_TEMPORARY, e);
+                }
+            }
+            err.println(MESSAGE_PREFIX + why + ". Starting a temporary grid on this machine with " + LOCAL_WORKERS
+                    + " workers");
             return start();
         }
-        return join("run", lookup, network, null, err);
+        return join("run", lookup, network, null, preference, err);
+    }
+
+    /** Refuses a temporary space in place of that of a node which is set up on this machine. */
+    private static void requireNoStoppedNode() throws IOException {
+        for (Path home : NodeCard.running().isEmpty() ? NodeCard.homes() : List.<Path>of()) {
+            if ((Files.exists(new NodeFiles(home).settings()) || Files.exists(NodeCard.claimIn(home)))
+                    && !NodeCard.belongsToAnotherMachine(home)) {
+                throw new GridUnavailable("the node in " + home + " is not running; start it. " + OR_TEMPORARY);
+            }
+        }
     }
 
     /** Starts a local grid with two workers. It serves its own console. */
@@ -104,15 +138,29 @@ final class ProgramGridSelector implements AutoCloseable {
     }
 
     private static ProgramGridSelector join(
-            String command, TrackerLookup found, ConnectionOptions network, @Nullable String space, PrintWriter err)
+            String command,
+            TrackerLookup found,
+            ConnectionOptions network,
+            @Nullable String space,
+            Preference preference,
+            PrintWriter err)
             throws Exception {
         try (TrackerLookup lookup = found) {
             String named =
                     space != null ? space : network.node().map(NodeCard::space).orElse("");
-            if (space != null || !named.isEmpty()) {
+            boolean mayHaveOwn = mayHaveOwnSpace(lookup.network());
+            if (preference == Preference.TEMPORARY) {
+                if (!mayHaveOwn) {
+                    throw UsageErrors.of(
+                            "--temporary-space: in a grid with credentials, workers connect only to a host's"
+                                    + " space; select one with --space, or pass --host as an administrator");
+                }
+            } else if (space != null || !named.isEmpty()) {
                 return joined(command, lookup, named, null, err);
-            } else if (!mayHaveOwnSpace(lookup.network())) {
-                return joined(command, lookup, onlySpace(lookup), null, err);
+            } else if (!mayHaveOwn || preference == Preference.LASTING && hasLastingSpace(lookup)) {
+                return joined(command, lookup, onlySpace(lookup, mayHaveOwn), null, err);
+            } else if (preference == Preference.LASTING && !network.isSpecified()) {
+                requireNoStoppedNode();
             }
             CloseOnShutdown<TemporarySpace> own = CloseOnShutdown.of(TemporarySpace.start(network.network()));
             try {
@@ -137,15 +185,30 @@ final class ProgramGridSelector implements AutoCloseable {
                 || !network.isLoopback() && keys.member().roles().contains(Role.ADMIN);
     }
 
-    private static String onlySpace(TrackerLookup lookup) throws InterruptedException {
-        List<String> names = lookup.members(MemberQuery.STANDALONE_SPACES).stream()
+    private static boolean hasLastingSpace(TrackerLookup lookup) throws InterruptedException {
+        return !standaloneSpaces(lookup).isEmpty()
+                || !lookup.members(MemberQuery.SPACES.with(NodeCard.ATTRIBUTE).first(1))
+                        .isEmpty();
+    }
+
+    private static List<String> standaloneSpaces(TrackerLookup lookup) throws InterruptedException {
+        return lookup.members(MemberQuery.STANDALONE_SPACES).stream()
                 .map(space -> space.info().name())
+                .filter(name -> !GridSearch.isTemporary(name))
+                .distinct()
                 .toList();
+    }
+
+    private static String onlySpace(TrackerLookup lookup, boolean mayHaveOwn) throws InterruptedException {
+        List<String> names = standaloneSpaces(lookup);
         if (names.isEmpty()) {
             return lookup.awaitSpace(null).address().name();
         } else if (names.size() != 1) {
-            throw UsageErrors.of("in a grid with credentials, a program must use a space served by a host; "
-                    + "select one of " + String.join(", ", names) + " with --space");
+            String advice = "select one of " + String.join(", ", names) + " with --space";
+            throw UsageErrors.of(
+                    mayHaveOwn
+                            ? "the grid has several spaces; " + advice + ". " + OR_TEMPORARY
+                            : "in a grid with credentials, a program must use a space served by a host; " + advice);
         }
         return names.get(0);
     }

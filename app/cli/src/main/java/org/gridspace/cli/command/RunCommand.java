@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Stack;
 import org.gridspace.cache.CacheSettings;
 import org.gridspace.cache.SavedFailure;
+import org.gridspace.cli.command.ProgramGridSelector.Preference;
 import org.gridspace.cli.logging.DeferredLog4j;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
@@ -50,7 +51,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                     + " grid given by --tracker or found on this network. If no grid is found, a"
                     + " temporary grid with two workers is started on this machine, except for a bundled example.",
             "With --ssh, --slurm, --kubernetes or --launch-with, Grid.connect() gets a temporary grid whose workers run on other machines.",
-            "The options --any-worker, --cache, --console, --data, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
+            "The options --any-worker, --cache, --console, --data, --temporary-space, --read, --write, --programs and --unconfined, and those that start workers, count only before PROGRAM. The others are recognized anywhere in ARGS. Put -- before program arguments that look like these options."
         })
 public final class RunCommand extends BaseCommand implements ExampleRunningCommand {
     private static final String CONSOLE = "--console";
@@ -73,10 +74,16 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
     @Option(
             names = "--space",
             paramLabel = "NAME",
-            description = "Name of the space to use. Default: the space of this machine's node, if"
-                    + " there is one. Without a node, the program uses a temporary space in this process."
-                    + " In a grid with credentials, it uses the grid's only space instead.")
+            description = "Name of the space to use. Default: the space of this machine's node, or else the"
+                    + " grid's only space, or else a temporary space.")
     private @Nullable String space;
+
+    @Option(
+            names = "--temporary-space",
+            preprocessor = BeforeProgramOnly.class,
+            description =
+                    "Give the program an empty space, which ends with it. Default: only if the grid has no space.")
+    private boolean isTemporary;
 
     @Option(
             names = BackgroundLauncher.OPTION,
@@ -190,6 +197,9 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         if (caches) {
             System.setProperty(CacheSettings.PROPERTY, "true");
         }
+        if (isTemporary && (space != null || data != null)) {
+            throw UsageErrors.of("--temporary-space cannot be combined with --space or --data; remove one of them");
+        }
         Workers workers = launch.workers(space != null || network.isNamed());
         CommandLineAccess access = accessOptions.install(launch);
         if (data != null) {
@@ -266,7 +276,7 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         }
         ExampleRunner example = ExampleRunner.of(program, args, spec());
         try (ProgramGridSelector job = workers == null
-                ? ProgramGridSelector.join("run", network, space, err())
+                ? ProgramGridSelector.join("run", network, space, preferring(Preference.NEAREST), err())
                 : ProgramGridSelector.launch("run", workers, err())) {
             try {
                 BackgroundRunRegistry.ofThisUser().registerCurrentProcess(program);
@@ -315,9 +325,15 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
         if (workers != null) {
             return ProgramGridSelector.launch("run", workers, err());
         } else if (isNamed) {
-            return ProgramGridSelector.join("run", network, space, err());
+            return ProgramGridSelector.join("run", network, space, preferring(Preference.LASTING), err());
         }
-        return data != null ? ProgramGridSelector.start() : ProgramGridSelector.joinOrStart(network, err());
+        return data != null
+                ? ProgramGridSelector.start()
+                : ProgramGridSelector.joinOrStart(network, preferring(Preference.LASTING), err());
+    }
+
+    private Preference preferring(Preference usual) {
+        return isTemporary ? Preference.TEMPORARY : usual;
     }
 
     private int run(ExampleRunner example, Grid grid) throws Exception {

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.discovery.GridSearch;
 import org.gridspace.webui.model.MonitoredSpace.State;
 import org.gridspace.webui.model.SpaceDirectory.Registration;
 import org.jspecify.annotations.Nullable;
@@ -216,7 +217,7 @@ public final class GridMonitor implements AutoCloseable {
     private void remember(SpacePoller poller, @Nullable Registration space) {
         SpaceOverview last = poller.overview();
         SpaceJobs jobs = poller.jobs();
-        if (space == null || last == null || last.awayMillis() > 0 || SpaceDirectory.isTemporary(space.name())) {
+        if (space == null || last == null || last.awayMillis() > 0 || GridSearch.isTemporary(space.name())) {
             return;
         } else if (!space.isDeliberate()
                 && last.queues().isEmpty()

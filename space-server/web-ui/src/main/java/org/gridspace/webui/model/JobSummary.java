@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.gridspace.discovery.GridSearch;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.gridspace.webui.timeline.Advice;
 import org.gridspace.webui.timeline.WorkCounts;
@@ -125,7 +126,7 @@ public record JobSummary(
 
     /** Returns this job as it is shown while its space does not respond. */
     JobSummary inUnreachableSpace() {
-        if (SpaceDirectory.isTemporary(space)) {
+        if (GridSearch.isTemporary(space)) {
             var gone = new JobVerdict(
                     JobVerdict.MASTER_GONE,
                     WaitDiagnosis.BAD,

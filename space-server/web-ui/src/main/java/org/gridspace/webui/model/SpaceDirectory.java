@@ -10,10 +10,6 @@ import org.gridspace.client.SpaceClient;
 public interface SpaceDirectory extends MemberDirectory {
     /** The attribute of a console's registration that names its space, if it shows only one. */
     String ONLY_SPACE = "space";
-    /** Returns whether a name is that of a space which {@code gridspace run} serves inside a program, and which ends with it. */
-    static boolean isTemporary(String space) {
-        return space.matches("run-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-    }
 
     /** Returns the names of the currently known spaces. */
     List<String> names();

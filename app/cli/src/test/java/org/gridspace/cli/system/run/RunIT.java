@@ -7,7 +7,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -96,6 +98,51 @@ class RunIT {
                 folder, List.of(), "run", "Note.java", "--tracker", grid.trackerAddress(), "--space", "render")) {
             assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
             assertThat(run.err()).isEmpty();
+        }
+    }
+
+    @Test
+    void run_withoutSpace_usesTheGridsSpaceUnlessATemporaryOneIsAskedFor() throws Exception {
+        String tracker = "--tracker=" + grid.trackerAddress();
+
+        assertThat(runCounter(List.of(), tracker).out()).containsExactly("1");
+        assertThat(runCounter(List.of(), tracker, "--temporary-space").out()).containsExactly("1");
+        assertThat(runCounter(List.of(), tracker, "--space=render").out()).containsExactly("2");
+    }
+
+    @Test
+    void run_whileTheNodeIsStopped_failsUnlessATemporarySpaceIsAskedFor() throws Exception {
+        Path home = Files.createDirectory(folder.resolve("stopped"));
+        Files.writeString(home.resolve("node.conf"), "space = shop\n");
+        List<String> java = List.of("-Dgridspace.directory=" + home);
+        String nowhere = "--groups=none-" + UUID.randomUUID();
+
+        Launched refused = runCounter(java, nowhere, "--connect-timeout=1s");
+
+        assertThat(refused.awaitExit(PATIENCE)).isNotZero();
+        assertThat(String.join("\n", refused.err())).contains("is not running", "--temporary-space");
+        assertThat(runCounter(java, nowhere, "--connect-timeout=1s", "--temporary-space")
+                        .out())
+                .containsExactly("1");
+    }
+
+    /** Runs a program that counts its runs in the space. */
+    private Launched runCounter(List<String> java, String... options) throws Exception {
+        Files.writeString(folder.resolve("Counter.java"), """
+                class Counter {
+                    public static void main(String[] args) {
+                        try (var grid = org.gridspace.grid.Grid.connect()) {
+                            System.out.println(grid.atomicLong("runs").incrementAndGet());
+                        }
+                    }
+                }
+                """);
+        List<String> words = new ArrayList<>(List.of("run"));
+        words.addAll(List.of(options));
+        words.add("Counter.java");
+        try (Launched run = Launched.gridspaceIn(folder, java, words.toArray(String[]::new))) {
+            run.awaitExit(PATIENCE);
+            return run;
         }
     }
 
