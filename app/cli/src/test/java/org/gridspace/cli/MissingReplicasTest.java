@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that the console reports a space that has fewer replicas than were requested. */
 class MissingReplicasTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final String WARNING = "The space shop lacks 2 of its requested replicas.";
+    private static final String WARNING = "The space shop lacks 1 of its requested replicas.";
 
     @TempDir
     private Path folder;
@@ -56,7 +56,7 @@ class MissingReplicasTest {
                     var console = new GridMonitor(directory, JobAdvisor.NONE)) {
                 assertThat(elm.awaitRegistered(PATIENCE)).isTrue();
                 await().atMost(PATIENCE).until(() -> problems(console).contains(WARNING));
-                assertThat(console.poller("shop").missingReplicas()).isEqualTo(2);
+                assertThat(console.poller("shop").missingReplicas()).isOne();
                 assertThat(directory.replicas("elm").missing()).isZero();
 
                 try (SpaceHost oak = start(network, "oak", 1)) {

@@ -154,11 +154,13 @@ final class ReplicaHost implements AutoCloseable {
             ownId = id;
             clients = clientAddress(port);
             ReplicaContext context = context(id, thread, replica);
-            if (!raft.keeps(id)) {
-                return raft.create(context);
+            boolean isStored = raft.keeps(id);
+            if (isStored) {
+                raft.askIfReplaced(id, clients);
             }
-            raft.askIfReplaced(id, clients);
-            return raft.reopen(context);
+            RatisLog log = isStored ? raft.reopen(context) : raft.create(context);
+            log.requestReplicas(storage.replicas());
+            return log;
         };
     }
 

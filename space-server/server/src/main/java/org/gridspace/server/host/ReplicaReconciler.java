@@ -233,7 +233,7 @@ final class ReplicaReconciler implements AutoCloseable {
             int replicas = 1 + others.size();
             int missing = Math.max(wanted, replicas % 2 == 0 ? replicas + 1 : replicas) - replicas;
             if (missing > 0 || !lost.isEmpty()) {
-                recruit(members, looked, others, lost, missing);
+                recruit(members, looked, others, lost, missing, wanted / 2 + 1);
             }
             keepers.report(space, looked.name(), voters.getOrDefault(space, Set.of()), wanted);
             return missing <= 0 && lost.isEmpty();
@@ -257,20 +257,25 @@ final class ReplicaReconciler implements AutoCloseable {
     }
 
     /**
-     * Adds and replaces replicas. Adds only so many that the total is odd, because two replicas tolerate no failure.
+     * Adds and replaces replicas. Adds only so many that the total is odd, because two replicas tolerate no failure,
+     * unless the space needs the last one for its majority. Adds none below that majority, since another leader would not know it.
      */
     private void recruit(
             ReplicaSetManager members,
             SpaceAddress kept,
             List<FollowerStatus> others,
             List<FollowerStatus> lost,
-            int missing)
+            int missing,
+            int majority)
             throws IOException {
         UUID space = kept.spaceId();
         List<HostPeer> candidates = candidates(members, space, others, lost.size() + Math.max(0, missing));
         List<FollowerStatus> leavers = lost.subList(0, Math.min(lost.size(), candidates.size()));
         int added = Math.min(missing, candidates.size() - leavers.size());
-        if ((1 + others.size() + added) % 2 == 0) {
+        int total = 1 + others.size() + added;
+        if (total < majority) {
+            added = 0;
+        } else if (total > majority && total % 2 == 0) {
             added--;
         }
         if (leavers.isEmpty() && added <= 0) {

@@ -34,8 +34,9 @@ final class ReplicaSetReporter {
             LOG.log(
                     Level.WARNING,
                     "space " + name + " has only " + all + " of the " + wanted
-                            + " replicas requested by --replicas, so it tolerates fewer host"
-                            + " failures. It keeps serving and looks for more hosts; they must"
+                            + " replicas requested by --replicas, so it "
+                            + (all > wanted / 2 ? "tolerates fewer host failures" : "refuses writes")
+                            + ". It looks for more hosts; they must"
                             + " run with --data and use the same tracker");
         } else if (all > 1 || before != null) {
             LOG.log(

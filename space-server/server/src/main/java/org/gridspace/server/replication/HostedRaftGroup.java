@@ -25,6 +25,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.DiskRoom;
 import org.gridspace.server.replication.disk.StorageCheck;
+import org.gridspace.server.replication.log.LogGroup;
 import org.gridspace.server.replication.log.RatisLog;
 import org.gridspace.server.replication.log.SpaceStateMachine;
 import org.gridspace.server.replication.peers.ExtensionFields;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Connects the log of a space to its Raft group on this host. Writes are submitted to the group's local server (which
  * the Ratis library calls a division) directly on the caller's thread. Thread-safe.
  */
-final class HostedRaftGroup implements RatisLog.Group {
+final class HostedRaftGroup implements LogGroup {
     private static final Logger LOG = System.getLogger(HostedRaftGroup.class.getName());
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 600_000;
 

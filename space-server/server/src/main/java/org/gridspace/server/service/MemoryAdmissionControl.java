@@ -4,12 +4,11 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.gridspace.insight.Answer;
 import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.ValueLoad;
-import org.gridspace.server.log.DiskRoom;
+import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.memory.JvmHeapBudget;
 import org.gridspace.wire.ClaimRequest.Claim;
 import org.gridspace.wire.HeapRequest;
@@ -18,7 +17,7 @@ import org.gridspace.wire.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses requests for which the heap has too little free memory, or a disk too little free space. The check happens before a request is appended to the
+ * Refuses requests for which the heap has too little free memory, a disk too little free space, or the space too few replicas. The check happens before a request is appended to the
  * log, so all replicas apply the same commands regardless of their heap sizes. Requests that free memory are always
  * admitted, and those that a client needs in order to free memory have an allowance. Confined to the service's thread.
  */
@@ -28,6 +27,7 @@ final class MemoryAdmissionControl {
     private static final long MEBIBYTE = 1 << 20;
 
     private final String name;
+    private final CommandLog log;
     private final JvmHeapBudget heapBudget;
     private final SpaceMemory memory;
     private final DiskAdmission disk;
@@ -38,16 +38,13 @@ final class MemoryAdmissionControl {
     private long nextWarningNanos = System.nanoTime();
 
     MemoryAdmissionControl(
-            String space,
-            JvmHeapBudget heapBudget,
-            SpaceMemory memory,
-            Supplier<DiskRoom> fullestDisk,
-            LongSupplier clock) {
+            String space, JvmHeapBudget heapBudget, SpaceMemory memory, CommandLog log, LongSupplier clock) {
         this.name = space;
+        this.log = log;
         this.heapBudget = heapBudget;
         this.memory = memory;
         this.weights = new MemoryEstimator(memory::usage);
-        this.disk = new DiskAdmission(space, memory, fullestDisk, new RecentRefusals(clock));
+        this.disk = new DiskAdmission(space, memory, log::room, new RecentRefusals(clock));
         this.refused = new RecentRefusals(clock);
     }
 
@@ -56,6 +53,10 @@ final class MemoryAdmissionControl {
     String refusalOf(Command command) {
         if (!(command instanceof Command.OfSession request)) {
             return null;
+        }
+        String lackOfReplicas = log.lackOfReplicas();
+        if (lackOfReplicas != null && leadsToNewData(request)) {
+            return lackOfReplicas;
         }
         SpaceUsage space = memory.usage();
         ValueLoad load = space.loadFor(request);
@@ -96,6 +97,18 @@ final class MemoryAdmissionControl {
             refused.add(bytes, follows(request, more, space));
         }
         return full("full");
+    }
+
+    /** Returns whether a new request stores data, or claims entries, whose handlers could then not store their results. */
+    private boolean leadsToNewData(Command.OfSession request) {
+        if (memory.usage().isKnown(request.origin())) {
+            return false;
+        }
+        Request asked = request.request().asked();
+        return asked instanceof Claim
+                || asked instanceof HeapRequest.Sync sync
+                        && !sync.step().changes().isEmpty()
+                || weights.of(request, weight).entries > 0;
     }
 
     /** Returns what the space has just refused for lack of room, or would refuse now. */

@@ -136,7 +136,7 @@ public final class SpaceService {
         this.leadershipListener = leadershipListener;
         this.quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);
         this.log = log.apply(new ReplicaAdapter());
-        this.admission = new MemoryAdmissionControl(permits.space(), room, memory, this.log::room, this::nowMillis);
+        this.admission = new MemoryAdmissionControl(permits.space(), room, memory, this.log, this::nowMillis);
         this.valueReader = new ValueReader(this.log, () -> engine.values());
         this.clockReplication = new ClockReplication(permits.space(), clock, hostClock, this.log);
         inspections.reportOn(this.log, admission);

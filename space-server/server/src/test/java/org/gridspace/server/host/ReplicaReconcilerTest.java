@@ -1,10 +1,17 @@
 package org.gridspace.server.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.gridspace.client.Query;
+import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceClient;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.keys.Identity;
@@ -48,6 +55,39 @@ class ReplicaReconcilerTest {
                 await().atMost(PATIENCE).until(() -> shop.otherReplicaHosts().size() == 2);
 
                 assertThat(shop.otherReplicaHosts()).doesNotContain(refusing.address());
+            }
+        }
+    }
+
+    record Order(int number) {}
+
+    @Test
+    @SuppressWarnings("try") // the client is only closed
+    void write_beforeAMajorityOfReplicasExists_isRefused() throws Exception {
+        try (TrackerServer tracker = TrackerServer.start(TrackerConfig.loopback());
+                SpaceHost shop = start(GridNetwork.loopback(tracker.address()), "shop", 3)) {
+            assertThat(shop.awaitLeader(PATIENCE)).isTrue();
+            var proxy = new RemoteSpace(shop.address());
+            try (SpaceClient client = proxy.client()) {
+                TypedSpace space = proxy.typed();
+                List<Order> handled = new CopyOnWriteArrayList<>();
+                try (var consumer = space.consume(Query.of(Order.class), 1, order -> {
+                    handled.add(order);
+                    return List.of();
+                })) {
+                    assertThatThrownBy(() -> space.write(new Order(1), TypedSpace.FOREVER))
+                            .hasMessageContainingAll("1 of its 3 replicas", "--replicas");
+
+                    try (SpaceHost elm = start(GridNetwork.loopback(tracker.address()), "elm", 1)) {
+                        elm.awaitReplicas();
+                        await().atMost(PATIENCE)
+                                .until(() -> shop.otherReplicaHosts().size() == 1);
+                        space.write(new Order(2), TypedSpace.FOREVER);
+
+                        await().atMost(PATIENCE).until(() -> handled.equals(List.of(new Order(2))));
+                        consumer.close();
+                    }
+                }
             }
         }
     }

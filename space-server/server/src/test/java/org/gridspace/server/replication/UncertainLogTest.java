@@ -18,6 +18,7 @@ import org.gridspace.server.log.DiskRoom;
 import org.gridspace.server.replication.disk.HostDisk;
 import org.gridspace.server.replication.disk.LogBatch;
 import org.gridspace.server.replication.log.HostServices;
+import org.gridspace.server.replication.log.LogGroup;
 import org.gridspace.server.replication.log.RatisLog;
 import org.gridspace.server.replication.log.ReplicaContext;
 import org.gridspace.server.replication.log.SpaceStateMachine;
@@ -35,7 +36,7 @@ class UncertainLogTest {
     private RatisLog log;
 
     /** A fake Raft group that records writes and claims to be the leader. */
-    private static final class FakeGroup implements RatisLog.Group {
+    private static final class FakeGroup implements LogGroup {
         private final Deque<LogBatch> written = new ArrayDeque<>();
         private final Deque<CompletableFuture<Boolean>> results = new ArrayDeque<>();
         private final List<Runnable> questions = new ArrayList<>();

@@ -202,7 +202,7 @@ final class SpaceAlerts {
         alerts.add(new SpaceOverview.Alert(
                 WaitDiagnosis.WARN,
                 "The space " + space + " lacks " + missing + " of its requested replicas.",
-                "It tolerates fewer host failures than intended. Replicas are added two at a time,"
+                "It tolerates fewer host failures than intended, and refuses writes without a majority. Replicas are added"
                         + " on hosts that have a data directory and use the same tracker.",
                 ""));
     }
