@@ -370,11 +370,7 @@ final class ConnectedGrid implements HostedGrid {
                 }
             }
             if (used != null) {
-                used.synchronizers()
-                        .leave(
-                                session.placement() == WorkerPlacement.STANDING,
-                                warning -> LOG.log(System.Logger.Level.WARNING, warning),
-                                change -> loss.set(new IllegalStateException(change)));
+                used.synchronizers().leave(change -> loss.set(new IllegalStateException(change)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // stop waiting; remaining entries expire

@@ -249,7 +249,8 @@ public interface Grid extends AutoCloseable {
      *
      * <p>The following also applies to semaphores, latches, barriers, atomic variables, maps and queues. The first
      * program that requests the object creates it, and it is removed one minute after the last program has stopped
-     * using it, unless it is {@linkplain #keep kept}. Anything that a process holds is released when the process exits.
+     * using it. A map, queue or atomic variable instead stays until it is {@linkplain #remove removed}, unless it is empty,
+     * 0 or null and not {@linkplain #keep kept}. Anything that a process holds is released when the process exits.
      *
      * @param name the name of the lock, 1 to 240 characters; objects of different kinds, such as a lock and a map, are
      *     unrelated even if they have the same name
@@ -358,11 +359,11 @@ public interface Grid extends AutoCloseable {
     <E> BlockingQueue<E> queue(String name, int capacity);
 
     /**
-     * Keeps a named map, queue or atomic variable until a program {@linkplain #remove removes} it, even while no
-     * program uses it. Like an entry, it survives restarts of a durable or replicated space, and is part of backups.
+     * Keeps a named map, queue or atomic variable until a program {@linkplain #remove removes} it, even while it
+     * is empty. Like an entry, it survives restarts of a durable or replicated space, and is part of backups.
      *
      * <pre>{@code
-     * ConcurrentMap<String, Long> visits = grid.keep(grid.map("visits"));
+     * BlockingQueue<String> orders = grid.keep(grid.queue("orders", 100)); // keeps its capacity
      * }</pre>
      *
      * @param <T> the type of the object

@@ -5,10 +5,8 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.gridspace.client.HeapCalls;
 import org.gridspace.client.RemoteSpace;
@@ -24,7 +22,6 @@ import org.gridspace.task.sync.GridMap;
 import org.gridspace.task.sync.GridQueue;
 import org.gridspace.task.sync.GridReadWriteLock;
 import org.gridspace.task.sync.GridSemaphore;
-import org.gridspace.vocabulary.heap.HeapLimits;
 import org.gridspace.wire.HeapRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -38,26 +35,13 @@ final class NamedSynchronizers {
     /** The longest time by which an unreachable space or a busy object delays the closing of a grid. */
     private static final long LEAVE_MILLIS = 2_000;
 
-    private static final int MAX_NAMES_SHOWN = 5;
-
     private final RemoteSpace space;
     private final NamedHeapRegistry heaps;
 
-    /** The objects that can be kept, by the call that returns them. */
+    /** The objects that can be kept, by kind and name. */
     private final Map<String, Keepable> keepables = new ConcurrentHashMap<>();
 
-    private record Keepable(NamedHeapRegistry.Root root, Object handle, BooleanSupplier isEmpty) {
-        boolean hasContentsThatExpire() {
-            if (root.heap().isOver() || isEmpty.getAsBoolean()) {
-                return false;
-            }
-            try {
-                return root.renew(HeapLimits.LEASE_MILLIS) != HeapRequest.RenewHeap.KEEP;
-            } catch (HeapFailure e) {
-                return e.reason() == HeapFailure.Reason.REFUSED; // a space below feature level 6 keeps nothing
-            }
-        }
-    }
+    private record Keepable(NamedHeapRegistry.Root root, Object handle) {}
 
     NamedSynchronizers(RemoteSpace space, NamedHeapRegistry heaps) {
         this.space = space;
@@ -70,13 +54,11 @@ final class NamedSynchronizers {
 
     /** Returns the only handle that this grid has for an object, by which {@link #keep} recognizes the object. */
     @SuppressWarnings("unchecked") // the kind determines the handle's class
-    private <T> T keepable(
-            String kind, String name, Supplier<Cell> first, Function<Cell, T> handles, Predicate<T> isEmpty) {
+    private <T> T keepable(String kind, String name, Supplier<Cell> first, Function<Cell, T> handles) {
         NamedHeapRegistry.Root root = root(kind, name, first);
-        T handle = handles.apply((Cell) root.object());
-        var made = new Keepable(root, handle, () -> isEmpty.test(handle));
+        var made = new Keepable(root, handles.apply((Cell) root.object()));
         return (T) keepables.merge(
-                        kind + "(\"" + name + "\")",
+                        kind + ":" + name,
                         made,
                         (known, same) -> known.root.object().equals(root.object()) ? known : made)
                 .handle;
@@ -109,20 +91,19 @@ final class NamedSynchronizers {
     }
 
     GridAtomicLong atomicLong(String name) {
-        return keepable("atomicLong", name, Cell::new, GridAtomicLong::new, number -> number.get() == 0);
+        return keepable("atomicLong", name, Cell::new, GridAtomicLong::new);
     }
 
     <V> GridAtomicReference<V> atomicReference(String name) {
-        return keepable(
-                "atomicReference", name, Cell::new, GridAtomicReference::<V>in, reference -> reference.get() == null);
+        return keepable("atomicReference", name, Cell::new, GridAtomicReference::<V>in);
     }
 
     <K, V> ConcurrentMap<K, V> map(String name) {
-        return keepable("map", name, Cell::new, GridMap<K, V>::new, Map::isEmpty);
+        return keepable("map", name, Cell::new, GridMap<K, V>::new);
     }
 
     <E> BlockingQueue<E> queue(String name, int capacity) {
-        return keepable("queue", name, () -> GridQueue.make(capacity), GridQueue<E>::new, GridQueue::isEmpty);
+        return keepable("queue", name, () -> GridQueue.make(capacity), GridQueue<E>::new);
     }
 
     /** See {@link Grid#keep}. */
@@ -155,35 +136,18 @@ final class NamedSynchronizers {
                         + "; pass the object that map, queue, atomicLong or atomicReference of this grid returns");
     }
 
-    /**
-     * Ends the program's use of all named objects, and reports the changes and contents that will be lost.
-     *
-     * @param spaceRemains whether the space outlives the program
-     */
-    void leave(boolean spaceRemains, Consumer<String> warnings, Consumer<String> lostChanges)
-            throws InterruptedException {
+    /** Ends the program's use of all named objects, and reports the changes that will be lost. */
+    void leave(Consumer<String> lostChanges) throws InterruptedException {
         List<SharedHeap> used = heaps.inUse();
         if (!used.isEmpty()) {
-            DaemonThreads.start("gridspace-close", () -> leave(used, spaceRemains, warnings, lostChanges))
+            DaemonThreads.start("gridspace-close", () -> leave(used, lostChanges))
                     .join(LEAVE_MILLIS);
         }
     }
 
-    private void leave(
-            List<SharedHeap> used, boolean spaceRemains, Consumer<String> warnings, Consumer<String> lostChanges) {
+    private static void leave(List<SharedHeap> used, Consumer<String> lostChanges) {
         try {
             used.forEach(heap -> heap.leave(difference -> lostChanges.accept("This program " + difference)));
-            List<String> calls = keepables.entrySet().stream()
-                    .filter(each -> spaceRemains && each.getValue().hasContentsThatExpire())
-                    .limit(MAX_NAMES_SHOWN)
-                    .map(each -> "grid." + each.getKey())
-                    .toList();
-            if (!calls.isEmpty()) {
-                warnings.accept(
-                        "The contents of " + String.join(" and ", calls) + " will be lost one minute after the last"
-                                + " program has stopped using them. To keep them, call grid.keep(" + calls.get(0)
-                                + "); to discard them now, call grid.remove");
-            }
         } catch (HeapFailure | IllegalArgumentException e) {
             LOG.log(System.Logger.Level.DEBUG, "Cannot read the named objects while the grid closes", e);
         }

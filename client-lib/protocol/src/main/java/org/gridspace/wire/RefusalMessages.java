@@ -229,7 +229,7 @@ final class RefusalMessages {
                 "the shared objects of a job or a name cannot exceed 512 MiB in total";
             case "a space has room for 10,000 names, and jobs with shared objects, at a time; a name goes a minute after its last use" ->
                 "the space has reached its combined limit of 10,000 names in use and jobs with shared objects; a name"
-                        + " is released one minute after its last use";
+                        + " is released one minute after its last use, unless it is kept or has contents";
             case "the space doesn't know shared objects yet" ->
                 "the space does not support shared objects at its current feature level; upgrade all hosts of the space";
             case "the space doesn't know holders yet" ->

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a program keeps and removes named objects, and what it is told when it leaves them behind. */
+/** Tests how a program keeps and removes named objects. */
 class KeptObjectsTest {
     private SpaceServer server;
     private NamedHeapRegistry heaps;
@@ -51,37 +51,21 @@ class KeptObjectsTest {
         server.close();
     }
 
-    private List<String> leave(boolean spaceRemains) throws InterruptedException {
-        List<String> warnings = new CopyOnWriteArrayList<>();
-        names.leave(spaceRemains, warnings::add, warnings::add);
-        return warnings;
+    private List<String> leave() throws InterruptedException {
+        List<String> lostChanges = new CopyOnWriteArrayList<>();
+        names.leave(lostChanges::add);
+        return lostChanges;
     }
 
     @Test
-    void leave_withContentsThatExpire_namesThemAndTheCallThatKeepsThem() throws Exception {
-        names.map("visits").put("home", 1);
-        names.queue("jobs", 5).add("a");
-        names.atomicLong("runs").set(3);
-        names.atomicReference("best").set("b");
-        names.map("empty");
-
-        assertThat(leave(false)).isEmpty();
-        assertThat(leave(true))
-                .singleElement()
-                .asString()
-                .contains("map(\"visits\")", "queue(\"jobs\")", "atomicLong(\"runs\")", "\"best\"", "grid.keep(grid.")
-                .doesNotContain("empty");
-    }
-
-    @Test
-    void leave_withAnObjectThatAnEarlierProgramHasKept_isSilent() throws Exception {
+    void map_thatAnEarlierProgramHasKept_hasItsContents() throws Exception {
         names.keep(names.map("visits"));
         names.map("visits").put("home", 1);
         endProgram();
         startProgram();
 
         assertThat(names.map("visits")).containsEntry("home", 1);
-        assertThat(leave(true)).isEmpty();
+        assertThat(leave()).isEmpty();
     }
 
     @Test
@@ -95,7 +79,7 @@ class KeptObjectsTest {
         names.remove(visits);
         names.remove(visits);
 
-        assertThat(leave(true)).isEmpty();
+        assertThat(leave()).isEmpty();
         assertThatThrownBy(() -> names.keep(visits)).hasMessageContaining("removed");
         assertThatThrownBy(() -> visits.get("home")).hasMessageContaining("removed");
         assertThat(names.map("visits")).isEmpty();

@@ -3,7 +3,6 @@ package org.gridspace.local.guides;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.concurrent.ConcurrentMap;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.TypedTransaction;
@@ -32,15 +31,13 @@ class LocksGuideTest extends GuideFixture {
     }
 
     @GridTest
-    void keptMap_hasItsValue_andARemovedQueueStartsEmpty() {
+    void keptQueue_hasItsCapacity_andARemovedQueueStartsEmpty() {
         grid.<String>queue("orders").add("A-7");
 
-        ConcurrentMap<String, Long> visits = grid.keep(grid.map("visits"));
-        visits.merge("/index.html", 1L, Long::sum);
-
+        grid.keep(grid.queue("mails", 100));
         grid.remove(grid.queue("orders"));
 
-        assertThat(grid.<String, Long>map("visits").get("/index.html")).isOne();
+        assertThat(grid.queue("mails").remainingCapacity()).isEqualTo(100);
         assertThat(grid.queue("orders").size()).isZero();
     }
 

@@ -107,6 +107,7 @@ final class Bucket {
         }
         if (entries.size() > 2 * MOST && (depth + 1) * PART_BITS < Integer.SIZE) {
             cell.value(split(entries));
+            cell.number(PARTS); // lets the space tell an inner node from mappings, and so remove an empty map
         } else {
             cell.value(entries.isEmpty() ? null : List.copyOf(entries));
         }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ServiceCommand;
@@ -90,5 +91,50 @@ class EngineKeptHeapTest extends HeapScenario {
         assertThat(apply(renew(named(1), KEEP))).isEqualTo(new Outcome.Granted(SpaceTime.NEVER));
         apply(renew(named(1), REMOVE));
         assertThat(apply(renew(next, KEEP))).isEqualTo(new Outcome.Granted(SpaceTime.NEVER));
+    }
+
+    private HeapId filled(String name, int number) {
+        var id = new HeapId(2, number);
+        apply(origin().asks(n -> new HeapRequest.FindHeap(n, name, id, LEASE)));
+        news(step(session).in(id, LEASE).object(1, "Cell", slot(0, "x")).then(NOTHING));
+        return id;
+    }
+
+    @Test
+    void lease_ofAFilledMap_endsItOnlyBelowLevel9() throws IOException {
+        filled("map:old", 1);
+        now += 2 * LEASE;
+        apply(new ServiceCommand.Tick());
+        assertThat(engine.state().heaps().all()).isEmpty();
+
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.LASTING_CONTENTS));
+        session = open(9, LEASE);
+        HeapId id = filled("map:new", 2);
+        now += 2 * LEASE;
+        apply(new ServiceCommand.Tick());
+        var image = new ByteArrayOutputStream();
+        engine.image().writeTo(image);
+        SpaceEngine restored = SpaceEngine.restore(
+                new ByteArrayInputStream(image.toByteArray()), 1, EngineLimits.DEFAULT, Polling.DEFAULT);
+        restored.apply(new ServiceCommand.Tick(), now + YEAR, (request, outcome) -> {});
+
+        assertThat(restored.state().heaps().all()).singleElement().satisfies(heap -> {
+            assertThat(heap.id()).isEqualTo(id);
+            assertThat(heap.isLeaseSuspended()).isTrue();
+        });
+    }
+
+    @Test
+    void find_ofMoreMapsThanCanLast_isRefusedUntilOneIsRemoved() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.LASTING_CONTENTS));
+        for (int i = 1; i <= 5_000; i++) {
+            filled("map:" + i, i);
+        }
+
+        refused(origin().asks(n -> new HeapRequest.FindHeap(n, "queue:q", new HeapId(3, 1), LEASE)), Refusal.LIMIT);
+        filled("semaphore:s", 5_001);
+        apply(renew(new HeapId(2, 1), REMOVE));
+        filled("queue:q", 5_002);
+        assertThat(engine.state().heaps().named("queue:q")).isNotNull();
     }
 }

@@ -23,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gridspace.server.engine.HeapContents;
 import org.gridspace.server.engine.SpaceEngine;
@@ -82,6 +83,21 @@ final class EngineSpace implements AutoCloseable {
     /** Returns the number of nodes in the heap. */
     synchronized int nodes() {
         return HeapContents.nodes(engine, HEAP);
+    }
+
+    /** Lets a program use the named object, and end. Returns whether the object exists a day later. */
+    boolean outlastsItsLease(String name, Supplier<Cell> first, Consumer<Cell> use) {
+        Process process = process();
+        synchronized (this) {
+            apply(new Command.OfSession(process.session, new HeapRequest.FindHeap(++sequence, name, HEAP, 60_000)));
+        }
+        use.accept((Cell) process.heap().resolver().root(1, first));
+        process.end();
+        synchronized (this) {
+            skip(Duration.ofDays(1));
+            apply(new ServiceCommand.Tick());
+            return HeapContents.exists(engine, HEAP);
+        }
     }
 
     /** Advances the clock without waiting. */

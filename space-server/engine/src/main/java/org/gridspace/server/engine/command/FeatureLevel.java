@@ -32,6 +32,7 @@ import org.gridspace.entry.WholeNumbers;
  *       class. So do the templates that have the flag {@code EntryType.ANY_WIDTH}, and their conditions. Groups take turns,
  *       and a claim can allow several entries of a group at a time. A new token retries only the claims of its class.
  *       Delayed entries can be made due or dead by a template.
+ *   <li>A named map, queue or atomic value that holds something outlasts its lease. A space has at most 5,000 of them.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.
@@ -78,8 +79,11 @@ public final class FeatureLevel {
     /** The level from which large values may leave the heap. An older replica would run out of memory. */
     public static final int VALUES_ON_DISK = 8;
 
+    /** The first level at which a named map, queue or atomic value does not expire while it holds something. */
+    public static final int LASTING_CONTENTS = 9;
+
     /** The newest level that this release supports. */
-    public static final int NEWEST = 8;
+    public static final int NEWEST = 9;
 
     private FeatureLevel() {}
 }

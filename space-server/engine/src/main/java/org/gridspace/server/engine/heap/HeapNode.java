@@ -237,13 +237,17 @@ public final class HeapNode {
         return chunk == null ? 0 : chunk.structuralSize();
     }
 
+    /** Returns the value of a slot, which is empty if the slot has never been written. */
+    byte[] slot(int slot) {
+        int at = slot % HeapNodeSlotChunk.SLOTS;
+        return chunk(slot / HeapNodeSlotChunk.SLOTS) instanceof HeapNodeSlotChunk chunk && at < chunk.size()
+                ? chunk.value(at)
+                : HeapNodeSlotChunk.EMPTY;
+    }
+
     /** Returns the accounted size of a slot's value. */
     long weightOf(int slot) {
-        int at = slot % HeapNodeSlotChunk.SLOTS;
-        long bound = boundTo(slot) == 0 ? 0 : BOUND_BYTES;
-        return chunk(slot / HeapNodeSlotChunk.SLOTS) instanceof HeapNodeSlotChunk chunk && at < chunk.size()
-                ? bound + chunk.value(at).length
-                : bound;
+        return (boundTo(slot) == 0 ? 0 : BOUND_BYTES) + slot(slot).length;
     }
 
     /** Returns the index of the chunk in which a part ends. */

@@ -191,6 +191,16 @@ public final class SharedHeap implements HeapNodeTable.BoundSlotListener {
         expiresAtMillis = Math.max(expiresAtMillis, SpaceTime.after(nowMillis, forMillis));
     }
 
+    /** Replaces a lease that has run out by one that lasts until the heap is used again. */
+    public void suspendLease() {
+        restoreLease(0, SpaceTime.NEVER);
+    }
+
+    /** Returns whether the heap stays only for its contents, and has not been used since its lease ran out. */
+    public boolean isLeaseSuspended() {
+        return leaseMillis == 0 && expiresAtMillis == SpaceTime.NEVER;
+    }
+
     /** Restores the lease from a snapshot. */
     public void restoreLease(long forMillis, long until) {
         leaseMillis = forMillis;

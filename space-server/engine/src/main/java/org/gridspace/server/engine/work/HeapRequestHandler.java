@@ -81,7 +81,7 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
 
     private void extendLease(SharedHeap heap, long leaseMillis) {
         if (leaseMillis > 0) {
-            heap.extendLease(Math.min(leaseMillis, HeapLimits.LONGEST_LEASE_MILLIS), context.nowMillis());
+            heaps.extendLease(heap, Math.min(leaseMillis, HeapLimits.LONGEST_LEASE_MILLIS));
         }
     }
 
@@ -223,6 +223,11 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
             return refused(Refusal.BAD_REQUEST, "the heap that is proposed is there already");
         } else if (heaps.size() >= SharedHeapTable.MAX_HEAPS) {
             return refused(Refusal.LIMIT, TOO_MANY);
+        } else if (heaps.hasNoRoomToLast(request.name())) {
+            return refused(
+                    Refusal.LIMIT,
+                    "a space has room for 5,000 named maps, queues and atomic values, which stay while they hold something;"
+                            + " remove unused ones with grid.remove, or use objects without a name");
         }
         SharedHeap heap = heaps.empty(request.proposed(), request.name());
         extendLease(heap, request.leaseMillis());

@@ -8,10 +8,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.DeadlineQueue;
 import org.gridspace.server.engine.heap.HeapGarbageCollector;
+import org.gridspace.server.engine.heap.NamedContents;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedLockRequest;
 import org.gridspace.server.engine.session.FencingTokenCounter;
@@ -21,6 +23,7 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SharedHeap;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.heap.HeapId;
+import org.gridspace.vocabulary.heap.HeapLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     private final FencingTokenCounter tokens = new FencingTokenCounter();
     private long lastNumber;
     private long weight;
+    private int containers;
 
     SharedHeapTable(ApplyContext context, LockTable locks) {
         this.context = context;
@@ -135,6 +139,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
         if (!heap.name().isEmpty()) {
             isNew &= byName.put(heap.name(), heap) == null;
         }
+        containers += NamedContents.isContainer(heap.name()) ? 1 : 0;
         lastNumber = Math.max(lastNumber, heap.number());
         updateSize(heap);
         deadlines.schedule(heap.number(), deadlineOf(heap.number()));
@@ -153,13 +158,30 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
         }
     }
 
+    /** Returns whether a new name is refused, because its heap could last and too many others could. */
+    boolean hasNoRoomToLast(String name) {
+        return context.level() >= FeatureLevel.LASTING_CONTENTS
+                && containers >= MAX_KEPT
+                && NamedContents.isContainer(name);
+    }
+
+    /** Extends the lease of a heap that is in use, or resumes one that was suspended. */
+    void extendLease(SharedHeap heap, long leaseMillis) {
+        if (heap.isLeaseSuspended()) {
+            heap.restoreLease(leaseMillis, SpaceTime.after(context.nowMillis(), leaseMillis));
+            deadlines.schedule(heap.number(), deadlineOf(heap.number()));
+        } else {
+            heap.extendLease(leaseMillis, context.nowMillis());
+        }
+    }
+
     /** Keeps a heap until it is removed. Returns false if too many heaps are kept. */
     boolean keep(SharedHeap heap) {
         long others = byNumber.values().stream()
                 .filter(each -> each != heap && each.expiresAtMillis() == SpaceTime.NEVER)
                 .count();
         if (others < MAX_KEPT) {
-            heap.restoreLease(heap.leaseMillis(), SpaceTime.NEVER);
+            heap.restoreLease(heap.isLeaseSuspended() ? HeapLimits.LEASE_MILLIS : heap.leaseMillis(), SpaceTime.NEVER);
         }
         return others < MAX_KEPT;
     }
@@ -174,7 +196,7 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
         while ((number = deadlines.pollDue(context.nowMillis())) >= 0) {
             SharedHeap due = byNumber.get(number);
             if (due != null && due.expiresAtMillis() <= context.nowMillis()) {
-                end(due);
+                endLease(due);
             } else if (due != null) {
                 collecting.add(due);
             }
@@ -190,12 +212,23 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
         }
     }
 
+    private void endLease(SharedHeap heap) {
+        if (context.level() >= FeatureLevel.LASTING_CONTENTS
+                && NamedContents.holdsSomething(heap.name(), heap.nodes())) {
+            heap.suspendLease();
+            deadlines.schedule(heap.number(), deadlineOf(heap.number()));
+        } else {
+            end(heap);
+        }
+    }
+
     /** Removes a heap with all its contents, fails its blocked requests and releases its monitors. */
     void end(SharedHeap heap) {
         byNumber.remove(heap.number());
         byId.remove(heap.id());
         byName.remove(heap.name(), heap);
         weight -= heap.accountedSize();
+        containers -= NamedContents.isContainer(heap.name()) ? 1 : 0;
         for (BlockedLockRequest wait : List.copyOf(heap.waits().values())) {
             locks.remove(wait);
             context.complete(wait.origin(), unknown());
