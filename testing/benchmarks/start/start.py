@@ -91,7 +91,7 @@ class Release:
 
 
 def commands(release: Release) -> None:
-    release.start_grid([["bench"]], workers=0)
+    release.start_grid([["bench", "--durability", "memory"]], workers=0)
     for command in [["write", "bench", "a.Note", "text=string:x"], ["ls"]] * 3:
         process = release.start(release.launcher, *command, "--tracker", release.tracker)
         _, status, usage = os.wait4(process.pid, 0)
@@ -100,7 +100,7 @@ def commands(release: Release) -> None:
 
 
 def programs(release: Release) -> None:
-    space = release.start_grid([["bench"]], workers=2)
+    space = release.start_grid([["bench", "--durability", "memory"]], workers=2)
     release.start_program("thin", space).communicate("exit\n")
     release.figures["first result of a changed thin jar (s)"].pop()  # that run warmed up the grid
     for jar in ["thin", "fat"] * 2:
@@ -108,7 +108,7 @@ def programs(release: Release) -> None:
 
 
 def tasks(release: Release) -> None:
-    program = release.start_program("thin", release.start_grid([["bench"]], workers=2))
+    program = release.start_program("thin", release.start_grid([["bench", "--durability", "memory"]], workers=2))
     release.figures["first result of a changed thin jar (s)"].pop()  # the grid was new
     for row, count, unit in ("trivial", 20_000, "tasks/s"), ("chain", 200, "s"), ("captured", 200, "s"):
         request, reply = f"{row} {count}", [""]

@@ -70,8 +70,8 @@ class DestroyTest {
     }
 
     private SpaceHostConfig config(String name, String directory, int replicas) {
-        var storage = new StorageConfig(
-                folder.resolve(directory), Durability.ASYNC, replicas, StorageConfig.REPLACE_AFTER, false, "");
+        var storage =
+                new StorageConfig(folder.resolve(directory), Durability.ASYNC, replicas, StorageConfig.REPLACE_AFTER);
         return new SpaceHostConfig(name, network, 0, 0, false, storage);
     }
 

@@ -134,8 +134,9 @@ class GridspaceTest {
                 Arguments.of(
                         "space a --data d --durability memory",
                         "gridspace space: --durability memory cannot be combined with --data d; remove one of them"),
-                Arguments.of("space a --durability fsync", "gridspace space: --durability fsync requires --data DIR"),
-                Arguments.of("space a --durability async", "gridspace space: --durability async requires --data DIR"),
+                Arguments.of(
+                        "space a --durability memory --accept-loss",
+                        "gridspace space: --durability memory cannot be combined with --accept-loss; remove one of them"),
                 Arguments.of(
                         "space a --durability x", "gridspace space: --durability x: must be memory, async or fsync"),
                 Arguments.of("space a --replicas 3", "gridspace space: --replicas 3 requires --data DIR"),
@@ -278,7 +279,8 @@ class GridspaceTest {
     @Test
     void space_portInUse_endsWithFive() throws IOException {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Ran ran = Ran.gridspace("space", "render", NOBODY, "--port", "" + taken.getLocalPort());
+            Ran ran = Ran.gridspace(
+                    "space", "render", "--durability=memory", NOBODY, "--port", "" + taken.getLocalPort());
             assertThat(ran.errorLines()).hasSize(1);
             assertThat(ran.err())
                     .startsWith("gridspace space: ")

@@ -35,8 +35,7 @@ class MissingReplicasTest {
     private Path folder;
 
     private SpaceHost start(GridNetwork network, String name, int replicas) throws Exception {
-        var storage = new StorageConfig(
-                folder.resolve(name), Durability.ASYNC, replicas, StorageConfig.REPLACE_AFTER, false, "");
+        var storage = new StorageConfig(folder.resolve(name), Durability.ASYNC, replicas, StorageConfig.REPLACE_AFTER);
         return SpaceHost.start(new SpaceHostConfig(name, network, 0, 0, false, storage));
     }
 

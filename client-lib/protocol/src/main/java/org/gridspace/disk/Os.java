@@ -77,6 +77,20 @@ public final class Os {
                 : Files.getFileStore(folder).getUsableSpace();
     }
 
+    /** Returns whether a folder is known to be on a network file system. */
+    public static boolean isOnNetwork(Path folder) {
+        try {
+            return isNetworkType(Files.getFileStore(folder).type());
+        } catch (IOException e) {
+            return false; // the table of mounts is missing or incomplete
+        }
+    }
+
+    /** Returns whether the type of a file store is that of a network file system. */
+    public static boolean isNetworkType(String type) {
+        return type.matches("(fuse\\.)?(nfs|cifs|smb|afs|afp|ceph|lustre|gpfs|beegfs|glusterfs|sshfs).*");
+    }
+
     /**
      * Returns whether the file system of a path has POSIX permissions. On other file systems, files inherit their
      * access rights, and a user's home directory is private.

@@ -62,7 +62,7 @@ final class CommandConsumerWorkload {
                     + firstLine(start("tracker", "--port=0").getInputStream())
                             .split(" ")[3]
                             .replace("jini://", "");
-            firstLine(start("space", "bench", tracker).getInputStream());
+            firstLine(start("space", "bench", "--durability=memory", tracker).getInputStream());
             Process writer = start("write", "bench", tracker, "--stdin");
             try (var in = writer.getOutputStream()) {
                 Files.copy(entries, in);

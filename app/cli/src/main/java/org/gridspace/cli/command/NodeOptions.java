@@ -9,6 +9,7 @@ import org.gridspace.common.ByteSizes;
 import org.gridspace.discovery.Gossip;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.TrackerAddress;
+import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.Identity;
 import org.gridspace.policy.PolicyLocator;
 import org.gridspace.server.host.SpaceHostConfig;
@@ -194,9 +195,12 @@ final class NodeOptions {
         if (name != null) {
             UsageErrors.validate(() -> new SpaceHostConfig(name, GridNetwork.loopback(Identity.ANONYMOUS), 0, 0));
         }
-        var hosting = new NodeConfig.SpaceSettings(name, PortValidator.check("--port", port), keeping.storage());
+        var hosting = new NodeConfig.SpaceSettings(
+                name,
+                PortValidator.check("--port", port),
+                keeping.storage(UserFolder.gridspaceDirectory().resolve("space")));
         StorageConfig kept = hosting.storage();
-        if (kept != null && Files.isRegularFile(kept.directory())) {
+        if (kept != null && !kept.isDefault() && Files.isRegularFile(kept.directory())) {
             throw UsageErrors.of("--data " + kept.directory() + " is a file; specify a directory");
         }
         return NONE.equals(name) ? null : hosting;

@@ -1,6 +1,7 @@
 package org.gridspace.cli.command;
 
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.gridspace.benchmarks.scale.NodeProcess;
 import org.gridspace.cli.node.SimulatedNode;
 import picocli.CommandLine;
@@ -12,7 +13,9 @@ public final class SimulatedNodeMain {
     /** Serves the commands of the benchmark until standard input is closed. The argument is the grid's directory. */
     public static void main(String[] args) {
         NodeProcess.serve(Path.of(args[0]), (home, identity, options, runners) -> {
-            NodeOptions settings = CommandLine.populateCommand(new NodeOptions(), options.toArray(String[]::new));
+            String[] words = Stream.concat(Stream.of("--durability=memory"), options.stream())
+                    .toArray(String[]::new);
+            NodeOptions settings = CommandLine.populateCommand(new NodeOptions(), words);
             return new SimulatedNode(home, settings.toConfig(), identity, runners);
         });
     }

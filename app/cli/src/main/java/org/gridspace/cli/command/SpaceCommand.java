@@ -2,14 +2,17 @@ package org.gridspace.cli.command;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.gridspace.cli.node.MetricsSettings;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.process.FatalErrorHandler;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridNetwork;
+import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.backup.BackupInfo;
 import org.gridspace.server.backup.RestoredSpaceState;
@@ -99,14 +102,15 @@ public final class SpaceCommand extends BaseCommand {
             paramLabel = "FILE|DIR",
             description = "Backup file (from `gridspace backup`) or --data directory of a stopped"
                     + " host from which to load the initial entries. The new space gets its"
-                    + " own ID, and the source is not modified. With --data, use this"
+                    + " own ID, and the source is not modified. Use this"
                     + " option only for the first start. Default: none.")
     private @Nullable Path restore;
 
     @Override
     public Integer call() throws Exception {
         FatalErrorHandler.install("space " + name);
-        StorageConfig keeping = storage.storage();
+        StorageConfig keeping = storage.storage(
+                UserFolder.gridspaceDirectory().resolve("spaces").resolve(folderName(name)));
         MetricsSettings scraping = metrics.settings();
         HostPort via = relay == null
                 ? null
@@ -159,6 +163,14 @@ public final class SpaceCommand extends BaseCommand {
             MetricsOptions.print(out(), scraped);
             served.awaitClosed();
         });
+    }
+
+    /** Returns a file name that no other space has, even on a file system that ignores case. */
+    static String folderName(String space) {
+        return space.matches("[a-z0-9][a-z0-9._-]{0,99}")
+                ? space
+                : space.substring(0, Math.min(space.length(), 40)).replaceAll("\\W", "_") + "+"
+                        + UUID.nameUUIDFromBytes(space.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns early if the host stops. */

@@ -51,7 +51,7 @@ record SpaceLeaderClient(UUID space, HostPeer host, KnownHosts hosts, ReplicaSet
                 } catch (IOException e) {
                     problem = String.valueOf(e.getMessage());
                 }
-            } else if (KnownHosts.isInMemory(members, at.spaceId())) {
+            } else if (KnownHosts.isAlone(members, at.spaceId())) {
                 throw new CommandFailedException(
                         ExitCode.FAILED,
                         "the space '" + name + "' has no replicas because its host runs without --data"

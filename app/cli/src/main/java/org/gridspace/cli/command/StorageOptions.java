@@ -14,9 +14,8 @@ final class StorageOptions {
             names = "--data",
             paramLabel = "DIR",
             description = {
-                "Directory in which to store the space so that it survives a restart."
-                        + " Replicas of other hosts' spaces are also stored there.",
-                "Default: none; the space is kept in memory only."
+                "Directory in which to store the space." + " Replicas of other hosts' spaces are also stored there.",
+                "Default: ~/.gridspace/spaces/NAME, or ~/.gridspace/space for a node, without replicas."
             })
     private @Nullable Path data;
 
@@ -27,14 +26,14 @@ final class StorageOptions {
                 "How changes are stored before they are acknowledged. With fsync, they are"
                         + " flushed to disk. With async, they are handed to the operating system: a"
                         + " process crash loses nothing, but a machine crash can lose the latest"
-                        + " changes. With memory, they are not stored on disk.",
-                "Default: fsync with --data, otherwise memory."
+                        + " changes. With memory, they are lost when the space stops.",
+                "Default: fsync."
             })
     private @Nullable String durability;
 
     @Option(
             names = "--accept-loss",
-            description = "Start even if data is missing from the --data directory and no other"
+            description = "Start even if data is missing from the data directory and no other"
                     + " host has it. Unusable files are left in the directory. Default:"
                     + " off; report what is missing and do not start.")
     private boolean acceptsLoss;
@@ -59,14 +58,17 @@ final class StorageOptions {
                     + " 90s or 5m; a bare number means seconds. Default: ${DEFAULT-VALUE}.")
     private Duration replaceAfter = Duration.ZERO; // picocli sets the default value
 
-    /** Validates the options and returns the storage configuration, or null for an in-memory space. */
+    /**
+     * Validates the options and returns the storage configuration, or null for an in-memory space.
+     *
+     * @param usual the directory to use without {@code --data}
+     */
     @Nullable
-    StorageConfig storage() {
+    StorageConfig storage(Path usual) {
         if (!StorageConfig.isValidReplicaCount(replicas)) {
             throw UsageErrors.of("--replicas " + replicas + ": must be 1, 3, 5 or 7");
         }
-        Durability when = switch (durability == null ? "" : durability) {
-            case "" -> data == null ? null : Durability.FSYNC;
+        Durability when = switch (durability == null ? "fsync" : durability) {
             case "memory" -> null;
             case "async" -> Durability.ASYNC;
             case "fsync" -> Durability.FSYNC;
@@ -79,23 +81,19 @@ final class StorageOptions {
             throw UsageErrors.of(
                     "--data requires Linux or macOS, because Windows cannot flush directory changes to disk");
         }
-        if (acceptsLoss && data == null) {
-            throw UsageErrors.of("--accept-loss requires --data DIR");
+        if (replicas != 1 && data == null) {
+            throw UsageErrors.of("--replicas " + replicas + " requires --data DIR");
         }
         if (when == null) {
-            if (data != null) {
-                throw UsageErrors.of(
-                        "--durability memory cannot be combined with --data " + data + "; remove one of them");
-            }
-            if (replicas != 1) {
-                throw UsageErrors.of("--replicas " + replicas + " requires --data DIR");
+            if (data != null || acceptsLoss) {
+                throw UsageErrors.of("--durability memory cannot be combined with "
+                        + (data != null ? "--data " + data : "--accept-loss") + "; remove one of them");
             }
             return null;
         }
-        Path directory = data;
-        if (directory == null) {
-            throw UsageErrors.of("--durability " + durability + " requires --data DIR");
-        }
-        return UsageErrors.validate(() -> new StorageConfig(directory, when, replicas, replaceAfter, acceptsLoss));
+        Path directory = data == null ? usual : data;
+        StorageConfig storage =
+                UsageErrors.validate(() -> new StorageConfig(directory, when, replicas, replaceAfter, acceptsLoss));
+        return data == null ? storage.byDefaultIn(usual) : storage;
     }
 }

@@ -239,6 +239,11 @@ public final class Node implements AutoCloseable {
             throw new CommandFailedException(
                     ExitCode.USAGE,
                     settings.file() + ": a change of insecure-network takes effect only after the node is restarted");
+        } else if (discardsSpace(next)) {
+            throw new CommandFailedException(
+                    ExitCode.USAGE,
+                    settings.file() + ": the change would discard the space, which is only in memory; restart the node"
+                            + " to apply it, after a backup if you need the entries");
         } else if (!Objects.equals(next.host(), plan.host())) {
             String host = next.host();
             GridNetwork.requireAllowed(host == null ? GridNetwork.LOOPBACK : host, next.insecureNetwork());
@@ -249,6 +254,14 @@ public final class Node implements AutoCloseable {
         }
         NodeLog.configure(files.log(), next.logBytes());
         plan = next;
+    }
+
+    private boolean discardsSpace(NodeConfig next) {
+        NodeConfig.SpaceSettings hosting = plan.hosting();
+        return hosting != null
+                && hosting.storage() == null
+                && services.hasSpace()
+                && !(hosting.equals(next.hosting()) && Objects.equals(next.host(), plan.host()));
     }
 
     /**

@@ -45,10 +45,11 @@ public record NodeConfig(
         return Optional.ofNullable(heapBytes).map(bytes -> "-Xmx" + bytes);
     }
 
-    /** Returns the absolute path of the directory in which the node's space keeps its data, if there is one. */
+    /** Returns the absolute path of the directory that the settings name for the node's space, if they name one. */
     public Optional<Path> dataDirectory() {
         return Optional.ofNullable(hosting)
                 .map(SpaceSettings::storage)
+                .filter(storage -> !storage.isDefault())
                 .map(storage -> storage.directory().toAbsolutePath());
     }
 

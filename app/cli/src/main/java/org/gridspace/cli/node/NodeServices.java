@@ -84,6 +84,7 @@ final class NodeServices implements AutoCloseable {
     private final HostMetrics hostMetrics = new HostMetrics();
     private volatile List<TrackerAddress> trackers = List.of();
     private List<String> groups;
+    private String wantedSpace = "";
     private List<Object> lastPublished = List.of();
     private long nextMoveNanos = System.nanoTime();
     private boolean isPaused; // guarded by this
@@ -303,16 +304,25 @@ final class NodeServices implements AutoCloseable {
     }
 
     private void reconcileSpace(NodeConfig.@Nullable SpaceSettings hosting) {
+        wantedSpace = hosting == null || hosting.name() == null ? name() : hosting.name();
         space.reconcile(hasRole(Role.HOST) ? hosting : null, () -> {
             NodeConfig.SpaceSettings settings = Objects.requireNonNull(hosting);
             StorageConfig storage = settings.storage();
+            var last = new LastDataDirectory(home);
+            last.requireNothingLeftBehind(storage);
             SpaceHost started = SpaceHost.start(new SpaceHostConfig(
-                    Objects.requireNonNullElse(settings.name(), name()),
+                    wantedSpace,
                     network,
                     settings.port(),
                     0,
                     false,
                     storage == null ? null : storage.withProvisionalName(name())));
+            try {
+                last.record(storage);
+            } catch (IOException e) {
+                started.close();
+                throw e;
+            }
             started.awaitReplicas();
             return started;
         });
@@ -321,6 +331,10 @@ final class NodeServices implements AutoCloseable {
     /** A named space is not recreated, because an empty successor would take the name that a restore needs. */
     private boolean needsRestart(SpaceHost host) {
         return host.isDestroyed() ? host.address().name().equals(name()) : host.isStopping();
+    }
+
+    boolean hasSpace() {
+        return ownSpace().isPresent();
     }
 
     private Optional<SpaceHost> ownSpace() {
@@ -402,7 +416,8 @@ final class NodeServices implements AutoCloseable {
                         .toList(),
                 groups,
                 network.gossip().place().orElse(null),
-                hosted.map(host -> host.address().name()).orElse(""),
+                // Programs must wait for a space that has failed to start, and not write to another one.
+                hosted.map(host -> host.address().name()).orElse(space.problem().isEmpty() ? "" : wantedSpace),
                 keys == null ? "" : keys.folder().path().toString(),
                 network.insecureNetwork(),
                 keys != null

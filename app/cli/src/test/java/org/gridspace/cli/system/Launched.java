@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 import org.gridspace.testkit.BuiltDistribution;
 import org.gridspace.testkit.ShortLivedJvm;
@@ -36,6 +37,8 @@ public final class Launched implements AutoCloseable {
     private static final String MAIN = "org.gridspace.console.Gridspace";
     private static final String SHIPPED = BuiltDistribution.CLASS_PATH;
     private static final String WITH_TESTS = SHIPPED + File.pathSeparator + DIST.resolveSibling("test-classes");
+    private static final Pattern STORAGE =
+            Pattern.compile("--(data|durability)(=.*)?|-Dgridspace\\.(home|directory)=.+");
 
     private final Process process;
     private final List<String> out = new CopyOnWriteArrayList<>();
@@ -177,6 +180,9 @@ public final class Launched implements AutoCloseable {
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", classPath, MAIN));
         command.addAll(List.of(args));
+        if (args.length > 0 && args[0].equals("space") && command.stream().noneMatch(STORAGE.asMatchPredicate())) {
+            command.add("--durability=memory"); // the default is a folder in the real home directory
+        }
         if (classPath.startsWith(SHIPPED) && args.length > 0 && args[0].equals("worker")) {
             command.addAll(List.of("--hold", "10s")); // a short lease expires under load, and a task prints twice
         }

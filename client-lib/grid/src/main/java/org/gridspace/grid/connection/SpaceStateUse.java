@@ -73,6 +73,6 @@ public final class SpaceStateUse {
         return new GridUnavailable("job " + job.name() + " cannot continue: the space "
                 + job.grid().client().address().name() + " " + event
                 + ", and the shared objects, locks or entries that the job used are lost"
-                + "; run the job again, preferably on a space with --data");
+                + "; run the job again, preferably on a space that is stored on disk");
     }
 }

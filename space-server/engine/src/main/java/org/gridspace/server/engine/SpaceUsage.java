@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.SessionId;
+import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.command.ValueLoad;
 import org.gridspace.server.engine.entries.AttemptTable;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -14,6 +15,7 @@ import org.gridspace.server.engine.entries.ReasonPool;
 import org.gridspace.server.engine.entries.RequestValidator;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeTree;
+import org.gridspace.server.engine.heap.NamedContents;
 import org.gridspace.server.engine.session.LeasedQueryTable;
 import org.gridspace.server.engine.session.MatchSet;
 import org.gridspace.server.engine.session.NamedLock;
@@ -87,6 +89,16 @@ public final class SpaceUsage {
     /** Returns the number of entries, including those held by transactions. */
     public int entries() {
         return store.table().size();
+    }
+
+    /** Returns whether the space has entries other than those of jobs, or named objects that do not expire. */
+    public boolean hasLastingData() {
+        for (SharedHeap heap : heaps.all()) {
+            if (heap.expiresAtMillis() == SpaceTime.NEVER || NamedContents.holdsSomething(heap.name(), heap.nodes())) {
+                return true;
+            }
+        }
+        return types.nodes().stream().anyMatch(type -> !type.isJobEntry() && store.count(type) > 0);
     }
 
     /** Returns the total size of the fields of all entries, in bytes. */

@@ -30,7 +30,7 @@ final class KeptSpaces {
     private static final String OWN_ID = "own.id";
     private static final String OWN_NAME = "own.name";
     private static final String OWN_PORT = "own.port";
-    /** Key for the client port while a program hosts the space. The next host uses its own port, and may rename the space. */
+    /** Key for the client port while a program or a host that is alone serves the space. Another host uses its own port, and may rename the space. */
     private static final String PROGRAM_PORT = "own.program-port";
 
     private static final String RESTORE_IN_PROGRESS = "own.begun";

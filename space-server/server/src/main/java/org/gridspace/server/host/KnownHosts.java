@@ -25,6 +25,9 @@ public record KnownHosts(Map<HostPeer, String> names) {
     /** The name of the attribute that holds the number of replicas of a space that has several. */
     static final String REPLICAS = "replicas";
 
+    /** The name of the attribute of a space on disk whose host takes no part in replication. */
+    static final String ALONE = "alone";
+
     /** Selects all replica hosts. */
     static final MemberQuery QUERY = MemberQuery.ofKind(MemberInfo.HOST);
 
@@ -51,6 +54,15 @@ public record KnownHosts(Map<HostPeer, String> names) {
         return members.stream()
                 .map(FoundMember::info)
                 .anyMatch(info -> info.id().equals(space) && NameConflictResolver.isInMemory(info));
+    }
+
+    /** Returns whether the host of a space runs without {@code --data}, and so takes no part in replication. */
+    public static boolean isAlone(List<FoundMember> members, UUID space) {
+        return isInMemory(members, space)
+                || members.stream()
+                        .map(FoundMember::info)
+                        .anyMatch(info ->
+                                info.id().equals(space) && info.attributes().containsKey(ALONE));
     }
 
     /** Returns how many replicas a space has according to its registration. */

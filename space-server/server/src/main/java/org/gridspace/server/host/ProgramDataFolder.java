@@ -82,7 +82,7 @@ final class ProgramDataFolder {
         }
     }
 
-    private static boolean isReplicated(Path folder) throws IOException {
+    static boolean isReplicated(Path folder) throws IOException {
         for (UUID space : KeptSpaces.in(folder).names().keySet()) {
             if (HostDirectory.isReplicated(folder, space)) {
                 return true;

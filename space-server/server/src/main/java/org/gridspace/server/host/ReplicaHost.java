@@ -53,7 +53,7 @@ final class ReplicaHost implements AutoCloseable {
     private static final Logger LOG = System.getLogger(ReplicaHost.class.getName());
 
     private final GridNetwork network;
-    private final @Nullable GridDiscovery discovery; // null inside a program
+    private final @Nullable GridDiscovery discovery; // null if the host is alone
     private final StorageConfig storage;
     private final KeptSpaces kept;
     private final RaftHost raft;
@@ -82,7 +82,7 @@ final class ReplicaHost implements AutoCloseable {
     /**
      * Locks and opens the data directory.
      *
-     * @param discovery null for the host inside a program, which has no contact with other hosts
+     * @param discovery null for a host that has no contact with other hosts, such as that inside a program
      * @throws IOException if another process uses the directory, or its contents are damaged
      */
     static ReplicaHost open(GridNetwork network, @Nullable GridDiscovery discovery, StorageConfig storage)
@@ -91,9 +91,8 @@ final class ReplicaHost implements AutoCloseable {
                 .at(network.advertisedHost(), 0);
         SnapshotEngineLoader loader = (image, folder) ->
                 EngineFactory.standard(Polling.DEFAULT).restore(image, new ValueFiles(folder, config.values()));
-        RaftHost raft = discovery == null
-                ? RaftHost.openAlone(config, loader)
-                : RaftHost.open(storage.acceptsLoss() ? config.acceptingLoss() : config, loader);
+        RaftHostConfig chosen = storage.acceptsLoss() ? config.acceptingLoss() : config;
+        RaftHost raft = discovery == null ? RaftHost.openAlone(chosen, loader) : RaftHost.open(chosen, loader);
         try {
             return new ReplicaHost(network, discovery, storage, KeptSpaces.in(storage.directory()), raft);
         } catch (IOException | RuntimeException e) {
@@ -118,9 +117,16 @@ final class ReplicaHost implements AutoCloseable {
         return name.equals(storage.provisionalName()) && !HostDirectory.isReplicated(storage.directory(), space);
     }
 
+    /** Returns whether the host has no contact with other hosts. Its space can then be served under any name. */
+    boolean isAlone() {
+        return discovery == null;
+    }
+
     /** Stores the name of the host's own space. */
     void rename(String name) throws IOException {
-        kept.rename(name);
+        if (!isAlone()) {
+            kept.rename(name);
+        }
     }
 
     /** Starts restoring the host's own space. Its log must be created with {@link #restoredLog}. */
@@ -380,7 +386,7 @@ final class ReplicaHost implements AutoCloseable {
         HostedSpace guest = HostedSpace.start(
                 network,
                 name,
-                attributes(),
+                new HashMap<>(attributes()),
                 marks(id),
                 () -> {
                     if (destroy(id, own)) {
@@ -404,7 +410,10 @@ final class ReplicaHost implements AutoCloseable {
 
     /** Returns the descriptive attributes that are advertised for the spaces stored here. */
     Map<String, String> attributes() {
-        return new HashMap<>(Map.of("durability", storage.durability() == Durability.FSYNC ? "fsync" : "async"));
+        String durability = storage.durability() == Durability.FSYNC ? "fsync" : "async";
+        return isAlone()
+                ? Map.of("durability", durability, KnownHosts.ALONE, "true")
+                : Map.of("durability", durability);
     }
 
     /** Returns the identity with which this host connects. */

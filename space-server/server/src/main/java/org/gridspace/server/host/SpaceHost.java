@@ -141,6 +141,10 @@ public final class SpaceHost implements AutoCloseable {
             }
             host.space.watchNameConflicts();
             if (replicas != null) {
+                replicas.startGuestReplicas(host.space.server(), host::closeAsDestroyed);
+                replicas.onFailure(host::fail);
+            }
+            if (replicas != null && !replicas.isAlone()) {
                 startReplication(config, replicas, discovery, host);
                 ReplicaCatchUp.await(replicas.raft());
             } else {
@@ -221,7 +225,11 @@ public final class SpaceHost implements AutoCloseable {
         if (storage == null) {
             return null;
         }
-        ReplicaHost replicas = ReplicaHost.open(config.network(), discovery, storage);
+        if (storage.isDefault()) {
+            DataFolders.prepareDefault(storage.directory());
+        }
+        boolean isAlone = storage.isDefault() && !ProgramDataFolder.isReplicated(storage.directory());
+        ReplicaHost replicas = ReplicaHost.open(config.network(), isAlone ? null : discovery, storage);
         closeSteps.push(replicas::close);
         return replicas;
     }
@@ -345,7 +353,11 @@ public final class SpaceHost implements AutoCloseable {
             LeaderRegistration registration)
             throws IOException {
         String host = config.network().host();
-        if (config.port() == 0 && own.port() != 0) {
+        StorageConfig storage = config.storage();
+        // A node starts on loopback, and must not carry that random port into the grid that it joins.
+        boolean usesUsualPort =
+                storage != null && storage.isDefault() && !config.network().isLoopback();
+        if (config.port() == 0 && own.port() != 0 && !usesUsualPort) {
             try {
                 return serve(config, own.id(), own.port(), participants, log, registration);
             } catch (BindException e) {
@@ -390,7 +402,6 @@ public final class SpaceHost implements AutoCloseable {
     /** Starts accepting replicas of other hosts' spaces, and finding hosts for the replicas of this host's space. */
     private static void startReplication(
             SpaceHostConfig config, ReplicaHost replicas, GridDiscovery discovery, SpaceHost host) {
-        replicas.startGuestReplicas(host.space.server(), host::closeAsDestroyed);
         StorageConfig storage = Objects.requireNonNull(config.storage());
         var peer = new HostPeer(replicas.raft().id(), replicas.raft().address(), replicas.clients());
         var sign = new HostAdvertisement(discovery, config.name(), peer, storage.directory());
@@ -408,7 +419,6 @@ public final class SpaceHost implements AutoCloseable {
         host.closeSteps.push(replicas::unregisterGuests);
         host.closeSteps.push(sign::close);
         host.closeSteps.push(reconciler::close);
-        replicas.onFailure(host::fail);
     }
 
     /** Returns whether a member may replicate a space. In an unsecured grid, every host may. */

@@ -13,6 +13,7 @@ import org.gridspace.server.replication.Durability;
  * @param replaceAfter how long a replica's host may be unresponsive before it is replaced, if another host is available
  * @param acceptsLoss whether to start a space even if data is missing from the directory and no other host has it
  * @param provisionalName a stored name that the host may replace while its space has one replica, or an empty string
+ * @param isDefault whether the user has named no directory, so that the host takes no part in replication
  */
 public record StorageConfig(
         Path directory,
@@ -20,7 +21,8 @@ public record StorageConfig(
         int replicas,
         Duration replaceAfter,
         boolean acceptsLoss,
-        String provisionalName) {
+        String provisionalName,
+        boolean isDefault) {
     /** The default for {@code replaceAfter}: five minutes, which is longer than a machine takes to reboot. */
     public static final Duration REPLACE_AFTER = Duration.ofMinutes(5);
 
@@ -41,7 +43,7 @@ public record StorageConfig(
     /** Creates a configuration that refuses to rename a stored space. */
     public StorageConfig(
             Path directory, Durability durability, int replicas, Duration replaceAfter, boolean acceptsLoss) {
-        this(directory, durability, replicas, replaceAfter, acceptsLoss, "");
+        this(directory, durability, replicas, replaceAfter, acceptsLoss, "", false);
     }
 
     /** Creates a configuration that refuses to start a space with missing data. */
@@ -51,7 +53,12 @@ public record StorageConfig(
 
     /** Returns a copy with the given provisional name. */
     public StorageConfig withProvisionalName(String name) {
-        return new StorageConfig(directory, durability, replicas, replaceAfter, acceptsLoss, name);
+        return new StorageConfig(directory, durability, replicas, replaceAfter, acceptsLoss, name, isDefault);
+    }
+
+    /** Returns a copy for a directory that the user has not named. */
+    public StorageConfig byDefaultIn(Path usual) {
+        return new StorageConfig(usual, durability, replicas, replaceAfter, acceptsLoss, provisionalName, true);
     }
 
     /** Returns whether the count is 1, 3, 5 or 7. */

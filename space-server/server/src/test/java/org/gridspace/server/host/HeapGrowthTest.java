@@ -34,7 +34,7 @@ class HeapGrowthTest {
 
     @Test
     void durableSpace_countsItsSmallEntries_butNotItsFirstLargeOnes(@TempDir Path folder) throws Exception {
-        var storage = new StorageConfig(folder, Durability.ASYNC, 1, StorageConfig.REPLACE_AFTER, false, "");
+        var storage = new StorageConfig(folder, Durability.ASYNC, 1, StorageConfig.REPLACE_AFTER);
         try (TrackerServer tracker = TrackerServer.start(TrackerConfig.loopback());
                 SpaceHost host = SpaceHost.start(new SpaceHostConfig(
                         "docs", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0, false, storage));

@@ -39,7 +39,13 @@ class StoredNameTest {
 
     private SpaceHost start(String name, String directory, int replicas) throws Exception {
         var storage = new StorageConfig(
-                folder.resolve(directory), Durability.ASYNC, replicas, StorageConfig.REPLACE_AFTER, false, PROVISIONAL);
+                folder.resolve(directory),
+                Durability.ASYNC,
+                replicas,
+                StorageConfig.REPLACE_AFTER,
+                false,
+                PROVISIONAL,
+                false);
         SpaceHost host = SpaceHost.start(
                 new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, 0, false, storage));
         assertThat(host.awaitRegistered(PATIENCE)).isTrue();

@@ -120,6 +120,23 @@ class RolePoliciesIT {
     }
 
     @Test
+    void space_withoutDataUnderItsPolicy_keepsItsEntriesInTheGridspaceDirectory() throws Exception {
+        Path state = folder.resolve("state");
+        String host = "exec env GRIDSPACE_SECURITY=1 JAVA_HOME='%s' GRIDSPACE_DIR='%s' '%s' space shop --tracker %s"
+                .formatted(System.getProperty("java.home"), state, unpacked.launcher(), address);
+        for (long runs = 1; runs <= 2; runs++) {
+            try (Launched space = Launched.shell(List.of(), host)) {
+                space.awaitReady();
+                try (Grid grid = Grid.connect("jini://" + address + "/shop")) {
+                    assertThat(grid.atomicLong("runs").incrementAndGet()).isEqualTo(runs);
+                }
+            }
+        }
+        assertThat(Files.getPosixFilePermissions(state.resolve("spaces/shop")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
     void tracker_dataDirectoryThatThePolicyDoesNotGrant_isDenied() throws Exception {
         Path elsewhere = folder.resolve("elsewhere");
         try (Launched denied = unpacked.securedButFor(

@@ -112,6 +112,7 @@ class NodeIT {
                             "lock",
                             "private-lock",
                             "machine",
+                            "data-directory",
                             "orders",
                             "node.log",
                             "node.log.1",
@@ -163,6 +164,39 @@ class NodeIT {
                 .untilAsserted(() -> assertThat(order("status"))
                         .containsEntry("space", "shop")
                         .doesNotContainKey("problems"));
+    }
+
+    private String run(String line) throws InterruptedException {
+        Launched command = start(line);
+        assertThat(command.awaitExit(Launched.LONGEST)).as("%s", command.err()).isZero();
+        return String.join("\n", command.out());
+    }
+
+    @Test
+    void space_afterAKillAndAtAnotherAddress_hasItsEntries() throws Exception {
+        set("work = no\nspace = shop\n");
+        try (Launched node = start("node")) {
+            node.awaitReady();
+            run("write shop shop.Order id=string:A-1");
+        }
+
+        start("node --host 127.0.0.2").awaitReady();
+
+        assertThat(run("read shop shop.Order")).contains("A-1");
+    }
+
+    @Test
+    void settings_thatWouldDiscardASpaceInMemory_areNotApplied() throws Exception {
+        set("work = no\nspace = shop\ndurability = memory\n");
+        start("node").awaitReady();
+        run("write shop shop.Order id=string:A-1");
+
+        set("work = no\nspace = shop\n");
+
+        await().atMost(Launched.LONGEST).until(() -> order("status").containsKey("problems"));
+        assertThat(order("status").get("problems")).contains("only in memory", "restart the node");
+        assertThat(run("read shop shop.Order")).contains("A-1");
+        assertThat(folder.resolve("space")).doesNotExist();
     }
 
     /** Returns the lines of {@code gridspace doctor} about the disks. */

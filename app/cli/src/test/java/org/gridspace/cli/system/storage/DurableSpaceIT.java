@@ -163,7 +163,6 @@ class DurableSpaceIT {
     void options_thatDontGoTogether_areMisuse() throws Exception {
         for (String[] args : new String[][] {
             {"space", "x", "--replicas", "3"},
-            {"space", "x", "--durability", "fsync"},
             {"space", "x", "--durability", "memory", "--data", "d"},
             {"space", "x", "--replicas", "2", "--data", "d"},
             {"space", "x", "--durability", "sometimes"}
