@@ -15,9 +15,6 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.*;
 import java.util.function.Function;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import kotlin.collections.CollectionsKt;
 import kotlin.collections.MapsKt;
 import kotlin.collections.SetsKt;
@@ -90,23 +87,9 @@ public class LibraryEntries {
         }
     }
 
-    private static final List<String> WARNINGS = new ArrayList<>();
-    private static final Logger LOG = Logger.getLogger("org.gridspace.codec");
     private static TypedSpace space;
 
     public static void main(String[] args) throws Exception {
-        LOG.addHandler(new Handler() {
-            @Override
-            public void publish(LogRecord line) {
-                WARNINGS.add(line.getMessage());
-            }
-
-            @Override
-            public void flush() {}
-
-            @Override
-            public void close() {}
-        });
         try (Grid grid = Grid.connect(System.getProperty("gridspace.uri"))) {
             space = grid.typedSpace();
             for (List<String> words : List.of(List.<String>of(), List.of("a"), List.of("b", "a", "c"))) {
@@ -185,17 +168,15 @@ public class LibraryEntries {
 
     @SuppressWarnings("unchecked")
     private static <T> void check(String name, T entry, Function<T, Object> value) throws Exception {
-        WARNINGS.clear();
         String answer;
         try {
             space.write(entry, TypedSpace.FOREVER);
             T taken = space.take(Query.of((Class<T>) entry.getClass()), Duration.ZERO).orElseThrow();
             answer = value.apply(taken).equals(value.apply(entry)) ? "equal" : "came back as " + taken;
+        } catch (IllegalArgumentException e) {
+            answer = "refused " + e.getMessage();
         } catch (RuntimeException e) {
             answer = e.toString();
-        }
-        if (!WARNINGS.isEmpty()) {
-            answer = (answer.equals("equal") ? "needlessly warned " : "warned ") + WARNINGS;
         }
         System.out.println(Pool.MARK + name.replace(": ", " ") + ": " + answer);
     }

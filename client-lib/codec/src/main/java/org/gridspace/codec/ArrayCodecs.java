@@ -155,7 +155,7 @@ final class ArrayCodecs {
         out.writeByte(TypeTag.OBJECTS);
         out.putClass(value.getClass().getComponentType());
         for (Object element : (Object[]) value) {
-            out.putValue(element);
+            out.putValue(element, out.target().elementIn(value.getClass().getComponentType()));
         }
         out.writeByte(TypeTag.END);
         out.leave();

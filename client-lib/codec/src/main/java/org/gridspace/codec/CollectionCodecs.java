@@ -94,7 +94,7 @@ final class CollectionCodecs {
             out.writeByte(tag);
             var sorted = new ByteRangeSorter(out);
             for (Object element : (Collection<?>) value) {
-                out.putForUsage(element, ObjectUsage.HASHED, true);
+                out.putForUsage(element, ObjectUsage.HASHED, true, out.elementType());
                 sorted.endPart();
             }
             sorted.finish();
@@ -120,7 +120,7 @@ final class CollectionCodecs {
         registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
-            out.putForUsage(((SortedSet<?>) value).comparator(), ObjectUsage.CALLED, false);
+            out.putForUsage(((SortedSet<?>) value).comparator(), ObjectUsage.CALLED, false, TargetType.ANY);
             writeElements(out, (SortedSet<?>) value, ObjectUsage.HASHED);
             out.leave();
         });
@@ -146,7 +146,7 @@ final class CollectionCodecs {
 
     private static void writeElements(ValueWriter out, Collection<?> elements, ObjectUsage use) {
         for (Object element : elements) {
-            out.putForUsage(element, use, false);
+            out.putForUsage(element, use, false, out.elementType());
         }
         out.writeByte(TypeTag.END);
     }

@@ -61,7 +61,7 @@ final class CollectionViewCodec {
                 out.writeByte(TypeTag.VIEW);
                 out.writeByte(kind);
                 synchronized (value) { // required for iterating over a synchronized view
-                    out.putValue(backing(value));
+                    out.putValue(backing(value), out.target().ofBacking());
                 }
                 out.leave();
             });
@@ -88,10 +88,20 @@ final class CollectionViewCodec {
                         "cannot store a collection view, because the collection behind it is not accessible: "
                                 + view.getClass().getName() + "; store a copy of it instead");
             }
-            return caught;
+            return caught.getClass().getName().equals("java.util.CollSer") ? immutableCopy(view, caught) : caught;
         } catch (IOException e) {
             throw new UnwritableValueException(e.toString(), e);
         }
+    }
+
+    /** A stream shows only the serialized form of {@code List.of} and its like, whose elements a space could not compare. */
+    private static Object immutableCopy(Object view, Object form) {
+        if (view instanceof List<?> list) {
+            return list.stream().toList();
+        } else if (view instanceof Set<?> set) {
+            return Set.copyOf(set);
+        }
+        return view instanceof Map<?, ?> map ? Map.copyOf(map) : form;
     }
 
     /** Discards its output and captures the second object written, which is the backing collection of the first. */

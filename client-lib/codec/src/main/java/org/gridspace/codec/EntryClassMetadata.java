@@ -38,7 +38,7 @@ final class EntryClassMetadata {
     private final TargetType[] targets;
     private final Constructor<?> constructor;
     private final Set<Class<?>> declaredTypes;
-    private final List<String> unstoredData;
+    private final List<Field> unstored;
     /** For a record, the index of each field among the constructor parameters; otherwise null. */
     private final int @Nullable [] parameters;
 
@@ -75,9 +75,7 @@ final class EntryClassMetadata {
         fields = all.toArray(Field[]::new);
         targets = TargetType.of(fields, TargetType.ANY);
         declaredTypes = DeclaredTypes.of(entryClass, all);
-        unstoredData = all.stream().allMatch(field -> field.getName().equals("job") && field.getType() == UUID.class)
-                ? unstoredFields(hierarchy, all)
-                : List.of();
+        unstored = type.isJobEntry() ? List.of() : unstoredFields(hierarchy, all);
         parameters = record ? FieldByFieldCodec.componentsOf(entryClass, fields) : null;
     }
 
@@ -92,13 +90,12 @@ final class EntryClassMetadata {
         return stored;
     }
 
-    private static List<String> unstoredFields(Collection<Class<?>> hierarchy, List<Field> stored) {
+    private static List<Field> unstoredFields(Collection<Class<?>> hierarchy, List<Field> stored) {
         return hierarchy.stream()
                 .filter(type -> !PrivilegedReflection.isJdkClass(type) && !AllowList.isGridspaceOrJini(type))
                 .flatMap(type -> Arrays.stream(PrivilegedReflection.declaredFields(type)))
                 .filter(f -> (f.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
                 .filter(f -> !f.isSynthetic() && !stored.contains(f))
-                .map(Field::getName)
                 .toList();
     }
 
@@ -177,9 +174,36 @@ final class EntryClassMetadata {
         return declaredTypes;
     }
 
-    /** Returns the names of the instance fields if none of them is stored, and otherwise an empty list. */
-    List<String> unstoredData() {
-        return unstoredData;
+    /** Returns whether the class stores no field, other than the one that binds it to a job. */
+    boolean storesNothing() {
+        return fields.length == 0 || fields.length == 1 && fieldName(0).equals("job") && fieldType(0) == UUID.class;
+    }
+
+    /** @throws UnstorableValue if a field that is neither stored nor transient would come back with another value */
+    void requireAllDataStored(Object entry) {
+        if (unstored.isEmpty()) {
+            return;
+        }
+        var lost = new ArrayList<String>();
+        try {
+            Entry fresh = create();
+            for (Field field : unstored) {
+                PrivilegedReflection.makeAccessible(field);
+                if (!Objects.deepEquals(field.get(entry), field.get(fresh))) {
+                    lost.add(field.getName());
+                }
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new UnstorableValue("entry class " + type.className() + ": its constructor fails", e);
+        }
+        if (!lost.isEmpty()) {
+            throw new UnstorableValue(
+                    "entry class " + type.className() + ": the values of the fields " + lost
+                            + " would be lost, because an"
+                            + " Entry consists of its public fields that are not final. Use a record, or make the fields"
+                            + " public. Declare a field transient if it is no data",
+                    null);
+        }
     }
 
     int fieldCount() {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>A list, set or map that this codec could not read back is stored as an equal collection of the JDK, if the entry
- * class declares it with an interface. For any other such value, packing logs a warning.
+ * class declares it with an interface. {@link #packToWrite} refuses any other such value.
  *
  * <p>Entry classes themselves only need to implement {@link Entry}.
  *
@@ -101,13 +101,17 @@ public final class EntryCodec {
         if (entryOrTemplate == null) {
             return PackedEntry.ANY;
         }
-        EntryClassMetadata plan = classes.planOf(entryOrTemplate.getClass());
+        return pack(planOfEntry(entryOrTemplate), entryOrTemplate, false);
+    }
+
+    private EntryClassMetadata planOfEntry(Entry entry) {
+        EntryClassMetadata plan = classes.planOf(entry.getClass());
         if (plan.isRecord()) {
             throw new IllegalArgumentException(
                     "entry class " + plan.entryClass().getName()
                             + " is a record, so it has no public no-arg constructor; use TypedSpace for records");
         }
-        return pack(plan, entryOrTemplate);
+        return plan;
     }
 
     /** Allows the given class, and all other classes from its code source, as values in unpacked entries. */
@@ -128,15 +132,33 @@ public final class EntryCodec {
      * @throws UnstorableValue see {@link #pack}
      */
     public PackedEntry packObject(Object recordOrEntry) {
-        return pack(classes.planOf(recordOrEntry.getClass()), recordOrEntry);
+        return pack(classes.planOf(recordOrEntry.getClass()), recordOrEntry, false);
     }
 
-    private PackedEntry pack(EntryClassMetadata plan, Object entry) {
-        if (!plan.unstoredData().isEmpty()) {
-            warnings.warn("Nothing is stored of the fields " + plan.unstoredData() + " of entry class "
-                    + plan.entryClass().getName() + ", because an Entry consists of its public fields that are not"
-                    + " final. Use a record, or make the fields public. Declare a field transient if it is no data");
+    /**
+     * Packs a record or an entry that the typed API writes.
+     *
+     * @throws UnstorableValue also if the entry would not come back as it is; the message names the field
+     */
+    public PackedEntry packToWrite(Object recordOrEntry) {
+        EntryClassMetadata plan = classes.planOf(recordOrEntry.getClass());
+        plan.requireAllDataStored(recordOrEntry);
+        return pack(plan, recordOrEntry, true);
+    }
+
+    /**
+     * Like {@link #packToWrite}, for the JavaSpaces API. Its specification lets an entry have fields that are not stored, so
+     * these are refused only if the entry has no others.
+     */
+    public PackedEntry packEntryToWrite(Entry entry) {
+        EntryClassMetadata plan = planOfEntry(entry);
+        if (plan.storesNothing()) {
+            plan.requireAllDataStored(entry);
         }
+        return pack(plan, entry, true);
+    }
+
+    private PackedEntry pack(EntryClassMetadata plan, Object entry, boolean mustComeBack) {
         ValueWriter out = writers.get();
         if (!out.begin()) {
             out = new ValueWriter(EncoderSelector::of);
@@ -146,8 +168,7 @@ public final class EntryCodec {
             out.checkWith(check);
             int[] ends = new int[plan.fieldCount()];
             for (int i = 0; i < ends.length; i++) {
-                write(out, plan, i, plan.get(entry, i));
-                check.report(plan, i);
+                write(out, plan, i, plan.get(entry, i), mustComeBack ? check : null);
                 ends[i] = out.position();
             }
             return new PackedEntry(plan.type(), PackedFields.pack(out.getBuffer(), ends));
@@ -185,17 +206,16 @@ public final class EntryCodec {
     private static byte[] encode(Object value, @Nullable ReadabilityCheck check) {
         try (var out = new ValueWriter(EncoderSelector::of)) {
             out.checkWith(check);
-            writeValue(out, value);
-            return out.toBytes();
+            writeValue(out, value, TargetType.ANY); return out.toBytes();
         } catch (UnwritableValueException | KryoBufferOverflowException | StackOverflowError e) {
             throw new UnstorableValue("cannot store the value: " + e.getMessage(), e);
         }
     }
 
-    private static void writeValue(ValueWriter out, Object value) {
+    private static void writeValue(ValueWriter out, Object value, TargetType type) {
         int start = out.position();
         try {
-            out.putScoped(value);
+            out.putScoped(value, type);
         } catch (ValueWriter.CyclicOrTooDeepException e) {
             out.rewind(start);
             JavaSerializationCodec.writeStream(out, value);
@@ -208,13 +228,14 @@ public final class EntryCodec {
         return tag >= TypeTag.BYTE && tag <= TypeTag.BIG_DECIMAL || tag >= TypeTag.STRING && tag <= TypeTag.YEAR_MONTH;
     }
 
-    private static void write(ValueWriter out, EntryClassMetadata plan, int index, @Nullable Object value) {
+    private static void write(ValueWriter out, EntryClassMetadata plan, int index, @Nullable Object value, @Nullable ReadabilityCheck enforced) {
         if (value == null) {
             return;
         }
         try {
-            writeValue(out, value);
-        } catch (UnwritableValueException e) {
+            writeValue(out, value, plan.target(index));
+ if (enforced != null) { enforced.requireReadable(); }
+ } catch (UnwritableValueException e) {
             throw new UnstorableValue(
                     "entry class " + plan.entryClass().getName() + ", " + e.describe(plan.fieldName(index)), e);
         } catch (StackOverflowError e) {

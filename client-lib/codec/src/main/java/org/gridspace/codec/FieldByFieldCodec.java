@@ -146,9 +146,8 @@ final class FieldByFieldCodec implements ValueEncoder {
         out.enter(value);
         out.writeByte(parameters == null ? TypeTag.OBJECT : TypeTag.RECORD);
         out.putShape(type, shape);
-        for (Field field : fields) {
-            try {
-                out.putForUsage(field.get(value), use, false);
+        TargetType[] types = targetsIn(out.target());
+ for (int i = 0; i < fields.length; i++) { Field field = fields[i]; try { out.putForUsage(field.get(value), use, false, types[i]);
             } catch (UnwritableValueException e) {
                 throw e.within(field.getName());
             } catch (IllegalAccessException e) {
@@ -175,6 +174,10 @@ final class FieldByFieldCodec implements ValueEncoder {
         return record ? form.createRecord(values) : form.createObject(values);
     }
 
+    private TargetType[] targetsIn(TargetType owner) {
+        return owner.hasArgumentsFor(type) ? TargetType.of(fields, owner) : targets;
+    }
+
     private ObjectUsage usageOfFields(ClassResolver classes) {
         return isPassive ? ObjectUsage.HELD : classes.usageOfFields(type);
     }
@@ -182,7 +185,7 @@ final class FieldByFieldCodec implements ValueEncoder {
     /** Reads the values of the stored fields, and returns them in the order of the local ones. */
     private @Nullable Object[] readFields(ValueReader in, List<String> stored) throws UnreadableValue {
         ObjectUsage use = usageOfFields(in.classes());
-        TargetType[] types = in.target().hasArgumentsFor(type) ? TargetType.of(fields, in.target()) : targets;
+        TargetType[] types = targetsIn(in.target());
         @Nullable Object[] values = new @Nullable Object[fields.length];
         if (stored.equals(names)) {
             for (int i = 0; i < values.length; i++) {

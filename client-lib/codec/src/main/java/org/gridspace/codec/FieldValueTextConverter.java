@@ -87,7 +87,7 @@ public final class FieldValueTextConverter {
     public static byte[] parse(String typeName, String text) {
         Object value = valueOf(typeName, text);
         try (var out = new ValueWriter(EncoderSelector::of)) {
-            out.putScoped(value);
+            out.putValue(value);
             return out.toBytes();
         } catch (RuntimeException e) {
             throw new IllegalArgumentException("'" + text + "' is not a valid " + typeName, e);

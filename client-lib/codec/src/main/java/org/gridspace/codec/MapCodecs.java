@@ -55,8 +55,8 @@ final class MapCodecs {
             out.writeByte(tag);
             var sorted = new ByteRangeSorter(out);
             for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
-                out.putForUsage(entry.getKey(), ObjectUsage.HASHED, true);
-                out.putScoped(entry.getValue());
+                out.putForUsage(entry.getKey(), ObjectUsage.HASHED, true, out.elementType());
+                out.putScoped(entry.getValue(), out.target().argument(1));
                 sorted.endPart();
             }
             sorted.finish();
@@ -74,7 +74,7 @@ final class MapCodecs {
         registry.writing(type, (out, value) -> {
             out.enter(value);
             out.writeByte(tag);
-            out.putForUsage(((SortedMap<?, ?>) value).comparator(), ObjectUsage.CALLED, false);
+            out.putForUsage(((SortedMap<?, ?>) value).comparator(), ObjectUsage.CALLED, false, TargetType.ANY);
             writeEntries(out, (Map<?, ?>) value);
             out.leave();
         });
@@ -91,8 +91,8 @@ final class MapCodecs {
 
     private static void writeEntries(ValueWriter out, Map<?, ?> map) {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-            out.putForUsage(entry.getKey(), ObjectUsage.HASHED, false);
-            out.putValue(entry.getValue());
+            out.putForUsage(entry.getKey(), ObjectUsage.HASHED, false, out.elementType());
+            out.putValue(entry.getValue(), out.target().argument(1));
         }
         out.writeByte(TypeTag.END);
     }
@@ -131,7 +131,7 @@ final class MapCodecs {
         out.writeByte(TypeTag.ENUM_MAP);
         out.putClass(map.keySet().iterator().next().getDeclaringClass());
         for (Map.Entry<? extends Enum<?>, ?> entry : map.entrySet()) {
-            out.putValue(entry.getValue());
+            out.putValue(entry.getValue(), out.target().argument(1));
             out.putText(entry.getKey().name());
         }
         out.writeByte(TypeTag.END);

@@ -37,6 +37,13 @@ final class ReadabilityCheck {
         }
     }
 
+    /** Records that the field contains a value at a position with the given declared type. */
+    void addValue(Object value, TargetType type) {
+        if (problem == null) {
+            problem = type.misfit(value);
+        }
+    }
+
     /** Records classes that must be trusted before the field can be read. */
     void addRefused(Collection<Class<?>> types) {
         types.stream().filter(type -> !refused.contains(type)).forEach(refused::add);
@@ -47,22 +54,18 @@ final class ReadabilityCheck {
         problem = reason;
     }
 
-    /** Warns if the field that has just been written would not come back, and resets the check for the next field. */
-    void report(EntryClassMetadata plan, int index) {
-        if (refused.isEmpty() && problem == null) {
-            return;
+    /**
+     * Checks the field that has just been written.
+     *
+     * @throws UnwritableValueException if it would not come back
+     */
+    void requireReadable() {
+        if (!refused.isEmpty()) {
+            throw new UnwritableValueException("the value could not be read back, because class "
+                    + refused.get(0).getName() + " is not trusted. Store the value's data instead, or start the programs"
+                    + " that write or read it with " + classes.settingFor(refused));
+        } else if (problem != null) {
+            throw new UnwritableValueException("the value would not come back as it is: " + problem);
         }
-        String field =
-                "field " + plan.fieldName(index) + " of " + plan.entryClass().getName();
-        classes.warnings()
-                .warn(
-                        refused.isEmpty()
-                                ? "This program writes a value into " + field + " that does not come back: " + problem
-                                : "This program writes a value into " + field + " that it cannot read, because class "
-                                        + refused.get(0).getName() + " is not trusted. A take would remove the entry"
-                                        + " and fail. Store the value's data instead, or start the programs that read"
-                                        + " it with " + classes.settingFor(refused));
-        refused.clear();
-        problem = null;
     }
 }

@@ -79,8 +79,7 @@ final class SerializationStreamWriter {
         try {
             if (isJson
                     || PlainCollections.isListSetOrMap(value) && !PrivilegedReflection.isJdkClass(value.getClass())) {
-                Object read = JavaSerializationCodec.read(bytes.toByteArray(), classes, out.use());
-                isChanged |= isJson && !value.equals(read);
+                JavaSerializationCodec.read(bytes.toByteArray(), classes, out.use());
             } else if (!described.stream().allMatch(classes::permits)) {
                 SerializationStreamScanner.check(bytes.toByteArray(), classes, out.use());
             }
@@ -114,8 +113,7 @@ final class SerializationStreamWriter {
                             && !check.classes().permits(type))
                     .toList());
         } else if (check != null && isChanged) {
-            check.addProblem("Jackson stores a tree as text, and reads it as a different tree, for example with a"
-                    + " double in place of a BigDecimal or an int in place of a long. If that matters, store the text");
+            check.addProblem("Jackson reads the decimals of a tree as doubles, which lose digits; store the JSON text instead");
         }
         out.writeByte(TypeTag.SERIALIZED);
         out.writeVarInt(bytes.size(), true);

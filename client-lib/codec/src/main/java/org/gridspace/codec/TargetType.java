@@ -104,6 +104,15 @@ final class TargetType {
         return argument(0).declared.isAssignableFrom(component) ? argument(0) : ANY;
     }
 
+    /** Returns why a value that is being written does not have this type, or null if it does. */
+    @Nullable
+    String misfit(Object value) {
+        return boxed.isInstance(value)
+                ? null
+                : (field == null ? "a field" : describe(field)) + " declares " + declared.getTypeName() + ", but holds a "
+                        + value.getClass().getTypeName() + "; convert the value instead of using an unchecked cast";
+    }
+
     /**
      * Returns the stored value itself, or an exactly equal number or array of this type.
      *

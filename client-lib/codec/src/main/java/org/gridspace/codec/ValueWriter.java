@@ -40,6 +40,7 @@ final class ValueWriter extends Output {
     private boolean busy;
     private @Nullable ReadabilityCheck check;
     private ObjectUsage use = ObjectUsage.HELD;
+    private TargetType target = TargetType.ANY;
 
     ValueWriter(Function<Class<?>, ValueEncoder> forms) {
         super(INITIAL_BYTES, PackedFields.MAX_BYTES);
@@ -82,6 +83,16 @@ final class ValueWriter extends Output {
         return use;
     }
 
+    /** Returns the type that the value that is being written must have. */
+    TargetType target() {
+        return target;
+    }
+
+    /** Returns the type of the elements, or of a map's keys, in the value that is being written. */
+    TargetType elementType() {
+        return target.argument(0);
+    }
+
     /** Grows the buffer in one step for a large array. Kryo would double it repeatedly. */
     @Override
     public void writeBytes(byte[] bytes, int offset, int count) {
@@ -103,6 +114,7 @@ final class ValueWriter extends Output {
         Arrays.fill(names, null);
         depth = 0;
         use = ObjectUsage.HELD;
+        target = TargetType.ANY;
         nameBase = 0;
         nameCount = 0;
     }
@@ -112,22 +124,22 @@ final class ValueWriter extends Output {
      *
      * @throws CyclicOrTooDeepException if the value contains a cycle or is nested more than {@value #MAX_DEPTH} levels deep
      */
-    void putScoped(@Nullable Object value) {
+    void putScoped(@Nullable Object value, TargetType type) {
         int outer = nameBase;
         nameBase = nameCount;
-        putValue(value);
+        putValue(value, type);
         nameCount = nameBase;
         nameBase = outer;
     }
 
     /** Writes a value that decoding will hash, compare or call, and not just store. */
-    void putForUsage(@Nullable Object value, ObjectUsage here, boolean scoped) {
+    void putForUsage(@Nullable Object value, ObjectUsage here, boolean scoped, TargetType type) {
         ObjectUsage outer = use;
         use = outer.with(here);
         if (scoped) {
-            putScoped(value);
+            putScoped(value, type);
         } else {
-            putValue(value);
+            putValue(value, type);
         }
         use = outer;
     }
@@ -137,7 +149,7 @@ final class ValueWriter extends Output {
         Object copy = plainCopyOf(value, List.of());
         if (copy != null) {
             enter(value);
-            putValue(copy);
+            putValue(copy, target.ofBacking());
             leave();
         }
         return copy != null;
@@ -160,12 +172,23 @@ final class ValueWriter extends Output {
         return PlainCollections.copyOf(value, check.declared(), all);
     }
 
-    /** Writes a value, which may be {@code null}. */
+    /** Writes a value of any type, which may be {@code null}. */
     void putValue(@Nullable Object value) {
+        putValue(value, TargetType.ANY);
+    }
+
+    /** Writes a value, which may be {@code null}, at a position that has the given declared type. */
+    void putValue(@Nullable Object value, TargetType type) {
         if (value == null) {
             writeByte(TypeTag.NULL);
-        } else {
-            forms.apply(value.getClass()).write(this, value);
+            return;
+        }
+        TargetType outer = target;
+        target = type;
+        forms.apply(value.getClass()).write(this, value);
+        target = outer;
+        if (check != null) {
+            check.addValue(value, type);
         }
     }
 

@@ -71,7 +71,7 @@ final class WrapperCodecs {
 
     private static void writeHeld(ValueWriter out, Object holder, @Nullable Object held) {
         out.enter(holder);
-        out.putValue(held);
+        out.putValue(held, out.elementType());
         out.leave();
     }
 

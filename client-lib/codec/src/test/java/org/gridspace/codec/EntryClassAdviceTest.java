@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.Serializable;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import net.jini.core.entry.Entry;
 import org.junit.jupiter.api.Test;
 
@@ -45,8 +47,13 @@ class EntryClassAdviceTest {
 
     record Shipped() implements Event {}
 
-    private final List<String> warnings = new ArrayList<>();
-    private final EntryCodec codec = new EntryCodec(new CodecWarnings(warnings::add));
+    record Ids(List<String> ids) {}
+
+    record Box<T>(T content) {}
+
+    record Stock(Map<String, List<Long>> counts, Optional<Box<String>> label) {}
+
+    private final EntryCodec codec = new EntryCodec();
 
     @Test
     void bean_isRefusedWithTheAdviceToUseARecord() {
@@ -54,27 +61,53 @@ class EntryClassAdviceTest {
     }
 
     @Test
-    void entry_ofWhichNothingIsStored_warnsOnce() {
-        codec.pack(new BeanEntry());
-        codec.pack(new BeanEntry());
+    void write_entryOfWhichNothingIsStored_isRefused() {
+        var entry = new BeanEntry();
+        ((Bean) entry).customer = "bob";
 
-        assertThat(warnings).singleElement().asString().contains("[customer, amount]", "BeanEntry", "Use a record");
+        assertThatThrownBy(() -> codec.packEntryToWrite(entry))
+                .isInstanceOf(UnstorableValue.class)
+                .hasMessageContainingAll("[customer]", "BeanEntry", "Use a record");
+        assertThat(codec.pack(entry).fields()).as("as a template").isEmpty();
     }
 
     @Test
-    void entry_withStoredFieldsOrWithoutData_doesNotWarn() {
-        codec.pack(new WithCache());
-        codec.pack(new Signal());
-        codec.packObject(new Paid());
+    void write_privateValueBesidePublicFields_isRefusedOnlyByTheTypedApi() {
+        var entry = new WithCache();
+        entry.cached = "x";
 
-        assertThat(warnings).isEmpty();
+        assertThatThrownBy(() -> codec.packToWrite(entry)).hasMessageContainingAll("[cached]", "transient");
+        assertThat(codec.packEntryToWrite(entry)).isEqualTo(codec.pack(entry));
     }
 
     @Test
-    void value_thatJavaSerializationCannotCreate_warns() {
-        codec.pack(Holder.of(new Derived(1)));
+    void write_entryThatLosesNoData_isAccepted() {
+        var signal = new Signal();
+        signal.cached = "x";
 
-        assertThat(warnings).singleElement().asString().contains("field value", "Derived", "no-arg constructor");
+        assertThat(List.of(new WithCache(), signal, new Paid()))
+                .allSatisfy(entry -> assertThat(codec.packToWrite(entry)).isEqualTo(codec.packObject(entry)));
+    }
+
+    @Test
+    void write_valueThatJavaSerializationCannotCreate_isRefused() {
+        assertThatThrownBy(() -> codec.packToWrite(Holder.of(new Derived(1))))
+                .hasMessageContainingAll("field value", "Derived", "no-arg constructor");
+    }
+
+    @Test
+    void write_elementsOfAnotherTypeThanDeclared_areRefused() {
+        assertThatThrownBy(() -> codec.packToWrite(new Ids(cast(Collections.unmodifiableList(List.of(1))))))
+                .hasMessageContainingAll("field ids", "java.lang.String", "java.lang.Integer");
+        assertThatThrownBy(() -> codec.packToWrite(new Stock(cast(Map.of("pen", List.of(1))), Optional.empty())))
+                .hasMessageContainingAll("field counts", "java.lang.Long");
+        assertThatThrownBy(() -> codec.packToWrite(new Stock(Map.of(), cast(Optional.of(new Box<>(1))))))
+                .hasMessageContaining("field label");
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    private static <T> T cast(Object value) {
+        return (T) value;
     }
 
     @Test

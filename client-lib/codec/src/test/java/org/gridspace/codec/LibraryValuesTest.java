@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests values whose classes are in other code sources than the entry class, and the warnings about them. */
+/** Tests values whose classes are in other code sources than the entry class. */
 class LibraryValuesTest {
     private static final String RAN = "gridspace.test.library-values";
     private static final String HEAD = "import java.io.*; import java.util.*; import java.util.function.*;\n";
@@ -132,8 +132,7 @@ class LibraryValuesTest {
 
     private static URLClassLoader loader;
 
-    private final List<String> warnings = new ArrayList<>();
-    private final EntryCodec codec = new EntryCodec(new CodecWarnings(warnings::add));
+    private final EntryCodec codec = new EntryCodec();
 
     @BeforeAll
     static void compile() throws IOException {
@@ -169,9 +168,7 @@ class LibraryValuesTest {
 
     @ParameterizedTest
     @CsvSource({"form,5 cents", "declared view,[own]", "list,[a]", "message,GeneratedMessageLite"})
-    void valueOfALibrary_thatIsCovered_comesBackWithoutAWarning(String name, String text) throws Exception {
-        assertThat(codec.unpackObject(codec.packObject(entry(name)))).asString().contains(text);
-        assertThat(warnings).isEmpty();
+    void valueOfALibrary_thatIsCovered_comesBack(String name, String text) throws Exception { assertThat(codec.unpackObject(codec.packToWrite(entry(name)))).asString().contains(text);
     }
 
     @ParameterizedTest
@@ -186,14 +183,13 @@ class LibraryValuesTest {
                 "no message",
                 "no class"
             })
-    void valueOfALibrary_thatCouldRunForeignCode_warnsOnceAndIsRefused(String name) throws Exception {
+    void valueOfALibrary_thatCouldRunForeignCode_isNeitherWrittenNorRead(String name) throws Exception {
         codec.packObject(entry("form")); // what another entry class declares does not count
-        codec.packObject(entry(name));
         PackedEntry packed = codec.packObject(entry(name));
 
         assertThatThrownBy(() -> codec.unpackObject(packed)).isInstanceOf(UnusableEntryException.class);
         assertThat(System.getProperty(RAN)).isNull();
-        assertThat(warnings).singleElement().asString().contains("field value of shop.Entries$", "'-Dgridspace.allow=");
+        assertThatThrownBy(() -> codec.packToWrite(entry(name))).hasMessageContainingAll("shop.Entries$", "field value", "'-Dgridspace.allow=");
     }
 
     @Test

@@ -53,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Entries of one class are taken in the order in which they were written.
- *   <li>A {@link MarshalException} means that a field's value cannot be serialized. The operation had no effect.
+ *   <li>A {@link MarshalException} means that a field's value cannot be serialized, or would not come back. The
+ *       operation had no effect.
  *   <li>A {@link java.rmi.ConnectException} means that the operation had no effect and can safely be retried.
  *   <li>A {@link RemoteException} caused by {@link RequestRefused} means that the operation had no effect.
  *   <li>Any other {@code RemoteException} means that the outcome is unknown. This happens only when the session was
@@ -220,7 +221,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
     @Override
     public Lease write(Entry entry, @Nullable Transaction transaction, long lease)
             throws TransactionException, RemoteException {
-        PackedEntry packed = pack(BatchArguments.requireEntry(entry));
+        PackedEntry packed = packToWrite(BatchArguments.requireEntry(entry));
         JiniDurations.lease(lease);
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
@@ -297,7 +298,26 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
      */
     @Override
     public @Nullable Entry snapshot(@Nullable Entry entry) throws MarshalException {
-        return entry == null ? null : new SnapshotEntry(address.spaceId(), pack(entry));
+        if (entry == null) {
+            return null;
+        }
+        try {
+            return new SnapshotEntry(address.spaceId(), packToWrite(entry));
+        } catch (MarshalException e) { // it may still serve as a template
+            return new SnapshotEntry(address.spaceId(), pack(entry), BlockingCalls.text(e));
+        }
+    }
+
+    private PackedEntry packToWrite(Entry entry) throws MarshalException {
+        if (entry instanceof SnapshotEntry snapshot) {
+            snapshot.requireWritable();
+            return pack(snapshot);
+        }
+        try {
+            return SpaceClients.codec().packEntryToWrite(entry);
+        } catch (UnstorableValue e) {
+            throw new MarshalException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /**
@@ -358,7 +378,7 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         List<Long> durations = BatchArguments.leases(entries, leases);
         List<PackedEntry> packed = new ArrayList<>(durations.size());
         for (Entry entry : BatchArguments.entries(entries)) {
-            packed.add(pack(entry));
+            packed.add(packToWrite(entry));
         }
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);

@@ -94,7 +94,7 @@ final class RemoteTypedSpace implements TypedSpace {
             throw new IllegalArgumentException("a Write has its own lease and delay; pass it to write(Write) or"
                     + " writeAll(Collection<Write>) without further arguments");
         }
-        return SpaceClients.codec().packObject(entry);
+        return SpaceClients.codec().packToWrite(entry);
     }
 
     /** Packs an entry, unless a tool that has no entry classes has already done so. */

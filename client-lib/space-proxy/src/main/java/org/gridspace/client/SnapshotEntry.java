@@ -3,11 +3,13 @@ package org.gridspace.client;
 import java.io.IOException;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputStream;
+import java.rmi.MarshalException;
 import java.util.List;
 import java.util.UUID;
 import net.jini.core.entry.Entry;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An entry in serialized form, as {@code JavaSpace.snapshot} returns it. Any process can use it in place of the original
@@ -21,9 +23,23 @@ final class SnapshotEntry implements Entry {
     private final UUID spaceId;
     private final PackedEntry packed;
 
+    /** The reason why the entry can serve only as a template, or null. */
+    private final transient @Nullable String unwritable;
+
     SnapshotEntry(UUID spaceId, PackedEntry packed) {
+        this(spaceId, packed, null);
+    }
+
+    SnapshotEntry(UUID spaceId, PackedEntry packed, @Nullable String unwritable) {
         this.spaceId = spaceId;
         this.packed = packed;
+        this.unwritable = unwritable;
+    }
+
+    void requireWritable() throws MarshalException {
+        if (unwritable != null) {
+            throw new MarshalException(unwritable);
+        }
     }
 
     /** Wraps an entry that was found so that it can be written unchanged to any space. */

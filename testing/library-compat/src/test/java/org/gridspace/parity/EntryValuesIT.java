@@ -56,12 +56,12 @@ class EntryValuesIT {
     }
 
     @Test
-    void libraryValues_fromSeparateJars_comeBackOrWarnWithASettingThatHelps() throws Exception {
+    void libraryValues_fromSeparateJars_comeBackOrAreRefusedWithASettingThatHelps() throws Exception {
         Program program = Program.on(join(List.of(classes), libraries), folder.resolve("jars.log"), "LibraryEntries");
         Map<String, String> answers = program.onGrid(grid.uri());
-        assertEqualOrWarned(answers);
+        assertEqualOrRefused(answers);
         assertThat(answers.get("other Guava multimap"))
-                .contains("field value of LibraryEntries$WithMultimap", "allow=com.google.common.collect.**'");
+                .contains("LibraryEntries$WithMultimap, field value", "allow=com.google.common.collect.**'");
 
         String advised = SETTING.matcher(answers.values().toString())
                 .results()
@@ -74,8 +74,8 @@ class EntryValuesIT {
     }
 
     @Test
-    void libraryValues_fromAFatJar_comeBackOrWarn() throws Exception {
-        assertEqualOrWarned(Program.on(List.of(fatJar()), folder.resolve("fat.log"), "LibraryEntries")
+    void libraryValues_fromAFatJar_comeBackOrAreRefused() throws Exception {
+        assertEqualOrRefused(Program.on(List.of(fatJar()), folder.resolve("fat.log"), "LibraryEntries")
                 .onGrid(grid.uri()));
     }
 
@@ -116,12 +116,12 @@ class EntryValuesIT {
         return () -> Program.on(List.of(target), target.resolve("log"), "Shop").onGrid(grid.uri());
     }
 
-    private static void assertEqualOrWarned(Map<String, String> answers) {
+    private static void assertEqualOrRefused(Map<String, String> answers) {
         assertThat(answers).hasSizeGreaterThan(120);
         assertThat(answers.entrySet().stream()
                         .filter(each -> !each.getValue().equals("equal"))
                         .filter(each -> !each.getKey().startsWith("other")
-                                || !each.getValue().startsWith("warned")))
+                                || !each.getValue().startsWith("refused")))
                 .isEmpty();
     }
 

@@ -22,12 +22,24 @@ final class JobEntryPacker {
         this.job = codec.encode(job);
     }
 
-    /** Encodes an entry or template. If its {@code job} field is null, this job's ID is used. */
-    PackedEntry pack(@Nullable Entry entryOrTemplate) {
+    /** Encodes a template. If its {@code job} field is null, this job's ID is used. */
+    PackedEntry pack(@Nullable Entry template) {
+        return withJob(codec.pack(required(template)));
+    }
+
+    /** Like {@link #pack}, for an entry that is to be written. */
+    PackedEntry packToWrite(@Nullable Entry entry) {
+        return withJob(codec.packEntryToWrite(required(entry)));
+    }
+
+    private static Entry required(@Nullable Entry entryOrTemplate) {
         if (entryOrTemplate == null) {
             throw new IllegalArgumentException("a job's entry or template must not be null");
         }
-        PackedEntry packed = codec.pack(entryOrTemplate);
+        return entryOrTemplate;
+    }
+
+    private PackedEntry withJob(PackedEntry packed) {
         List<EntryType.Field> fields = packed.type().fields();
         byte @Nullable [] @Nullable [] filled = null;
         boolean found = false;

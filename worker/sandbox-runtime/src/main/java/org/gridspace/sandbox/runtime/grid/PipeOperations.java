@@ -67,7 +67,7 @@ class PipeOperations implements JobOperations {
     }
 
     NewEntry newEntry(Entry entry, long leaseMillis) {
-        PackedEntry packed = link.job().pack(entry);
+        PackedEntry packed = link.job().packToWrite(entry);
         return new NewEntry(link.types().idOf(packed.type()), packed.fields(), leaseMillis);
     }
 
