@@ -51,6 +51,11 @@ class PreviousApiIT {
     private static final Pattern LINKED_BY_PROGRAMS = Pattern.compile("org\\.gridspace\\.("
             + "task\\.heap\\.(SharedMemory|Woven|Hollow|HeapObject|BareObject|HeapFailure)|weaving\\.Agent)");
 
+    /** The members whose removal has an upgrade step in the changelog. */
+    private static final List<String> REMOVED = List.of(
+            "org.gridspace.failure.EntryUnusable.others()",
+            "org.gridspace.failure.EntryUnusable(java.lang.String,java.lang.Throwable,java.util.List)");
+
     private static final Pattern OWN_TYPE = Pattern.compile("L(org/gridspace/[^;]+);");
 
     private List<String> previousJars = List.of();
@@ -141,6 +146,7 @@ class PreviousApiIT {
         options.setNewClassPath(newClassPath);
         options.getFilters().getIncludes().add((ClassFilter) PreviousApiIT::isSupported);
         options.getFilters().getExcludes().add((BehaviorFilter) PreviousApiIT::isInternal);
+        options.getFilters().getExcludes().add((BehaviorFilter) member -> REMOVED.contains(member.getLongName()));
         // Programs implement only the functional interfaces, to which the compiler lets nobody add an abstract method.
         options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
                 JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE, true, true, JApiSemanticVersionLevel.MINOR));

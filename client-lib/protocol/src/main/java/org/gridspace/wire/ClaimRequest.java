@@ -107,6 +107,31 @@ public sealed interface ClaimRequest extends Operation {
         }
     }
 
+    /**
+     * Undoes the take of entries that the client cannot hand to its program. They keep their IDs and leases. Reply:
+     * {@link Reply.Committed} with the IDs of those that have returned, which excludes expired entries and the transaction's
+     * own writes.
+     *
+     * @param take the sequence number of the take, which the client must not have acknowledged yet
+     * @param transaction the transaction of the take, or 0
+     * @param reason makes the entries dead, with up to {@link RequestLimits#REASON_CHARS} characters; if empty, they are ready
+     */
+    record GiveBack(long sequence, long take, long transaction, long[] entryIds, String reason)
+            implements ClaimRequest, Operation.Deduplicated {
+        /** The first protocol version and feature level with this request. */
+        public static final int SINCE = 9;
+
+        @Override
+        public int since() {
+            return SINCE;
+        }
+
+        @Override
+        public <C, R> R accept(OperationHandlers<C, R> handlers, C context) {
+            return handlers.claims().giveBack(this, context);
+        }
+    }
+
     /** Writes an entry that is absent until a delay has passed. Its lease starts then. Reply: {@link Reply.Written}. */
     record WriteAfter(long sequence, NewEntry entry, long delayMillis)
             implements ClaimRequest, Operation.Deduplicated, Operation.Guardable {

@@ -43,6 +43,7 @@ final class Opcode {
     static final int WRITE_AT = 0x75;
     static final int GROUPED_CLAIM_WITH_LIMIT = 0x76;
     static final int END_DELAY = 0x77;
+    static final int GIVE_BACK = 0x78;
     static final int BEGIN = 0x30;
     static final int COMMIT = 0x32;
     static final int ABORT = 0x33;

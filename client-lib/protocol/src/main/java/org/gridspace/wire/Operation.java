@@ -64,6 +64,7 @@ public sealed interface Operation extends Request
                     Request.AwaitSignal,
                     Request.Signal,
                     ClaimRequest.Release,
+                    ClaimRequest.GiveBack,
                     ClaimRequest.WriteAfter,
                     ClaimRequest.WriteIf,
                     ClaimRequest.Remove,

@@ -77,6 +77,16 @@ final class OperationEncoder implements OperationHandlers.All<WireWriter, WireWr
     }
 
     @Override
+    public WireWriter giveBack(ClaimRequest.GiveBack request, WireWriter out) {
+        out.begin(Opcode.GIVE_BACK, request.sequence());
+        out.number(request.take());
+        out.number(request.transaction());
+        out.numbers(request.entryIds());
+        out.string(request.reason());
+        return out;
+    }
+
+    @Override
     public WireWriter writeAfter(ClaimRequest.WriteAfter request, WireWriter out) {
         entry(request.entry(), out.begin(Opcode.WRITE_AFTER, request.sequence()));
         out.number(request.delayMillis());

@@ -60,6 +60,8 @@ public record OperationHandlers<C, R>(
 
         R release(ClaimRequest.Release request, C context);
 
+        R giveBack(ClaimRequest.GiveBack request, C context);
+
         R writeAfter(ClaimRequest.WriteAfter request, C context);
 
         R writeIf(ClaimRequest.WriteIf request, C context);

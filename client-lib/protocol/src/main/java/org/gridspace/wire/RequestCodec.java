@@ -183,6 +183,13 @@ public final class RequestCodec {
                         in.number(),
                         in.number(),
                         in.constant(ClaimRequest.EndDelay.Kind.values()));
+            case Opcode.GIVE_BACK ->
+                new ClaimRequest.GiveBack(
+                        sequence,
+                        in.number(),
+                        in.number(),
+                        in.numbers(RequestLimits.BATCH_ENTRIES, "entries"),
+                        readReason(in));
             case Opcode.REPLACE -> new ClaimRequest.Replace(sequence, in.number(), readFields(in));
             case Opcode.WRITE_IF, Opcode.WRITE_AT ->
                 new ClaimRequest.WriteIf(sequence, in.number(), readConditionalEntries(in, opcode == Opcode.WRITE_AT));

@@ -201,6 +201,11 @@ final class Samples {
         return all;
     }
 
+    /** Returns the requests that protocol version 9 added. */
+    static Map<String, Request> requestsSince9() {
+        return Map.of("GiveBack", new ClaimRequest.GiveBack(63, 62, 5, new long[] {77, 78}, "hi"));
+    }
+
     /** Returns the replies that protocol version 7 added. */
     static Map<String, Reply> repliesSince7() {
         return Map.of("Counted", new Reply.Counted(56, new EntryCounts(1, 2, 3, 4)));

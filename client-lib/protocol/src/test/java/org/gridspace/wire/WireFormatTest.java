@@ -36,7 +36,8 @@ class WireFormatTest {
                                 Samples.requestsSince5(),
                                 Samples.requestsSince6(),
                                 Samples.requestsSince7(),
-                                Samples.requestsSince8())
+                                Samples.requestsSince8(),
+                                Samples.requestsSince9())
                         .flatMap(samples -> samples.values().stream())
                         .map(Object::getClass)
                         .distinct())
@@ -160,6 +161,14 @@ class WireFormatTest {
     }
 
     @Test
+    void everyMessageSinceVersion9_hasItsGoldenBytes() throws Exception {
+        Map<String, String> actual = new LinkedHashMap<>();
+        Samples.requestsSince9().forEach((name, request) -> actual.put(name, HEX.formatHex(frame(request))));
+        assertThat(lines(actual)).isEqualTo(golden("golden-v9.txt"));
+        assertThat(Samples.requestsSince9().values()).allMatch(request -> request.since() == 9);
+    }
+
+    @Test
     void renewTransactions_withTooManyRenewals_isMalformed() {
         var renewals = Collections.nCopies(RenewTransactions.MAX_RENEWALS + 1, new RenewTransactions.Renewal(1, 1));
         byte[] bytes = frame(new RenewTransactions(1, renewals));
@@ -204,6 +213,7 @@ class WireFormatTest {
         requests.addAll(Samples.requestsSince6().values());
         requests.addAll(Samples.requestsSince7().values());
         requests.addAll(Samples.requestsSince8().values());
+        requests.addAll(Samples.requestsSince9().values());
         for (Request request : requests) {
             byte[] bytes = frame(request);
             List<Request> read = RequestCodec.read(body(bytes));

@@ -51,6 +51,7 @@ class WireFuzzTest {
         Samples.requestsSince6().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.requestsSince7().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.requestsSince8().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
+        Samples.requestsSince9().values().forEach(request -> frames.add(unframed(WireFormatTest.frame(request))));
         Samples.steps().forEach(step -> frames.add(unframed(WireFormatTest.frame(new HeapRequest.Sync(45, step)))));
         frames.add(unframed(WireFormatTest.requestBatch()));
         assertThat(mutated(WireFuzzTest::requests, frames)).isBetween(1, ROUNDS - 1);

@@ -77,29 +77,5 @@ record QuerySet<T>(
         }
     }
 
-    /**
-     * Unpacks the entries that were found.
-     *
-     * @return a modifiable list
-     * @throws EntryUnusable if any entry cannot be unpacked in this process; the exception carries those that could,
-     *     and one suppressed exception for each further entry that could not
-     */
-    List<T> unpackAll(List<PackedEntry> entries) {
-        var usable = new ArrayList<T>(entries.size());
-        var problems = new ArrayList<EntryUnusable>(0);
-        for (PackedEntry entry : entries) {
-            try {
-                usable.add(unpack(entry));
-            } catch (EntryUnusable e) {
-                problems.add(e);
-            }
-        }
-        if (!problems.isEmpty()) {
-            EntryUnusable first = problems.remove(0);
-            var problem = new EntryUnusable(String.valueOf(first.getMessage()), first.getCause(), usable);
-            problems.forEach(problem::addSuppressed);
-            throw problem;
-        }
-        return usable;
-    }
+    
 }

@@ -263,15 +263,16 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         }
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
-        Optional<PackedEntry> found =
-                BlockingCalls.awaitMatch(client.matchCall(kind, new PackedTemplate(packed), timeout, number)
-                        .guardedBy(kind.takes() ? guards : null)
-                        .awaited()
-                        .start());
+        PendingMatch<PackedEntry> match = client.matchCall(kind, new PackedTemplate(packed), timeout, number)
+                .guardedBy(kind.takes() ? guards : null)
+                .revocable(kind.takes())
+                .awaited()
+                .start();
+        Optional<PackedEntry> found = BlockingCalls.awaitMatch(match);
         if (found.isEmpty()) {
             return null;
         }
-        MemoryOrder.acquire();
+        TakenEntries.await(match, number, List.of(found.get()), entry -> entry);
         return unpack(found.get(), template == null);
     }
 
@@ -400,15 +401,14 @@ public final class RemoteSpace implements JavaSpace05, Administrable, ReferentUu
         JiniDurations.limit(maxEntries);
         SpaceClient client = client();
         long number = TransactionEnlister.numberOf(transaction, client);
-        List<PackedEntry> taken = BlockingCalls.awaitUnderTransaction(
-                        client.takeAllCall(packed, timeout, maxEntries, number)
-                                .guardedBy(guards)
-                                .awaited()
-                                .start())
+        PendingMatch<List<PackedEntry>> match = client.takeAllCall(packed, timeout, maxEntries, number)
+                .guardedBy(guards)
+                .revocable(true)
+                .awaited()
+                .start();
+        List<PackedEntry> taken = BlockingCalls.awaitUnderTransaction(match)
+                .map(found -> TakenEntries.await(match, number, found, entry -> entry))
                 .orElse(List.of());
-        if (!taken.isEmpty()) {
-            MemoryOrder.acquire();
-        }
         boolean ofAnyClass = ((Collection<?>) templates).stream().anyMatch(Objects::isNull);
         var usable = new ArrayList<Entry>(taken.size());
         var unusable = new ArrayList<UnusableEntryException>();

@@ -1,5 +1,8 @@
 package org.gridspace.client;
 
+import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
+import java.util.Objects;
 import static org.gridspace.client.argument.JiniDurations.lease;
 import static org.gridspace.client.argument.JiniDurations.millis;
 
@@ -151,20 +154,18 @@ final class RemoteTypedSpace implements TypedSpace {
     private <T> Optional<T> match(MatchKind kind, Query<T> query, Duration timeout) throws InterruptedException {
         long millis = millis(timeout);
         requireUninterrupted();
-        return await(client().matchCall(kind, query.template(), millis, transaction)
-                        .guardedBy(guards(kind))
-                        .awaited()
-                        .start())
-                .map(found -> QuerySet.of(query).unpack(acquired(found)));
+        PendingMatch<PackedEntry> match = client().matchCall(kind, query.template(), millis, transaction)
+                .guardedBy(guards(kind)).revocable(kind.takes()).awaited().start();
+        return await(match).map(found -> TakenEntries.await(match, transaction, List.of(found), QuerySet.of(query)::unpack).get(0));
     }
 
     private <T> CompletableFuture<Optional<T>> matchAsync(MatchKind kind, Query<T> query, Duration timeout) {
         long millis = millis(timeout);
         return matchFuture(
                 client -> client.matchCall(kind, query.template(), millis, transaction)
-                        .guardedBy(guards(kind))
-                        .start(),
-                found -> Optional.of(QuerySet.of(query).unpack(found)),
+                        .guardedBy(guards(kind)).revocable(kind.takes()).start(),
+                (match, found) -> TakenEntries.receive(match, transaction, List.of(found), QuerySet.of(query)::unpack)
+                        .thenApply(one -> Optional.of(one.get(0))),
                 Optional.empty());
     }
 
@@ -196,12 +197,9 @@ final class RemoteTypedSpace implements TypedSpace {
         long millis = millis(timeout);
         JiniDurations.limit(limit);
         requireUninterrupted();
-        return queries.unpackAll(await(client().takeAllCall(queries.templates(), millis, limit, transaction)
-                        .guardedBy(space.guards())
-                        .awaited()
-                        .start())
-                .map(RemoteTypedSpace::acquired)
-                .orElse(List.of()));
+        PendingMatch<List<PackedEntry>> match = client().takeAllCall(queries.templates(), millis, limit, transaction)
+                .guardedBy(space.guards()).revocable(true).awaited().start();
+        return await(match).map(found -> TakenEntries.await(match, transaction, found, queries::unpack)).orElseGet(ArrayList::new);
     }
 
     @Override
@@ -222,8 +220,8 @@ final class RemoteTypedSpace implements TypedSpace {
         return matchFuture(
                 client -> client.takeAllCall(queries.templates(), millis, limit, transaction)
                         .guardedBy(space.guards())
-                        .start(),
-                found -> outcome.apply(queries.unpackAll(found)),
+                        .revocable(true).start(),
+ (match, found) -> TakenEntries.receive(match, transaction, found, queries::unpack).thenApply(outcome),
                 outcome.apply(new ArrayList<>()));
     }
 
@@ -371,7 +369,7 @@ final class RemoteTypedSpace implements TypedSpace {
     }
 
     private <F, T> CompletableFuture<T> matchFuture(
-            Function<SpaceClient, PendingMatch<F>> request, Function<F, T> unpacking, T nothing) {
+            Function<SpaceClient, PendingMatch<F>> request, BiFunction<PendingMatch<F>, F, CompletableFuture<T>> unpacking, T nothing) {
         PendingMatch<F> match;
         try {
             match = request.apply(client());
@@ -385,21 +383,19 @@ final class RemoteTypedSpace implements TypedSpace {
             } else if (found.isEmpty()) {
                 result.completeWithNoMatch(nothing);
             } else {
-                try {
-                    result.complete(unpacking.apply(acquired(found.get())));
-                } catch (RuntimeException | LinkageError e) {
-                    result.completeExceptionally(e);
-                }
+                unpacking.apply(match, found.get()).whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
+                    }
+                });
             }
         });
         return result;
     }
 
-    /** Returns what a request has found, after making visible what its writers did to shared objects. */
-    static <T> T acquired(T found) {
-        MemoryOrder.acquire();
-        return found;
-    }
+    
 
     static void requireUninterrupted() throws InterruptedException {
         if (Thread.interrupted()) {

@@ -54,7 +54,8 @@ import org.gridspace.wire.ClaimRequest;
  *   <li>{@code SessionLost}: the outcome of the operation is unknown.
  *   <li>{@code TransactionEnded}: the transaction is no longer active.
  *   <li>{@code RequestDenied}: the request exceeded one of the space's limits.
- *   <li>{@code EntryUnusable}: an entry that was found cannot be unpacked in this process.
+ *   <li>{@code EntryUnusable}: an entry that was found cannot be unpacked in this process. A take makes such an entry dead,
+ *       and {@code takeAll} throws only if it has no other entry to return.
  * </ul>
  *
  * <p>An invalid argument causes the call itself to throw {@code IllegalArgumentException}, even in asynchronous

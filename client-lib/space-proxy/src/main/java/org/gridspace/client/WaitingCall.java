@@ -28,6 +28,8 @@ abstract class WaitingCall<T> implements ReplySink {
 
     private @Nullable Guards guards;
     private boolean awaited;
+    private boolean isRevocable;
+    private volatile @Nullable Reply taken;
     private boolean withdrawn;
     private long sequence;
 
@@ -50,6 +52,24 @@ abstract class WaitingCall<T> implements ReplySink {
     final WaitingCall<T> awaited() {
         awaited = true;
         return this;
+    }
+
+    /**
+     * Declares, for a take, that the caller passes any result to {@link TakenEntries#receive}. Call before {@link #start}.
+     */
+    final WaitingCall<T> revocable(boolean takes) {
+        isRevocable = takes;
+        return this;
+    }
+
+    /** Returns the reply with the entries of a {@linkplain #revocable revocable} take, or null if there is none. */
+    final @Nullable Reply taken() {
+        return taken;
+    }
+
+    @Override
+    public final boolean keepsReceipt() {
+        return taken != null && !future.isCompletedExceptionally();
     }
 
     /** Sets the guards that must hold for the request to be executed. Call before {@link #start}. */
@@ -112,6 +132,9 @@ abstract class WaitingCall<T> implements ReplySink {
         } else if (reply instanceof Reply.Withdrawn) {
             failed(new ConnectException("the client was closed; nothing happened"));
         } else {
+            if (isRevocable && (reply instanceof Reply.Found || reply instanceof Reply.FoundBatch)) {
+                taken = reply;
+            }
             return found(reply, type);
         }
         return true;

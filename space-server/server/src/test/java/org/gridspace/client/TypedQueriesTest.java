@@ -17,7 +17,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.TransactionEnded;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
@@ -205,17 +204,17 @@ class TypedQueriesTest {
     }
 
     @Test
-    void takeAll_someUnusable_namesThemAndHandsOnTheRest() throws Exception {
+    void takeAll_someUnusable_setsThemAsideAndReturnsTheRest() throws Exception {
         space.write(open(1), MINUTE);
         var type = SpaceClients.codec().typeOf(Order.class);
         var empty = new org.gridspace.entry.PackedEntry(type, new byte[type.fieldCount()]);
         standard.client().writePacked(empty, 60_000).join();
         List<Query<? extends Record>> both = List.of(Query.of(Order.class), STOP);
-        assertThatThrownBy(() -> space.takeAll(both, 10, NOW))
-                .isInstanceOfSatisfying(
-                        EntryUnusable.class,
-                        problem -> assertThat((Object) problem.others()).isEqualTo(List.of(open(1))))
-                .hasMessageContaining("'amount' of " + Order.class.getName());
+        assertThat(space.takeAll(both, 10, NOW)).containsExactly(open(1));
+        assertThat(space.dead(Query.of(Order.class)).map(DeadEntry::reason))
+                .singleElement()
+                .asString()
+                .contains("'amount' of " + Order.class.getName());
     }
 
     @Test

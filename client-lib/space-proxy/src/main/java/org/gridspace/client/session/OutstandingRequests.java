@@ -191,7 +191,12 @@ final class OutstandingRequests {
      * @param delivered whether the outcome was passed to the sink; if not, the request fails when the session ends
      */
     void finished(ReplyDelivery one, boolean delivered) {
+        if (one.accepted && !one.request.isReleased && one.request.sink.keepsReceipt()) {
+            one.request.kept = one;
+            return;
+        }
         long sequence = one.request.request.sequence();
+        one.accepted &= !one.request.abandoned;
         one.request.abandoned = !one.accepted;
         if (!delivered) {
             one.request.delivered = false;
@@ -201,6 +206,18 @@ final class OutstandingRequests {
             finishedRecently |= acknowledgements.isWaiting();
         }
         bytesInFlight -= one.request.bytes;
+    }
+
+    /** Implements {@link Session#finishKept}, which may be called before or after {@link #finished}. */
+    void finishKept(long sequence, boolean isReceived) {
+        PendingRequest request = pending.get(sequence);
+        if (request != null && !request.isReleased) {
+            request.isReleased = true;
+            request.abandoned = !isReceived;
+            if (request.kept != null) {
+                finished(request.kept, true);
+            }
+        }
     }
 
     /** Records that all events up to the given number have been received. Also called for a duplicate event. */

@@ -7,6 +7,7 @@ import org.gridspace.failure.SessionLost;
 import org.gridspace.vocabulary.DualClockTime;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
+import org.jspecify.annotations.Nullable;
 
 /** Holds the state of a request whose outcome has not yet been delivered. Guarded by the session's lock. */
 final class PendingRequest {
@@ -31,6 +32,13 @@ final class PendingRequest {
     boolean delivered;
     /** Whether the outcome has not reached a caller and never will. */
     boolean abandoned;
+    /** The delivery that waits for {@link Session#finishKept}, or null. */
+    @Nullable
+    ReplyDelivery kept;
+
+    /** Whether {@link Session#finishKept} has been called. */
+    boolean isReleased;
+
     /** Whether the withdrawal of the request was requested. */
     boolean withdrawn;
 

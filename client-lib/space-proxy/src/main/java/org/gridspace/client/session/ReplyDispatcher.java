@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.gridspace.entry.EntryType;
 import org.gridspace.vocabulary.AttemptedEntry;
 import org.gridspace.vocabulary.FoundEntry;
@@ -216,15 +217,22 @@ final class ReplyDispatcher {
      * ends.
      */
     private void finish(List<ReplyDelivery> deliveries, int delivered) {
-        boolean late;
-        lock.lock();
-        try {
+        finish(open -> {
             for (int i = 0; i < deliveries.size(); i++) {
                 ReplyDelivery one = deliveries.get(i);
                 if (one.isClaimed) {
-                    requests.finished(one, i < delivered);
+                    open.finished(one, i < delivered);
                 }
             }
+        });
+    }
+
+    /** Applies a change that finishes requests, and arranges for their acknowledgement. */
+    void finish(Consumer<OutstandingRequests> change) {
+        boolean late;
+        lock.lock();
+        try {
+            change.accept(requests);
             late = requests.isAcknowledgingLate() || session.isClosing();
             session.signalChange();
         } finally {

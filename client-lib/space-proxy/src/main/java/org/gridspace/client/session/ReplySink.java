@@ -46,6 +46,14 @@ public interface ReplySink {
         return true;
     }
 
+    /**
+     * Returns whether a reply that {@link #answered} has accepted stays unacknowledged until {@link Session#finishKept},
+     * so that the caller can still give its entries back.
+     */
+    default boolean keepsReceipt() {
+        return false;
+    }
+
     /** Returns the executor on which {@link #answered} gets a single entry, and may then block; or null for none. */
     default @Nullable Executor executor() {
         return null;

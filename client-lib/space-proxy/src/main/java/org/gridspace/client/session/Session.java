@@ -544,4 +544,13 @@ public final class Session {
         String hint = reason instanceof java.net.ConnectException ? " (check that the space or grid is open)" : "";
         return new ConnectException("no connection to " + space + ": " + why + hint + "; nothing happened", reason);
     }
+
+    /**
+     * Finishes a request whose sink {@linkplain ReplySink#keepsReceipt keeps its receipt}.
+     *
+     * @param isReceived false leaves the request unacknowledged, so that its entries return when the session ends
+     */
+    public void finishKept(long sequence, boolean isReceived) {
+        dispatcher.finish(open -> open.finishKept(sequence, isReceived));
+    }
 }

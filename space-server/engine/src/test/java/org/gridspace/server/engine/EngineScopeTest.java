@@ -141,6 +141,7 @@ class EngineScopeTest extends ScopeScenario {
         refused.add(inside().asks(n ->
                 new ClaimRequest.EndDelay(n, templates.get(0), 0, FOREVER, ClaimRequest.EndDelay.Kind.ADVANCE)));
         refused.add(inside().asks(n -> new ClaimRequest.Replace(n, 1, new byte[0])));
+        refused.add(inside().asks(n -> new ClaimRequest.GiveBack(n, 1, 0, new long[] {1}, "")));
         refused.add(inside().asks(n -> new ClaimRequest.WriteIf(n, 0, List.of())));
         refused.add(inside().asks(n -> new ClaimRequest.Remove(n, templates.get(0), 0)));
         refused.add(inside().asks(n -> new ClaimRequest.Count(n, templates.get(0))));

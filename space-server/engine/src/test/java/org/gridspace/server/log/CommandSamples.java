@@ -77,13 +77,15 @@ final class CommandSamples {
         var timed = new ConditionalEntry(ENTRY, 750, 300, List.of(), null);
         all.add(ORIGIN.asks(n -> new ClaimRequest.WriteIf(n, 8, List.of(timed))));
         all.add(ORIGIN.asks(n -> new ClaimRequest.EndDelay(n, TEMPLATE, 9, 10, ClaimRequest.EndDelay.Kind.GIVE_UP)));
+        all.add(ORIGIN.asks(n -> new ClaimRequest.GiveBack(n, 7, 8, new long[] {9, 10}, "hi")));
         return all;
     }
 
-    /** Returns the lines of a golden file, followed by those of the requests that feature levels 5 to 8 added. */
+    /** Returns the lines of a golden file, followed by those of the requests that feature levels 5 to 9 added. */
     static String golden(String file) throws IOException {
         var lines = new StringBuilder();
-        for (String name : List.of(file, "commands-5.txt", "commands-6.txt", "commands-7.txt", "commands-8.txt")) {
+        for (String name : List.of(
+                file, "commands-5.txt", "commands-6.txt", "commands-7.txt", "commands-8.txt", "commands-9.txt")) {
             try (InputStream in = CommandSamples.class.getResourceAsStream(name)) {
                 lines.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }

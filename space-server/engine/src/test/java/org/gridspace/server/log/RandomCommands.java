@@ -124,6 +124,8 @@ final class RandomCommands {
         } else if (kind == ClaimRequest.EndDelay.class) {
             var how = (ClaimRequest.EndDelay.Kind) value(ClaimRequest.EndDelay.Kind.class, kind);
             return new ClaimRequest.EndDelay(sequence, template, natural(), natural(), how);
+        } else if (kind == ClaimRequest.GiveBack.class) {
+            return new ClaimRequest.GiveBack(sequence, natural(), natural(), new long[] {natural()}, "r" + natural());
         } else if (kind == ClaimRequest.Count.class) {
             return new ClaimRequest.Count(sequence, template);
         } else if (kind == ClaimRequest.Replace.class) {

@@ -38,7 +38,8 @@ public final class RequiredRights {
                     Request.Introduce.class,
                     Request.Withdraw.class,
                     Request.ReleaseLock.class,
-                    ClaimRequest.Release.class),
+                    ClaimRequest.Release.class,
+                    ClaimRequest.GiveBack.class),
             Set.of(Right.READ),
             List.of(
                     Request.TakeCensus.class,

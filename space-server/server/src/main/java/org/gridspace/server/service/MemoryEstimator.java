@@ -182,6 +182,11 @@ final class MemoryEstimator implements OperationHandlers.All<MemoryEstimate, Mem
     }
 
     @Override
+    public MemoryEstimate giveBack(ClaimRequest.GiveBack request, MemoryEstimate sum) {
+        return sum;
+    }
+
+    @Override
     public MemoryEstimate endDelay(ClaimRequest.EndDelay request, MemoryEstimate sum) {
         return sum;
     }

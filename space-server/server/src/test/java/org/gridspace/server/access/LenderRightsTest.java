@@ -394,6 +394,7 @@ class LenderRightsTest extends JobScenario {
         accepted(Request.RenewSession::new);
         accepted(n -> new Request.Introduce(n, "worker"));
         accepted(n -> new Request.Withdraw(n, 1));
+        accepted(n -> new ClaimRequest.GiveBack(n, 1, 0, new long[] {1}, ""));
         accepted(n -> new AccessRequest(n, ""));
         denied(n -> new AccessRequest(n, "lender everything *"));
         accepted(n -> new Request.InheritRegistrations(n, 1, 1, 0));

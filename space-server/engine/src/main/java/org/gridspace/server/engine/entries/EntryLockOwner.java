@@ -46,6 +46,12 @@ public abstract class EntryLockOwner {
         taken.add(entry);
     }
 
+    /** Forgets an entry that was given back. Returns whether this owner had taken it. */
+    public boolean removeTaken(long entry) {
+        copyIfShared();
+        return taken.remove(entry);
+    }
+
     /**
      * Records that this owner read an entry that it did not write. Returns whether this is its first read of the entry.
      */

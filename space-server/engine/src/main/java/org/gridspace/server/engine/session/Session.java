@@ -8,6 +8,7 @@ import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongList;
 import it.unimi.dsi.fastutil.longs.LongLists;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import it.unimi.dsi.fastutil.longs.LongSet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -241,7 +242,8 @@ public final class Session {
         for (Long2ObjectMap.Entry<Receipt> each : receipts.long2ObjectEntrySet()) {
             Receipt receipt = each.getValue();
             for (int i = 0; i < receipt.restoreUntilMillis.length; i++) {
-                if (entriesOf(receipt.outcome).get(i).entryId() == entry) {
+                if (receipt.restoreUntilMillis[i] != 0
+                        && entriesOf(receipt.outcome).get(i).entryId() == entry) {
                     long[] until = receipt.restoreUntilMillis.clone();
                     until[i] = 0;
                     each.setValue(new Receipt(receipt.outcome, until, receipt.bytes));
@@ -249,6 +251,25 @@ public final class Session {
                 }
             }
         }
+    }
+
+    /** Returns those of the given entries that a take can still restore, and forgets that it can. */
+    public List<Unacknowledged> forgetTaken(long sequence, LongSet ids) {
+        var forgotten = new ArrayList<Unacknowledged>();
+        Receipt receipt = receipts.get(sequence);
+        if (receipt != null) {
+            List<FoundEntry> entries = entriesOf(receipt.outcome);
+            long[] until = receipt.restoreUntilMillis.clone();
+            for (int i = 0; i < until.length; i++) {
+                if (until[i] != 0 && ids.contains(entries.get(i).entryId())) {
+                    forgotten.add(new Unacknowledged(entries.get(i), until[i]));
+                    until[i] = 0;
+                }
+            }
+            copyReceiptsIfShared();
+            receipts.put(sequence, new Receipt(receipt.outcome, until, receipt.bytes));
+        }
+        return forgotten;
     }
 
     /**

@@ -1,5 +1,7 @@
 package org.gridspace.server.engine.work;
 
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import static org.gridspace.server.engine.entries.RequestValidator.refused;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownTransaction;
 
@@ -113,6 +115,26 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         state.terminations().releaseClaim(transaction, request.kind(), request.delayMillis(), request.reason());
         state.terminations().abort(transaction);
         return new Outcome.Done();
+    }
+
+    @Override
+    public Outcome giveBack(ClaimRequest.GiveBack request, Session session) {
+        Transaction transaction = state.transactions().get(session, request.transaction());
+        if (state.context().level() < ClaimRequest.GiveBack.SINCE) {
+            return refused(Refusal.BAD_REQUEST, "giving entries back requires feature level 9");
+        } else if (request.transaction() != 0 && (transaction == null || transaction.claim() != null)) {
+            return unknownTransaction(request.transaction());
+        }
+        var ids = new LongRBTreeSet();
+        var asked = new LongOpenHashSet(request.entryIds());
+        Outcome receipt = session.receipt(request.take());
+        for (FoundEntry entry : receipt == null ? List.<FoundEntry>of() : Session.entriesOf(receipt)) {
+            if (asked.contains(entry.entryId())
+                    && !Objects.requireNonNull(state.types().node(entry.typeId())).isJobEntry()) {
+                ids.add(entry.entryId());
+            }
+        }
+        return new Outcome.Committed(state.terminations().giveBack(request, ids, session, transaction));
     }
 
     @Override

@@ -103,7 +103,8 @@ public final class HistoryRecorder {
     }
 
     /** Records the release of a claim, which leaves its entry in the given state. */
-    void released(long id, Transaction claim, ClaimRequest.Release.Kind how, String reason, AttemptTable.Row row) {
+    void released(
+            long id, @Nullable Transaction claim, ClaimRequest.Release.Kind how, String reason, AttemptTable.Row row) {
         Story.Kind kind = switch (how) {
             case FAILED, FAILED_WITH_DELAY -> Story.Kind.FAILED;
             case POSTPONED -> Story.Kind.POSTPONED;

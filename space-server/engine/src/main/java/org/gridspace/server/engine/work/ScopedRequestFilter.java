@@ -82,6 +82,11 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     }
 
     @Override
+    public Operation giveBack(ClaimRequest.GiveBack request, ScopeAccessChecker view) {
+        throw ScopedCommandFilter.notAllowed(request);
+    }
+
+    @Override
     public Operation writeAfter(ClaimRequest.WriteAfter request, ScopeAccessChecker view) {
         throw ScopedCommandFilter.notAllowed(request);
     }

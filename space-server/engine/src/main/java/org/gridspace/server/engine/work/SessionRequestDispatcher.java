@@ -74,17 +74,18 @@ public final class SessionRequestDispatcher {
                     ? heapHandler.replyToRetry(sync, granted, session)
                     : before;
         }
-        if (session.isFull() && !releasesResources(request)) {
+        if (session.isFull() && !releasesResources(request, session)) {
             return refused(Refusal.LIMIT, "too many outcomes are not acknowledged");
         }
         return null;
     }
 
-    private boolean releasesResources(Operation request) {
+    private boolean releasesResources(Operation request, Session session) {
         return request instanceof Request.Withdraw
                 || request instanceof Request.Abort && context.level() >= FeatureLevel.ABORT_WHEN_FULL
                 || request instanceof Request.ReleaseLock
                 || request instanceof ClaimRequest.Release
+                || request instanceof ClaimRequest.GiveBack give && session.receipt(give.take()) != null
                 || request instanceof HeapRequest.Sync sync
                         && !sync.step().releases().isEmpty()
                         && sync.timeoutMillis() == 0;

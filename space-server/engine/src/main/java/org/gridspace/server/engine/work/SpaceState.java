@@ -52,7 +52,7 @@ public final class SpaceState {
         registrations = new EventRegistrationManager(store, context, limits);
         matchSets = new MatchSetManager(store, matcher, context, limits);
         scopes = new ScopeManager(sessions, transactions, store, types, limits);
-        takes = new UnconfirmedTakeManager(store, matcher, context, history);
+        takes = new UnconfirmedTakeManager(store, matcher, context);
         terminations = new TerminationHandler(
                 store,
                 waits,

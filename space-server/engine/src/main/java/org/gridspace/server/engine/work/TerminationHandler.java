@@ -166,6 +166,42 @@ public final class TerminationHandler {
         store.attempts().markDeath(id, context.nowMillis());
     }
 
+    /** Undoes the take of some entries, and returns the IDs of those that have come back. */
+    long[] giveBack(
+            ClaimRequest.GiveBack request, LongRBTreeSet ids, Session session, @Nullable Transaction transaction) {
+        LongRBTreeSet back = transaction == null
+                ? takes.restore(session, session.forgetTaken(request.take(), ids))
+                : untake(transaction, ids);
+        if (request.reason().isEmpty()) {
+            back.forEach(id -> history.record(Story.Kind.ABORTED, id, transaction));
+            available(back, AvailabilityCause.RETURNED);
+            return back.toLongArray();
+        }
+        for (long id : back) {
+            int attempts =
+                    Math.min(Integer.MAX_VALUE - 1, store.attempts().get(id).failedAttempts() + 1);
+            var row = new AttemptTable.Row(attempts, request.reason(), AttemptTable.Row.DEAD);
+            matcher.beforeRemoval(id);
+            history.released(id, transaction, ClaimRequest.Release.Kind.REJECTED, request.reason(), row);
+            store.setAttempts(id, row);
+            store.attempts().markDeath(id, context.nowMillis());
+        }
+        return back.toLongArray();
+    }
+
+    private LongRBTreeSet untake(Transaction transaction, LongRBTreeSet ids) {
+        var back = new LongRBTreeSet();
+        for (long id : ids) {
+            if (store.table().contains(id) && transaction.removeTaken(id)) {
+                store.lock(id).takenBy(null);
+                store.removeLockIfFree(id);
+                store.removeFromSet(id);
+                back.add(id);
+            }
+        }
+        return back;
+    }
+
     /** Only the expiry of a session counts against its claims. In every other case, its client has ended it on purpose. */
     private void expireSession(Session session) {
         for (Transaction transaction : session.transactions().values()) {
@@ -456,7 +492,8 @@ public final class TerminationHandler {
         locks.onSessionEnded(session);
         heaps.onSessionEnded(session, !restoring);
         if (restoring) {
-            LongRBTreeSet restored = takes.restore(session);
+            LongRBTreeSet restored = takes.restore(session, session.unacknowledgedTakes());
+            restored.forEach(id -> history.record(Story.Kind.ABANDONED, id, null, session));
             countReturns(restored, SESSION_ENDED, session);
             available(restored, AvailabilityCause.RETURNED);
         } else {

@@ -3,7 +3,7 @@ package org.gridspace.server.engine.work;
 import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongList;
 import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
-import org.gridspace.insight.Story;
+import java.util.List;
 import org.gridspace.server.engine.entries.EntryLock;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.session.ApplyContext;
@@ -23,13 +23,11 @@ public final class UnconfirmedTakeManager {
     private final EntryStore store;
     private final EntryMatcher matcher;
     private final ApplyContext context;
-    private final HistoryRecorder history;
 
-    UnconfirmedTakeManager(EntryStore store, EntryMatcher matcher, ApplyContext context, HistoryRecorder history) {
+    UnconfirmedTakeManager(EntryStore store, EntryMatcher matcher, ApplyContext context) {
         this.store = store;
         this.matcher = matcher;
         this.context = context;
-        this.history = history;
     }
 
     /** Holds the unacknowledged takes of a session whose client has just detached. */
@@ -85,12 +83,12 @@ public final class UnconfirmedTakeManager {
     }
 
     /**
-     * Returns the unacknowledged takes of an ended session to the space, without making them visible yet. Returns the
+     * Returns unacknowledged takes of a session to the space, without making them visible yet. Returns the
      * IDs of these entries.
      */
-    LongRBTreeSet restore(Session session) {
+    LongRBTreeSet restore(Session session, List<Session.Unacknowledged> takes) {
         var back = new LongRBTreeSet();
-        for (Session.Unacknowledged take : session.unacknowledgedTakes()) {
+        for (Session.Unacknowledged take : takes) {
             long id = take.entry().entryId();
             if (session.unconfirmed().release(id)) {
                 store.lock(id).takenBy(null);
@@ -102,7 +100,7 @@ public final class UnconfirmedTakeManager {
                 back.add(id);
             }
         }
-        back.forEach(id -> history.record(Story.Kind.ABANDONED, id, null, session));
+
         return back;
     }
 
