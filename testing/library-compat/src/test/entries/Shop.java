@@ -5,6 +5,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.client.Query;
+import org.gridspace.client.RemovedFields;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.grid.Grid;
 

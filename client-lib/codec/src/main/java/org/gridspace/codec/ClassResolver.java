@@ -19,25 +19,25 @@ import org.jspecify.annotations.Nullable;
 final class ClassResolver {
     private final AllowList allowed;
     private final @Nullable Class<?> entryClass;
-    private final CodecWarnings warnings;
+    private final DroppedValues dropped;
 
     /**
      * Creates a resolver for the fields of an entry.
      *
      * @param entryClass the class whose loader is tried first, or {@code null} to use only the context class loader
      */
-    ClassResolver(AllowList allowed, @Nullable Class<?> entryClass, CodecWarnings warnings) {
+    ClassResolver(AllowList allowed, @Nullable Class<?> entryClass, DroppedValues dropped) {
         this.allowed = allowed;
         this.entryClass = entryClass;
-        this.warnings = warnings;
+        this.dropped = dropped;
     }
 
     ClassResolver(AllowList allowed, @Nullable Class<?> entryClass) {
-        this(allowed, entryClass, CodecWarnings.NONE);
+        this(allowed, entryClass, DroppedValues.IGNORED);
     }
 
-    CodecWarnings warnings() {
-        return warnings;
+    DroppedValues dropped() {
+        return dropped;
     }
 
     /** See {@link AllowList#settingFor}. */

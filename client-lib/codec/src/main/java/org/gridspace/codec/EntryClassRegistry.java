@@ -1,5 +1,8 @@
 package org.gridspace.codec;
 
+import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.PackedEntry;
+import java.util.TreeSet;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryClassRegistry {
     private final AllowList allowed;
-    private final CodecWarnings warnings;
+    
     private final Map<String, WeakReference<Class<?>>> byName = new ConcurrentHashMap<>();
     private final Map<ClassLoader, Map<EntryType, CachedLookup>> found =
             Collections.synchronizedMap(new WeakHashMap<>());
@@ -68,6 +71,41 @@ final class EntryClassRegistry {
             }
         }
 
+        /**
+         * Returns the entry's values in the field layout of the local class.
+         *
+         * @throws IllegalArgumentException if a value of an open class is malformed
+         */
+        byte[] fieldsOf(PackedEntry packed, DroppedValues dropped) {
+            if (common == null) {
+                return packed.fields();
+            }
+            List<EntryType.Field> fields = written.fields();
+            byte[] @Nullable [] unused = PackedFields.unpack(packed.fields(), fields.size());
+            var sources = new ArrayList<String>();
+            boolean lacksField = false;
+            for (int i = 0; i < plan.fieldCount(); i++) {
+                int source = common.sourceIndex(i);
+                lacksField |= source < 0;
+                sources.add(source < 0 ? plan.fieldName(i) : fields.get(source).name());
+                if (source >= 0) {
+                    unused[source] = null;
+                }
+            }
+            var lost = new TreeSet<String>();
+            for (int i = 0; i < unused.length; i++) {
+                if (unused[i] != null && !fields.get(i).equals(OpenClass.OTHER)) {
+                    lost.add(fields.get(i).name());
+                }
+            }
+            byte[] translated = common.translate(packed.fields());
+            if (OpenClass.isOpen(written)) {
+                translated = OpenClass.withExactValues(packed, plan.type(), sources, translated, lost);
+            }
+            dropped.add(plan.entryClass(), lost, lacksField);
+            return translated;
+        }
+
         private UnreadableValue withChangedType(int field, UnreadableValue problem) {
             if (common == null || common.sourceIndex(field) < 0) {
                 return problem;
@@ -83,9 +121,9 @@ final class EntryClassRegistry {
         }
     }
 
-    EntryClassRegistry(AllowList allowed, CodecWarnings warnings) {
+    EntryClassRegistry(AllowList allowed) {
         this.allowed = allowed;
-        this.warnings = warnings;
+        
     }
 
     /**
@@ -110,24 +148,20 @@ final class EntryClassRegistry {
             return new DecodingPlan(plan, type, cached.common);
         }
         plan = search(type, loader);
-        FieldMapping common = plan.type().equals(type) ? null : FieldMapping.byName(type, plan.type());
-        if (common != null) {
-            warnAboutDroppedFields(type, plan.type());
-        }
+        FieldMapping common = plan.type().equals(type) ? null : mapping(type, plan);
         cache.put(type, new CachedLookup(new WeakReference<>(plan), common));
         return new DecodingPlan(plan, type, common);
     }
 
-    private void warnAboutDroppedFields(EntryType written, EntryType here) {
-        FieldMapping kept = FieldMapping.byName(here, written);
-        var lost = new ArrayList<String>();
-        List<EntryType.Field> fields = written.fields();
-        for (int i = 0; i < fields.size(); i++) {
-            if (kept.sourceIndex(i) < 0 && !fields.get(i).equals(OpenClass.OTHER)) {
-                lost.add(fields.get(i).name());
+    private static FieldMapping mapping(EntryType written, EntryClassMetadata plan) {
+        FieldMapping mapping = FieldMapping.byName(written, plan.type());
+        List<String> stored = written.fields().stream().map(EntryType.Field::name).toList();
+        for (int i = 0; i < plan.fieldCount(); i++) {
+            if (mapping.sourceIndex(i) < 0) {
+                mapping = mapping.withSource(i, DeclaredChanges.of(plan.entryClass()).formerIndex(plan.fieldName(i), stored));
             }
         }
-        warnings.fieldsDropped(written.className(), lost);
+        return mapping;
     }
 
     private EntryClassMetadata search(EntryType type, ClassLoader loader) throws UnusableEntryException {

@@ -64,7 +64,7 @@ public final class EntryCodec {
 
     EntryCodec(CodecWarnings warnings) {
         this.warnings = warnings;
-        classes = new EntryClassRegistry(allowed, warnings);
+        classes = new EntryClassRegistry(allowed);
     }
 
     /**
@@ -178,12 +178,7 @@ public final class EntryCodec {
     }
 
     private ReadabilityCheck checkFor(EntryClassMetadata plan) {
-        return new ReadabilityCheck(resolverFor(plan), plan.declaredTypes());
-    }
-
-    private ClassResolver resolverFor(EntryClassMetadata plan) {
-        return new ClassResolver(allowed, plan.entryClass(), warnings);
-    }
+        return new ReadabilityCheck(new ClassResolver(allowed, plan.entryClass()), plan.declaredTypes()); }
 
     /**
      * Encodes a single value in the same way as a field of an entry.
@@ -257,7 +252,7 @@ public final class EntryCodec {
      * <p>If the entry was written by a version of the class with different fields, only the fields common to both
      * versions are read. Fields that exist only in the local class are set to {@code null}, even if the constructor
      * initializes them, which is consistent with template matching. Fields that exist only in the written entry are
-     * dropped. A number whose field has changed its type is converted if the result is exactly equal. Any other value
+     * dropped, with a warning unless the class declares their removal. A number whose field has changed its type is converted if the result is exactly equal. Any other value
      * that does not have the declared type cannot be decoded.
      *
      * @throws IllegalArgumentException if {@code packed} is {@link PackedEntry#ANY}, which does not represent an entry
@@ -267,16 +262,12 @@ public final class EntryCodec {
      *     {@code null}
      */
     public Entry unpack(PackedEntry packed) throws UnusableEntryException {
-        if (packed.type().levels().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "cannot create an entry object from the null template, which has no class and no fields");
-        }
-        EntryClassRegistry.DecodingPlan reading = classes.find(packed.type());
+        EntryClassRegistry.DecodingPlan reading = readingOf(packed);
         if (reading.plan().isRecord()) {
             throw new UnusableEntryException(
                     new UnreadableValue(reading.plan().entryClass().getName() + " is a record, not an Entry"));
         }
-        return unpackEntry(reading, fieldsFor(reading, packed));
+        return (Entry) unpack(reading, packed, DroppedValues.Rule.WARN);
     }
 
     /**
@@ -286,38 +277,47 @@ public final class EntryCodec {
      *
      * @throws IllegalArgumentException see {@link #unpack}
      * @throws UnusableEntryException see {@link #unpack}; for a record, it contains the exception of the first field
-     *     that failed
+     *     that failed. It contains a {@link ClassVersionMismatch} if a class would both drop a value and lack one
      */
     public Object unpackObject(PackedEntry packed) throws UnusableEntryException {
+        return unpack(readingOf(packed), packed, DroppedValues.Rule.REFUSE_RENAME);
+    }
+
+    /** Like {@link #unpackObject}, but drops no value unless the class declares its removal. */
+    public Object unpackWhole(PackedEntry packed) throws UnusableEntryException {
+        return unpack(readingOf(packed), packed, DroppedValues.Rule.REFUSE);
+    }
+
+    private EntryClassRegistry.DecodingPlan readingOf(PackedEntry packed) throws UnusableEntryException {
         if (packed.type().levels().isEmpty()) {
             throw new IllegalArgumentException(
                     "cannot create an entry object from the null template, which has no class and no fields");
         }
-        EntryClassRegistry.DecodingPlan reading = classes.find(packed.type());
-        byte[] fields = fieldsFor(reading, packed);
-        return reading.plan().isRecord() ? unpackRecord(reading, fields) : unpackEntry(reading, fields);
+        return classes.find(packed.type());
     }
 
-    /** Returns the entry's values in the field layout of the local class. */
-    private byte[] fieldsFor(EntryClassRegistry.DecodingPlan reading, PackedEntry packed)
+    private Object unpack(EntryClassRegistry.DecodingPlan reading, PackedEntry packed, DroppedValues.Rule rule)
             throws UnusableEntryException {
-        FieldMapping common = reading.common();
-        if (common == null) {
-            return packed.fields();
-        }
-        byte[] fields = common.translate(packed.fields());
+        Class<?> entryClass = reading.plan().entryClass();
+        var dropped = new DroppedValues(rule, entryClass, warnings);
+        Object entry;
         try {
-            return OpenClass.isOpen(packed.type())
-                    ? OpenClass.withExactValues(packed, reading.plan().type(), fields, warnings)
-                    : fields;
+            byte[] fields = reading.fieldsOf(packed, dropped);
+            var in = new ValueReader(fields, new ClassResolver(allowed, entryClass, dropped));
+            entry = reading.plan().isRecord() ? unpackRecord(reading, fields, in) : unpackEntry(reading, fields, in);
         } catch (IllegalArgumentException e) {
             throw new UnusableEntryException(e);
+        } catch (UnusableEntryException e) {
+            dropped.requireAllowed(); // a constructor may have failed because a value is missing
+            throw e;
         }
+        dropped.requireAllowed();
+        return entry;
     }
 
-    private Object unpackRecord(EntryClassRegistry.DecodingPlan reading, byte[] bytes) throws UnusableEntryException {
+    private static Object unpackRecord(EntryClassRegistry.DecodingPlan reading, byte[] bytes, ValueReader in) throws UnusableEntryException {
         EntryClassMetadata plan = reading.plan();
-        var in = new ValueReader(bytes, resolverFor(plan));
+        
         @Nullable Object[] values = new @Nullable Object[plan.fieldCount()];
         int at = 0;
         try {
@@ -336,7 +336,7 @@ public final class EntryCodec {
         }
     }
 
-    private Entry unpackEntry(EntryClassRegistry.DecodingPlan reading, byte[] fields) throws UnusableEntryException {
+    private static Entry unpackEntry(EntryClassRegistry.DecodingPlan reading, byte[] fields, ValueReader in) throws UnusableEntryException {
         Entry entry;
         try {
             entry = reading.plan().create();
@@ -345,16 +345,16 @@ public final class EntryCodec {
         } catch (LinkageError e) {
             throw new UnusableEntryException(e);
         }
-        fill(entry, reading, fields);
+        fill(entry, reading, fields, in);
         return entry;
     }
 
-    private void fill(Entry entry, EntryClassRegistry.DecodingPlan reading, byte[] bytes)
+    private static void fill(Entry entry, EntryClassRegistry.DecodingPlan reading, byte[] bytes, ValueReader in)
             throws UnusableEntryException {
         EntryClassMetadata plan = reading.plan();
         var unusable = new ArrayList<String>(0);
         var failures = new ArrayList<Throwable>(0);
-        var in = new ValueReader(bytes, resolverFor(plan));
+        
         int at = 0;
         for (int i = 0; i < plan.fieldCount(); i++) {
             int start = PackedFields.valueStart(bytes, at);

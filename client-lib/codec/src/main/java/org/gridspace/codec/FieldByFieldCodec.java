@@ -1,5 +1,6 @@
 package org.gridspace.codec;
 
+import java.util.HashMap;
 import java.io.IOException;
 import java.io.Serializable;
 import java.lang.reflect.Array;
@@ -25,11 +26,13 @@ import org.jspecify.annotations.Nullable;
  * written and read only if the entry class {@linkplain DeclaredTypes declares} it.
  *
  * <p>A value that another version of the class has written is read by the names of its fields. A missing field is null,
- * 0 or false, and a field that the local class lacks is dropped. A value of another type is
+ * 0 or false, and a field that the local class lacks is {@linkplain DroppedValues dropped}. A value of another type is
  * {@linkplain TargetType#convert converted} exactly, or refused.
  */
 final class FieldByFieldCodec implements ValueEncoder {
-    private final Class<?> type;
+    private static final byte[] NULL = {TypeTag.NULL};
+
+ private final Class<?> type;
     private final Constructor<?> constructor;
     private final Field[] fields;
     private final TargetType[] targets;
@@ -198,17 +201,25 @@ final class FieldByFieldCodec implements ValueEncoder {
                     + " version that wrote the value, and a field name occurs twice; the local ones are " + names);
         }
         Arrays.setAll(values, i -> initialValue(fields[i].getType()));
+        var indexes = new HashMap<String, Integer>();
+        for (int i = 0; i < fields.length; i++) {
+            String name = names.get(i);
+            int former = stored.contains(name) ? -1 : DeclaredChanges.of(type).formerIndex(name, stored);
+            indexes.putIfAbsent(former < 0 || names.contains(stored.get(former)) ? name : stored.get(former), i);
+        }
         var dropped = new ArrayList<String>();
+        int read = 0;
         for (String name : stored) {
-            int index = names.indexOf(name);
-            if (index < 0) {
+            Integer index = indexes.get(name);
+            if (index != null) {
+                values[index] = in.readForUsage(use, false, types[index]);
+                read++;
+            } else if (!in.skipIfNext(NULL)) {
                 in.skipValue();
                 dropped.add(name);
-            } else {
-                values[index] = in.readForUsage(use, false, types[index]);
             }
         }
-        in.classes().warnings().fieldsDropped(type.getName(), dropped);
+        in.classes().dropped().add(type, dropped, read < fields.length);
         return values;
     }
 

@@ -148,7 +148,7 @@ final class JavaSerializationCodec {
             return type; // the filter checks the class next
         }
 
-        /** Warns of dropped fields, and names both types of a primitive field that Java serialization would refuse. */
+        /** Reports dropped fields, and names both types of a primitive field that Java serialization would refuse. */
         private void compareFields(ObjectStreamClass stored, Class<?> local) throws UnreadableValue {
             var fields = new HashMap<String, Field>();
             for (Field field : PrivilegedReflection.declaredFields(local)) {
@@ -171,7 +171,10 @@ final class JavaSerializationCodec {
                             + ", and a value that is stored with Java serialization is not converted");
                 }
             }
-            guard.classes.warnings().fieldsDropped(local.getName(), dropped);
+            boolean lacksField = fields.values().stream()
+                    .anyMatch(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
+                            && stored.getField(field.getName()) == null);
+            guard.classes.dropped().add(local, dropped, lacksField);
         }
 
         private static String typeName(ObjectStreamField field) {

@@ -1,5 +1,6 @@
 package org.gridspace.codec;
 
+import java.util.Set;
 import com.esotericsoftware.kryo.KryoException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -179,11 +180,12 @@ public final class OpenClass {
      * Gives the fields of a program's class the values that the entry's own fields do not represent exactly, so that the
      * program gets neither 0 nor a rounded number in their place. Only a {@code double} keeps the nearest number.
      *
+     * @param keys the key that each field of the program's class reads
      * @param translated the entry's fields in the layout of the program's class
-     * @param warnings learns of the values that remain hidden from the program
+     * @param lost receives the keys of the values that remain hidden from the program
      * @throws IllegalArgumentException if a value is malformed
      */
-    static byte[] withExactValues(PackedEntry entry, EntryType local, byte[] translated, CodecWarnings warnings) {
+    static byte[] withExactValues(PackedEntry entry, EntryType local, List<String> keys, byte[] translated, Set<String> lost) {
         List<EntryType.Field> fields = entry.type().fields();
         byte[] @Nullable [] stored = PackedFields.unpack(entry.fields(), fields.size());
         Map<String, @Nullable Object> hidden = other(fields, stored);
@@ -195,7 +197,7 @@ public final class OpenClass {
         List<EntryType.Field> wanted = local.fields();
         byte[] @Nullable [] values = PackedFields.unpack(translated, wanted.size());
         for (int i = 0; i < values.length; i++) {
-            String name = wanted.get(i).name();
+            String name = keys.get(i);
             byte[] shown = values[i];
             boolean isDouble = List.of("double", DOUBLE).contains(wanted.get(i).typeName());
             Object exact = hidden.remove(name) == null ? null : object.get(name);
@@ -203,14 +205,7 @@ public final class OpenClass {
                 values[i] = JsonValues.encode(new ValuePath(name), out -> out.putValue(exact));
             }
         }
-        for (int i = 0; i < stored.length; i++) {
-            if (stored[i] != null) {
-                hidden.remove(fields.get(i).name());
-            }
-        }
-        if (!hidden.isEmpty()) {
-            warnings.fieldsDropped(local.className(), List.of(OTHER.name()));
-        }
+        lost.addAll(hidden.keySet());
         return PackedFields.pack(values);
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -68,8 +67,7 @@ class NestedVersionsTest {
     @Test
     void removedComponents_ofAnyKind_areDroppedWithOneWarningAlthoughTheirClassesAreGone() throws Exception {
         var gone = new Gone1(new Tag("first"));
-        for (Object extra : Arrays.asList(
-                null,
+        for (Object extra : List.of(
                 gone,
                 new Gone1[] {gone},
                 Set.of(gone),
@@ -114,7 +112,7 @@ class NestedVersionsTest {
 
     @Test
     void droppedField_withAVeryLongName_isNamedBriefly() throws Exception {
-        var items = Collections.nCopies(100_000, new Gone1(null)).toArray();
+        var items = Collections.nCopies(100_000, new Gone1(new Tag("a"))).toArray();
 
         assertThat((Object[]) readAs(items, "tag\0", "x".repeat(2_000_000) + "\0"))
                 .hasSize(100_000);

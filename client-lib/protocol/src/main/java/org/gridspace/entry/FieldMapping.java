@@ -98,6 +98,18 @@ public final class FieldMapping {
         return sources[field];
     }
 
+    /** Returns a copy in which a target field that has no source gets one, unless another field has that source. */
+    public FieldMapping withSource(int field, int source) {
+        for (short used : sources) {
+            if (used == source) {
+                return this;
+            }
+        }
+        short[] changed = sources.clone();
+        changed[field] = (short) source;
+        return new FieldMapping(changed, sourceWidths, targetWidths);
+    }
+
     /** Returns whether any field is resized. */
     public boolean resizes() {
         return targetWidths.length > 0;
@@ -148,12 +160,14 @@ public final class FieldMapping {
         int end = 0;
         int at = 0;
         int field = 0;
-        for (short source : sources) { // in ascending order
+        for (short source : sources) {
             if (source == NONE) {
                 end++;
                 continue;
             }
-            for (; field < source; field++) {
+            if (source < field) { // only a renamed field is out of order
+ field = 0; at = 0; }
+ for (; field < source; field++) {
                 at = PackedFields.next(fields, at);
             }
             int length = PackedFields.next(fields, at) - at;

@@ -24,6 +24,7 @@ import org.gridspace.client.session.SpaceRoutes;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.failure.EntryUnusable;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.task.heap.HeapFailure;
 import org.gridspace.task.heap.MemoryOrder;
@@ -127,9 +128,12 @@ final class ClaimOperations {
             if (found.isEmpty()) {
                 return Optional.empty();
             }
-            Verdict.Failed unusable = found.get().unpack(QuerySet.of(query));
-            if (unusable != null) {
-                RemoteTypedSpace.await(found.get().fail(SessionClaim.storedReason(unusable)));
+            Verdict unusable = found.get().unpack(QuerySet.of(query));
+            if (unusable instanceof Verdict.Postponed ofOtherVersion) {
+                found.get().release();
+                throw new EntryUnusable(ofOtherVersion.reason() + ". The entry stays in the space", null);
+            } else if (unusable instanceof Verdict.Failed failed) {
+                RemoteTypedSpace.await(found.get().fail(SessionClaim.storedReason(failed)));
             } else if (found.get().hasFaultAt(TestHooks.Point.BEFORE_HANDLER)) {
                 found.get().release();
             } else {

@@ -3,8 +3,10 @@ package org.gridspace.client;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import net.jini.core.entry.UnusableEntryException;
+import org.gridspace.codec.ClassVersionMismatch;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.EntryUnusable;
 import org.jspecify.annotations.Nullable;
@@ -47,13 +49,33 @@ record QuerySet<T>(
      * @throws EntryUnusable if the entry cannot be unpacked in this process
      */
     T unpack(PackedEntry entry) {
+        return unpack(entry, false);
+    }
+
+    /** Like {@link #unpack(PackedEntry)}, for an entry that was taken or claimed, and so must lose no value. */
+    T unpackWhole(PackedEntry entry) {
+        return unpack(entry, true);
+    }
+
+    /** Returns whether unpacking has failed only because another version of the class has written the entry. */
+    static boolean isOfOtherVersion(Throwable problem) {
+        return problem instanceof EntryUnusable && problem.getCause() instanceof ClassVersionMismatch;
+    }
+
+    /** @param takes whether the entry was taken or claimed */
+    T unpack(PackedEntry entry, boolean takes) {
         if (decoder != null) {
             return decoder.apply(entry);
         }
         Object found;
         try {
-            found = SpaceClients.codec().unpackObject(entry);
+            found = takes
+                    ? SpaceClients.codec().unpackWhole(entry)
+                    : SpaceClients.codec().unpackObject(entry);
         } catch (UnusableEntryException e) {
+            if (Objects.requireNonNull(e.nestedExceptions)[0] instanceof ClassVersionMismatch mismatch) {
+                throw new EntryUnusable(String.valueOf(mismatch.getMessage()), mismatch);
+            }
             throw TypedExceptionTranslator.translate(UnreadEntry.of(e, entry));
         }
         for (Class<? extends T> type : types) {
@@ -71,11 +93,9 @@ record QuerySet<T>(
         // The session's threads can outlive a framework's reload of the program, and then find the earlier class.
         thread.setContextClassLoader(types.get(0).getClassLoader());
         try {
-            return unpack(entry);
+            return unpack(entry, takes);
         } finally {
             thread.setContextClassLoader(context);
         }
     }
-
-    
 }

@@ -1,8 +1,5 @@
 package org.gridspace.client;
 
-import java.util.concurrent.CompletionException;
-import java.util.function.BiFunction;
-import java.util.Objects;
 import static org.gridspace.client.argument.JiniDurations.lease;
 import static org.gridspace.client.argument.JiniDurations.millis;
 
@@ -14,7 +11,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Flow;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -155,16 +154,31 @@ final class RemoteTypedSpace implements TypedSpace {
         long millis = millis(timeout);
         requireUninterrupted();
         PendingMatch<PackedEntry> match = client().matchCall(kind, query.template(), millis, transaction)
-                .guardedBy(guards(kind)).revocable(kind.takes()).awaited().start();
-        return await(match).map(found -> TakenEntries.await(match, transaction, List.of(found), QuerySet.of(query)::unpack).get(0));
+                .guardedBy(guards(kind))
+                .revocable(kind.takes())
+                .awaited()
+                .start();
+        return await(match)
+                .map(found -> TakenEntries.await(
+                                match,
+                                transaction,
+                                List.of(found),
+                                entry -> QuerySet.of(query).unpack(entry, kind.takes()))
+                        .get(0));
     }
 
     private <T> CompletableFuture<Optional<T>> matchAsync(MatchKind kind, Query<T> query, Duration timeout) {
         long millis = millis(timeout);
         return matchFuture(
                 client -> client.matchCall(kind, query.template(), millis, transaction)
-                        .guardedBy(guards(kind)).revocable(kind.takes()).start(),
-                (match, found) -> TakenEntries.receive(match, transaction, List.of(found), QuerySet.of(query)::unpack)
+                        .guardedBy(guards(kind))
+                        .revocable(kind.takes())
+                        .start(),
+                (match, found) -> TakenEntries.receive(
+                                match,
+                                transaction,
+                                List.of(found),
+                                entry -> QuerySet.of(query).unpack(entry, kind.takes()))
                         .thenApply(one -> Optional.of(one.get(0))),
                 Optional.empty());
     }
@@ -198,8 +212,13 @@ final class RemoteTypedSpace implements TypedSpace {
         JiniDurations.limit(limit);
         requireUninterrupted();
         PendingMatch<List<PackedEntry>> match = client().takeAllCall(queries.templates(), millis, limit, transaction)
-                .guardedBy(space.guards()).revocable(true).awaited().start();
-        return await(match).map(found -> TakenEntries.await(match, transaction, found, queries::unpack)).orElseGet(ArrayList::new);
+                .guardedBy(space.guards())
+                .revocable(true)
+                .awaited()
+                .start();
+        return await(match)
+                .map(found -> TakenEntries.await(match, transaction, found, queries::unpackWhole))
+                .orElseGet(ArrayList::new);
     }
 
     @Override
@@ -220,8 +239,10 @@ final class RemoteTypedSpace implements TypedSpace {
         return matchFuture(
                 client -> client.takeAllCall(queries.templates(), millis, limit, transaction)
                         .guardedBy(space.guards())
-                        .revocable(true).start(),
- (match, found) -> TakenEntries.receive(match, transaction, found, queries::unpack).thenApply(outcome),
+                        .revocable(true)
+                        .start(),
+                (match, found) -> TakenEntries.receive(match, transaction, found, queries::unpackWhole)
+                        .thenApply(outcome),
                 outcome.apply(new ArrayList<>()));
     }
 
@@ -369,7 +390,9 @@ final class RemoteTypedSpace implements TypedSpace {
     }
 
     private <F, T> CompletableFuture<T> matchFuture(
-            Function<SpaceClient, PendingMatch<F>> request, BiFunction<PendingMatch<F>, F, CompletableFuture<T>> unpacking, T nothing) {
+            Function<SpaceClient, PendingMatch<F>> request,
+            BiFunction<PendingMatch<F>, F, CompletableFuture<T>> unpacking,
+            T nothing) {
         PendingMatch<F> match;
         try {
             match = request.apply(client());
@@ -387,15 +410,14 @@ final class RemoteTypedSpace implements TypedSpace {
                     if (failure == null) {
                         result.complete(value);
                     } else {
-                        result.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
+                        result.completeExceptionally(
+                                failure instanceof CompletionException ? failure.getCause() : failure);
                     }
                 });
             }
         });
         return result;
     }
-
-    
 
     static void requireUninterrupted() throws InterruptedException {
         if (Thread.interrupted()) {

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.gridspace.client.argument.JiniDurations;
 import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.TestHooks;
+import org.gridspace.client.consumer.Verdict;
 import org.gridspace.client.consumer.Verdict.Cause;
 import org.gridspace.client.consumer.Verdict.Failed;
 import org.gridspace.client.session.Session;
@@ -32,6 +33,9 @@ final class SessionClaim<T> implements Claim<T> {
     /** The start of the reason for an attempt that has run out of memory. It is stored, so it must not change. */
     private static final String OUT_OF_MEMORY = "java.lang.OutOfMemoryError";
 
+    /** The time after which an entry returns that this version of its class cannot hold. */
+    private static final long OTHER_VERSION_MILLIS = 2_000;
+
     private final Session session;
     private final @Nullable Guards guards;
     private final AttemptedEntry claimed;
@@ -49,14 +53,17 @@ final class SessionClaim<T> implements Claim<T> {
         this.retry = retry;
     }
 
-    /** Deserializes the entry, which {@link #entry} requires. Returns null unless that has failed. */
+    /** Deserializes the entry, which {@link #entry} requires. Returns the verdict if that has failed, and otherwise null. */
     @SuppressWarnings("checkstyle:IllegalCatch") // the program's constructors and deserialization methods run
     @Nullable
-    Failed unpack(QuerySet<T> query) {
+    Verdict unpack(QuerySet<T> query) {
         try {
-            entry = query.unpack(packed);
+            entry = query.unpackWhole(packed);
             return null;
         } catch (RuntimeException | Error e) {
+            if (QuerySet.isOfOtherVersion(e)) {
+                return new Verdict.Postponed(String.valueOf(e.getMessage()), OTHER_VERSION_MILLIS, false);
+            }
             String reason =
                     e instanceof EntryUnusable ? String.valueOf(e.getMessage()) : "cannot unpack the entry: " + e;
             return new Failed(reason, null, Cause.of(e));

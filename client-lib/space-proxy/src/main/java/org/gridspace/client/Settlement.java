@@ -47,7 +47,7 @@ final class Settlement<T> extends OpenClaim {
         if (isAlone) {
             consumer.log.warn("handles " + claim + " alone, because the entry may have crashed its program");
         }
-        Verdict.Failed unusable = claim.unpack(driver.unpacker);
+        Verdict unusable = claim.unpack(driver.unpacker);
         if (unusable != null) {
             driver.machine.onUnusable(this, unusable);
         } else if (claim.hasFaultAt(TestHooks.Point.BEFORE_HANDLER)) {

@@ -1,23 +1,24 @@
 package org.gridspace.client;
 
-import org.jspecify.annotations.Nullable;
-import org.gridspace.wire.Request;
-import org.gridspace.wire.Reply;
-import org.gridspace.wire.ClaimRequest.GiveBack;
-import org.gridspace.task.heap.MemoryOrder;
-import org.gridspace.failure.EntryUnusable;
-import org.gridspace.entry.PackedEntry;
-import org.gridspace.client.session.Session;
-import org.gridspace.client.session.ReplySink;
-import java.util.stream.IntStream;
-import java.util.function.Function;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.gridspace.client.session.ReplySink;
+import org.gridspace.client.session.Session;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.failure.EntryUnusable;
+import org.gridspace.task.heap.MemoryOrder;
+import org.gridspace.wire.ClaimRequest.GiveBack;
+import org.gridspace.wire.Reply;
+import org.gridspace.wire.Request;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Hands the entries of a read or a {@linkplain WaitingCall#revocable revocable} take to the program. A take gives back the
  * entries that the program does not get. Use one instance per call.
@@ -44,7 +45,8 @@ final class TakenEntries {
 
     /**
      * Makes visible what the entries' writers did to shared objects, and converts the entries. An entry for which
-     * {@code unpacking} throws {@link EntryUnusable} becomes dead, and the others are returned.
+     * {@code unpacking} throws {@link EntryUnusable} becomes dead, or stays ready if another version of its class
+     * needs it. The others are returned.
      *
      * @return a modifiable list; fails if no entry is left
      */
@@ -57,7 +59,9 @@ final class TakenEntries {
             taken.finish(true);
             return CompletableFuture.completedFuture(usable);
         }
-        return taken.reply == null ? CompletableFuture.failedFuture(problem) : taken.giveBack(taken.reply, problem, usable);
+        return taken.reply == null
+                ? CompletableFuture.failedFuture(problem)
+                : taken.giveBack(taken.reply, problem, usable);
     }
 
     /** Like {@link #receive}, but waits for the result. */
@@ -80,14 +84,17 @@ final class TakenEntries {
                     usable.add(unpacking.apply(found.get(i)));
                 } catch (EntryUnusable e) {
                     problem = problem == null ? e : problem;
-                    add(i, reasonFor(e));
+                    add(i, QuerySet.isOfOtherVersion(e) ? READY : reasonFor(e));
                 }
             }
         } catch (RuntimeException | Error e) {
-            problem = e instanceof RuntimeException same ? same : new IllegalStateException("cannot unpack the entries: " + e, e);
+            problem = e instanceof RuntimeException same
+                    ? same
+                    : new IllegalStateException("cannot unpack the entries: " + e, e);
             usable.clear();
             positionsByReason.clear();
-            positionsByReason.put(READY, IntStream.range(0, found.size()).boxed().toList());
+            positionsByReason.put(
+                    READY, IntStream.range(0, found.size()).boxed().toList());
         }
         return usable;
     }
@@ -144,11 +151,17 @@ final class TakenEntries {
             return why;
         }
         String fate = isBack
-                ? "The entry is dead; see `gridspace dead`"
-                : transaction != 0 ? "The transaction is aborted" : "The entries of this take return when this program's session ends";
+                ? QuerySet.isOfOtherVersion(why)
+                        ? "The entry stays in the space"
+                        : "The entry is dead; see `gridspace dead`"
+                : transaction != 0
+                        ? "The transaction is aborted"
+                        : "The entries of this take return when this program's session ends";
         return new EntryUnusable(
                 why.getMessage() + ". " + fate + ". Remove any code that writes such an entry back",
-                why.getCause() instanceof UnreadEntry unread ? Objects.requireNonNull(unread.nestedExceptions)[0] : why.getCause());
+                why.getCause() instanceof UnreadEntry unread
+                        ? Objects.requireNonNull(unread.nestedExceptions)[0]
+                        : why.getCause());
     }
 
     private void finish(boolean isReceived) {

@@ -1,6 +1,7 @@
 package org.gridspace.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.File;
 import java.net.URL;
@@ -197,6 +198,7 @@ class VersionedProgramsTest {
         renewed.apply("writePart 3");
         assertThat(renewed.apply("takePart")).isEqualTo("Optional[Part[amount=1, weight=7, note=new]]");
         assertThat(renewed.apply("takePart")).isEqualTo("Optional[Part[amount=2, weight=0, note=null]]");
-        assertThat(old.apply("takePart")).isEqualTo("Optional[Part[amount=3]]");
+        assertThatThrownBy(() -> old.apply("takePart")).hasMessageContainingAll("[note, weight]", "@RemovedFields");
+        assertThat(renewed.apply("takePart")).isEqualTo("Optional[Part[amount=3, weight=7, note=new]]");
     }
 }

@@ -82,12 +82,15 @@ class EntryValuesIT {
     @Test
     void nestedRecord_thatGainsAndLosesAComponent_isReadByAllVersions() throws Exception {
         List<Callable<Map<String, String>>> programs = List.of(
-                shop(0, "record Item(String name, int count) {}", "new Item(\"old\", 1)"),
+                shop(0, "@RemovedFields(\"color\") record Item(String name, int count) {}", "new Item(\"old\", 1)"),
                 shop(
                         1,
                         "enum Color { RED } record Item(Color color, String name, int count) {}",
                         "new Item(Color.RED, \"wider\", 2)"),
-                shop(2, "enum Color { RED } record Item(Color color, String name) {}", "new Item(Color.RED, \"new\")"));
+                shop(
+                        2,
+                        "enum Color { RED } @RemovedFields(\"count\") record Item(Color color, String name) {}",
+                        "new Item(Color.RED, \"new\")"));
         ExecutorService threads = Executors.newCachedThreadPool();
         var items = new ArrayList<String>();
         try {

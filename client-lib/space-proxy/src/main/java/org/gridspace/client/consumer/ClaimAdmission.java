@@ -76,7 +76,9 @@ final class ClaimAdmission {
     @Nullable
     Verdict admit(OpenClaim claim, boolean isOnlyClaim, boolean keepsResults, boolean hasWorker, long nowNanos) {
         if (claim.unusable != null) {
-            return verdictOnUnusable(claim, claim.unusable, nowNanos);
+            return claim.unusable instanceof Verdict.Failed failed
+                    ? verdictOnUnusable(claim, failed, nowNanos)
+                    : claim.unusable;
         } else if (claim == solo) {
             return null;
         } else if (keepsResults && discarded.contains(claim.facts.entryId())) {

@@ -147,7 +147,7 @@ public final class ConsumerMachine {
     }
 
     /** Records that an entry which was to start cannot be unpacked. */
-    public synchronized void onUnusable(OpenClaim claim, Verdict.Failed failure) {
+    public synchronized void onUnusable(OpenClaim claim, Verdict failure) {
         if (claim.phase == Phase.RUNNING) {
             claim.unusable = failure;
             admission.failedType = claim.facts.typeId();

@@ -33,7 +33,8 @@ public abstract class OpenClaim implements HandlerRunner.Receiver {
     Lane lane;
 
     /** The reason why the entry cannot be unpacked, once that is known. */
-    Verdict.@Nullable Failed unusable;
+    @Nullable
+    Verdict unusable;
 
     /** The reply to the latest request that is to end the claim, once that has been sent. */
     @Nullable
