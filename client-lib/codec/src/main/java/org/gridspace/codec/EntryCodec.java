@@ -7,7 +7,6 @@ import java.util.List;
 import net.jini.core.entry.Entry;
 import net.jini.core.entry.UnusableEntryException;
 import org.gridspace.entry.EntryType;
-import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.jspecify.annotations.Nullable;
@@ -178,7 +177,8 @@ public final class EntryCodec {
     }
 
     private ReadabilityCheck checkFor(EntryClassMetadata plan) {
-        return new ReadabilityCheck(new ClassResolver(allowed, plan.entryClass()), plan.declaredTypes()); }
+        return new ReadabilityCheck(new ClassResolver(allowed, plan.entryClass()), plan.declaredTypes());
+    }
 
     /**
      * Encodes a single value in the same way as a field of an entry.
@@ -186,22 +186,45 @@ public final class EntryCodec {
      * @throws UnstorableValue if the value cannot be stored
      */
     public byte[] encode(Object value) {
-        return encode(value, null);
+        return encode(value, TargetType.ANY, null);
     }
 
     /**
-     * Encodes a single value for a field of the given class. The value may contain the records that the class declares.
+     * Encodes the value with which a condition compares a field.
      *
-     * @throws UnstorableValue if the value cannot be stored
+     * @throws IllegalArgumentException if the value cannot be stored, or a space cannot tell what is equal to it
      */
-    public byte[] encodeFor(Class<?> entryClass, Object value) {
-        return encode(value, checkFor(classes.planOf(entryClass)));
+    public byte[] encodeFor(Class<?> entryClass, int field, Object value) {
+        EntryClassMetadata plan = classes.planOf(entryClass);
+        ReadabilityCheck check = checkFor(plan);
+        check.compare(value);
+        byte[] encoded = encode(value, plan.target(field), check);
+        if (check.problem() != null) {
+            throw new IllegalArgumentException(entryClass.getName() + "." + plan.fieldName(field)
+                    + " cannot be compared with this value: " + check.problem()
+                    + ". Select by a simpler field, or filter the entries in the program");
+        }
+        return encoded;
     }
 
-    private static byte[] encode(Object value, @Nullable ReadabilityCheck check) {
+    /** Encodes each field of a template that is not null like {@link #encodeFor}. */
+    public byte[] @Nullable [] encodeFields(Object template) {
+        EntryClassMetadata plan = classes.planOf(template.getClass());
+        byte[] @Nullable [] values = new byte[plan.fieldCount()][];
+        for (int i = 0; i < values.length; i++) {
+            Object value = plan.get(template, i);
+            values[i] = value == null
+                    ? null
+                    : plan.type().isJobEntry() ? encode(value) : encodeFor(template.getClass(), i, value);
+        }
+        return values;
+    }
+
+    private static byte[] encode(Object value, TargetType type, @Nullable ReadabilityCheck check) {
         try (var out = new ValueWriter(EncoderSelector::of)) {
             out.checkWith(check);
-            writeValue(out, value, TargetType.ANY); return out.toBytes();
+            writeValue(out, value, type);
+            return out.toBytes();
         } catch (UnwritableValueException | KryoBufferOverflowException | StackOverflowError e) {
             throw new UnstorableValue("cannot store the value: " + e.getMessage(), e);
         }
@@ -223,14 +246,21 @@ public final class EntryCodec {
         return tag >= TypeTag.BYTE && tag <= TypeTag.BIG_DECIMAL || tag >= TypeTag.STRING && tag <= TypeTag.YEAR_MONTH;
     }
 
-    private static void write(ValueWriter out, EntryClassMetadata plan, int index, @Nullable Object value, @Nullable ReadabilityCheck enforced) {
+    private static void write(
+            ValueWriter out,
+            EntryClassMetadata plan,
+            int index,
+            @Nullable Object value,
+            @Nullable ReadabilityCheck enforced) {
         if (value == null) {
             return;
         }
         try {
             writeValue(out, value, plan.target(index));
- if (enforced != null) { enforced.requireReadable(); }
- } catch (UnwritableValueException e) {
+            if (enforced != null) {
+                enforced.requireReadable();
+            }
+        } catch (UnwritableValueException e) {
             throw new UnstorableValue(
                     "entry class " + plan.entryClass().getName() + ", " + e.describe(plan.fieldName(index)), e);
         } catch (StackOverflowError e) {
@@ -315,9 +345,10 @@ public final class EntryCodec {
         return entry;
     }
 
-    private static Object unpackRecord(EntryClassRegistry.DecodingPlan reading, byte[] bytes, ValueReader in) throws UnusableEntryException {
+    private static Object unpackRecord(EntryClassRegistry.DecodingPlan reading, byte[] bytes, ValueReader in)
+            throws UnusableEntryException {
         EntryClassMetadata plan = reading.plan();
-        
+
         @Nullable Object[] values = new @Nullable Object[plan.fieldCount()];
         int at = 0;
         try {
@@ -336,7 +367,8 @@ public final class EntryCodec {
         }
     }
 
-    private static Entry unpackEntry(EntryClassRegistry.DecodingPlan reading, byte[] fields, ValueReader in) throws UnusableEntryException {
+    private static Entry unpackEntry(EntryClassRegistry.DecodingPlan reading, byte[] fields, ValueReader in)
+            throws UnusableEntryException {
         Entry entry;
         try {
             entry = reading.plan().create();
@@ -354,7 +386,7 @@ public final class EntryCodec {
         EntryClassMetadata plan = reading.plan();
         var unusable = new ArrayList<String>(0);
         var failures = new ArrayList<Throwable>(0);
-        
+
         int at = 0;
         for (int i = 0; i < plan.fieldCount(); i++) {
             int start = PackedFields.valueStart(bytes, at);

@@ -1,6 +1,5 @@
 package org.gridspace.codec;
 
-import java.util.HashMap;
 import java.io.IOException;
 import java.io.Serializable;
 import java.lang.reflect.Array;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class FieldByFieldCodec implements ValueEncoder {
     private static final byte[] NULL = {TypeTag.NULL};
 
- private final Class<?> type;
+    private final Class<?> type;
     private final Constructor<?> constructor;
     private final Field[] fields;
     private final TargetType[] targets;
@@ -145,12 +145,18 @@ final class FieldByFieldCodec implements ValueEncoder {
         if (check != null && isCollection && !check.classes().permits(type, out.use()) && out.putPlainCopy(value)) {
             return;
         }
+        if (check != null && parameters == null) {
+            check.addOpaque(value);
+        }
         ObjectUsage use = check == null ? ObjectUsage.HELD : usageOfFields(check.classes());
         out.enter(value);
         out.writeByte(parameters == null ? TypeTag.OBJECT : TypeTag.RECORD);
         out.putShape(type, shape);
         TargetType[] types = targetsIn(out.target());
- for (int i = 0; i < fields.length; i++) { Field field = fields[i]; try { out.putForUsage(field.get(value), use, false, types[i]);
+        for (int i = 0; i < fields.length; i++) {
+            Field field = fields[i];
+            try {
+                out.putForUsage(field.get(value), use, false, types[i]);
             } catch (UnwritableValueException e) {
                 throw e.within(field.getName());
             } catch (IllegalAccessException e) {

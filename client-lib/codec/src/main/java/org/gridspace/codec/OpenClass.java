@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * without a field. A null field therefore stands for a missing key. Immutable.
  */
 public final class OpenClass {
-    /** The field for the remaining members. Neither a Java class nor a line with types can declare it. */
-    public static final EntryType.Field OTHER = new EntryType.Field("(other JSON)", Map.class.getName());
+    /** The field for the remaining members. */
+ public static final EntryType.Field OTHER = EntryType.OTHER_JSON;
 
     /** Each field costs every entry a byte, even if the entry lacks its key. */
     private static final int MAX_FIELDS = 256;

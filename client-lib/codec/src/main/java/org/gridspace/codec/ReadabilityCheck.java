@@ -15,6 +15,7 @@ final class ReadabilityCheck {
     private final Set<Class<?>> declared;
     private final List<Class<?>> refused = new ArrayList<>();
     private @Nullable String problem;
+    private @Nullable Object compared;
 
     /** @param declared the types that the entry class declares */
     ReadabilityCheck(ClassResolver classes, Set<Class<?>> declared) {
@@ -42,6 +43,30 @@ final class ReadabilityCheck {
         if (problem == null) {
             problem = type.misfit(value);
         }
+        if (problem == null && compared != null) {
+            problem = ComparableValues.obstacle(compared, value, type);
+        }
+    }
+
+    /** Declares that the value that follows is that of a condition. */
+    void compare(Object value) {
+        compared = value;
+    }
+
+    /** Records that the field contains a value that is neither a record nor of a class with its own encoding. */
+    void addOpaque(Object value) {
+        if (compared != null
+                && (PlainCollections.isListSetOrMap(value)
+                        || value.getClass().isRecord()
+                        || value.getClass().isArray())) {
+            problem = "a " + value.getClass().getName() + " is not stored as its elements";
+        }
+    }
+
+    /** Returns why the value cannot be read or compared, or null. */
+    @Nullable
+    String problem() {
+        return problem;
     }
 
     /** Records classes that must be trusted before the field can be read. */
@@ -62,7 +87,8 @@ final class ReadabilityCheck {
     void requireReadable() {
         if (!refused.isEmpty()) {
             throw new UnwritableValueException("the value could not be read back, because class "
-                    + refused.get(0).getName() + " is not trusted. Store the value's data instead, or start the programs"
+                    + refused.get(0).getName()
+                    + " is not trusted. Store the value's data instead, or start the programs"
                     + " that write or read it with " + classes.settingFor(refused));
         } else if (problem != null) {
             throw new UnwritableValueException("the value would not come back as it is: " + problem);

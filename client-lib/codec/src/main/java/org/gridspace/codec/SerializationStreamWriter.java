@@ -113,7 +113,11 @@ final class SerializationStreamWriter {
                             && !check.classes().permits(type))
                     .toList());
         } else if (check != null && isChanged) {
-            check.addProblem("Jackson reads the decimals of a tree as doubles, which lose digits; store the JSON text instead");
+            check.addProblem(
+                    "Jackson reads the decimals of a tree as doubles, which lose digits; store the JSON text instead");
+        }
+        if (check != null) {
+            check.addOpaque(value);
         }
         out.writeByte(TypeTag.SERIALIZED);
         out.writeVarInt(bytes.size(), true);

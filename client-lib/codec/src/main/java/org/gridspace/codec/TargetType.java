@@ -104,13 +104,19 @@ final class TargetType {
         return argument(0).declared.isAssignableFrom(component) ? argument(0) : ANY;
     }
 
+    /** Returns whether this type is the given class, or its primitive type. */
+    boolean isExactly(Class<?> type) {
+        return boxed == type;
+    }
+
     /** Returns why a value that is being written does not have this type, or null if it does. */
     @Nullable
     String misfit(Object value) {
         return boxed.isInstance(value)
                 ? null
-                : (field == null ? "a field" : describe(field)) + " declares " + declared.getTypeName() + ", but holds a "
-                        + value.getClass().getTypeName() + "; convert the value instead of using an unchecked cast";
+                : (field == null ? "a field" : describe(field)) + " declares " + declared.getTypeName()
+                        + ", but holds a " + value.getClass().getTypeName()
+                        + "; convert the value instead of using an unchecked cast";
     }
 
     /**

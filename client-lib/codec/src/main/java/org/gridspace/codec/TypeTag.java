@@ -1,6 +1,7 @@
 package org.gridspace.codec;
 
 import org.gridspace.entry.EnumValues;
+import org.gridspace.entry.Numbers;
 import org.gridspace.entry.WholeNumbers;
 
 /**
@@ -19,8 +20,8 @@ final class TypeTag {
     static final int CHARACTER = 0x06;
     static final int INTEGER = WholeNumbers.INT_TAG;
     static final int LONG = WholeNumbers.LONG_TAG;
-    static final int FLOAT = 0x09;
-    static final int DOUBLE = 0x0a;
+    static final int FLOAT = Numbers.FLOAT_TAG;
+    static final int DOUBLE = Numbers.DOUBLE_TAG;
     static final int BIG_INTEGER = 0x0b;
     static final int BIG_DECIMAL = 0x0c;
     /** A decimal with too many digits for the order-preserving encoding. */

@@ -87,7 +87,7 @@ class DeclaredRecordsTest {
         }
         large.putAll(small);
         PackedEntry packed = codec.packObject(new Order(small, null, null, null, null));
-        assertThat(codec.encodeFor(Order.class, large)).isEqualTo(PackedFields.unpack(packed.fields(), 5)[0]);
+        assertThat(codec.encodeFor(Order.class, 0, large)).isEqualTo(PackedFields.unpack(packed.fields(), 5)[0]);
     }
 
     @Test
@@ -100,7 +100,7 @@ class DeclaredRecordsTest {
 
     @Test
     void unpack_recordThatOnlyAnotherClassDeclares_isRefused() {
-        byte[] item = codec.encodeFor(Shipment.class, new Item("nut", 1));
+        byte[] item = codec.encodeFor(Shipment.class, 0, new Item("nut", 1));
         assertThatThrownBy(() -> Holder.decode(codec, item))
                 .isInstanceOfSatisfying(
                         UnusableEntryException.class,
@@ -111,7 +111,7 @@ class DeclaredRecordsTest {
     void encodeFor_cyclicRecord_isRefused() {
         var children = new ArrayList<Tree>();
         children.add(new Tree(children));
-        assertThatThrownBy(() -> codec.encodeFor(Order.class, children))
+        assertThatThrownBy(() -> codec.encodeFor(Order.class, 0, children))
                 .isInstanceOf(UnstorableValue.class)
                 .hasMessageContaining("not Serializable");
     }

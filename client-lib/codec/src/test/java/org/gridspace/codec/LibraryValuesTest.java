@@ -168,7 +168,10 @@ class LibraryValuesTest {
 
     @ParameterizedTest
     @CsvSource({"form,5 cents", "declared view,[own]", "list,[a]", "message,GeneratedMessageLite"})
-    void valueOfALibrary_thatIsCovered_comesBack(String name, String text) throws Exception { assertThat(codec.unpackObject(codec.packToWrite(entry(name)))).asString().contains(text);
+    void valueOfALibrary_thatIsCovered_comesBack(String name, String text) throws Exception {
+        assertThat(codec.unpackObject(codec.packToWrite(entry(name))))
+                .asString()
+                .contains(text);
     }
 
     @ParameterizedTest
@@ -189,7 +192,8 @@ class LibraryValuesTest {
 
         assertThatThrownBy(() -> codec.unpackObject(packed)).isInstanceOf(UnusableEntryException.class);
         assertThat(System.getProperty(RAN)).isNull();
-        assertThatThrownBy(() -> codec.packToWrite(entry(name))).hasMessageContainingAll("shop.Entries$", "field value", "'-Dgridspace.allow=");
+        assertThatThrownBy(() -> codec.packToWrite(entry(name)))
+                .hasMessageContainingAll("shop.Entries$", "field value", "'-Dgridspace.allow=");
     }
 
     @Test
@@ -200,7 +204,7 @@ class LibraryValuesTest {
         value.setAccessible(true);
 
         assertThat(PackedFields.unpack(codec.packObject(entry).fields(), 1)[0]).isEqualTo(plain);
-        assertThat(codec.encodeFor(entry.getClass(), value.get(entry))).isEqualTo(plain);
+        assertThat(codec.encodeFor(entry.getClass(), 0, value.get(entry))).isEqualTo(plain);
     }
 
     @Test

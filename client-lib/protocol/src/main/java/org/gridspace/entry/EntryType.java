@@ -47,6 +47,18 @@ public record EntryType(List<Level> levels) implements Serializable {
      */
     public static final int ANY_WIDTH = 1 << 28;
 
+    /**
+     * Flag that is added to a template's type ID, together with {@link #ANY_WIDTH}, so that it selects what Java would select, or
+     * is refused. Requires {@link #BY_VALUE_SINCE}.
+     */
+    public static final int BY_VALUE = 1 << 27;
+
+    /** The first feature level, and protocol version, with {@link #BY_VALUE}. */
+    public static final int BY_VALUE_SINCE = 9;
+
+    /** The field that marks a class that plain JSON has started. Neither a Java class nor a line with types can declare it. */
+    public static final Field OTHER_JSON = new Field("(other JSON)", "java.util.Map");
+
     /** The type of the null template. */
     public static final EntryType ANY = new EntryType(List.of());
 

@@ -51,6 +51,16 @@ public final class FieldMapping {
     }
 
     /**
+     * Creates the mapping for {@link EntryType#BY_VALUE}, in which all {@linkplain Numbers numbers} correspond.
+     *
+     * @throws IllegalArgumentException if the types are not versions of the same class
+     */
+    public static FieldMapping byValue(EntryType from, EntryType to) {
+        return of(
+                from, to, (one, other) -> isSameType(one, other) || Numbers.isNumeric(one) && Numbers.isNumeric(other));
+    }
+
+    /**
      * Creates a mapping in which fields correspond whatever their types are, for a reader that checks each value.
      *
      * @throws IllegalArgumentException if the types are not versions of the same class
@@ -110,6 +120,11 @@ public final class FieldMapping {
         return new FieldMapping(changed, sourceWidths, targetWidths);
     }
 
+    /** Returns whether each field has the same source in another mapping. */
+    public boolean hasSourcesOf(FieldMapping other) {
+        return Arrays.equals(sources, other.sources);
+    }
+
     /** Returns whether any field is resized. */
     public boolean resizes() {
         return targetWidths.length > 0;
@@ -166,8 +181,10 @@ public final class FieldMapping {
                 continue;
             }
             if (source < field) { // only a renamed field is out of order
- field = 0; at = 0; }
- for (; field < source; field++) {
+                field = 0;
+                at = 0;
+            }
+            for (; field < source; field++) {
                 at = PackedFields.next(fields, at);
             }
             int length = PackedFields.next(fields, at) - at;

@@ -1,5 +1,6 @@
 package org.gridspace.insight;
 
+import org.gridspace.vocabulary.ValueTest;
 import java.util.Arrays;
 import java.util.List;
 import org.gridspace.entry.EntryType;
@@ -69,6 +70,17 @@ public record Filter(String className, List<Test> tests) {
                 case AT_LEAST -> "≥";
                 case STARTS_WITH -> "starts with";
             };
+        }
+
+        /** Returns whether the value from {@code start} to {@code end} satisfies this comparison as it would in Java. */
+        public boolean isMet(ValueTest wanted, byte[] fields, int start, int end) {
+            return this == IS
+                    ? wanted.isEqual(fields, start, end)
+                    : wanted.isMet(
+                            this == IS_NOT
+                                    ? org.gridspace.vocabulary.Comparison.NOT_EQUAL
+                                    : org.gridspace.vocabulary.Comparison.valueOf(name()),
+                            fields, start, end);
         }
 
         /**

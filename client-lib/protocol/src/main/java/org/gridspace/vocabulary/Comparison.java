@@ -40,7 +40,11 @@ public enum Comparison {
         if (start == end || other.length == 0 || fields[start] != other[0]) {
             return false; // values of different kinds are not ordered
         }
-        int order = Arrays.compareUnsigned(fields, start, end, other, 0, other.length);
+        return accepts(Arrays.compareUnsigned(fields, start, end, other, 0, other.length));
+    }
+
+    /** Returns whether a result of {@code compareTo} satisfies this comparison. */
+    public boolean accepts(int order) {
         return switch (this) {
             case NOT_EQUAL -> order != 0;
             case LESS -> order < 0;

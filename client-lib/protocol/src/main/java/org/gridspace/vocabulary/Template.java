@@ -18,7 +18,7 @@ public record Template(int typeId, byte[] fields, List<Condition> conditions) {
 
     /** Returns the ID of the type, without the flags that {@link #typeId} may contain. */
     public int typeIdWithoutFlags() {
-        return typeId & ~(EntryType.ANY_VERSION | EntryType.NO_JOB_ENTRIES | EntryType.ANY_WIDTH);
+        return typeId & ~(EntryType.ANY_VERSION | EntryType.NO_JOB_ENTRIES | EntryType.ANY_WIDTH | EntryType.BY_VALUE);
     }
 
     /** Creates a standard JavaSpaces template, without conditions. */

@@ -11,8 +11,8 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
-import org.gridspace.entry.WholeNumbers;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.SortKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 final class ContentsOrder {
     private final EntryType queried;
     private final int field;
+    private final @Nullable SortKey key;
     private final Map<EntryType, Integer> fieldIndexes = new ConcurrentHashMap<>();
 
     private record Keyed(byte @Nullable [] value, PackedEntry entry) {}
 
-    private ContentsOrder(EntryType queried, int field) {
-        this.queried = queried;
+    private ContentsOrder(PackedTemplate template, int field) {
+        this.queried = template.entry().type();
+        this.key = SortKey.of(queried.fields().get(field).typeName(), field, template.conditions());
         this.field = field;
     }
 
@@ -43,14 +45,11 @@ final class ContentsOrder {
         }
         PackedTemplate only = templates.get(0);
         Condition order = Condition.firstOrder(only.conditions());
-        return order == null
-                ? UnaryOperator.identity()
-                : new ContentsOrder(only.entry().type(), order.field())::sorted;
+        return order == null ? UnaryOperator.identity() : new ContentsOrder(only, order.field())::sorted;
     }
 
     private Stream<PackedEntry> sorted(Stream<PackedEntry> entries) {
-        boolean isWholeNumber = WholeNumbers.widthOf(queried.fields().get(field).typeName()) != 0;
-        Comparator<byte[]> byValue = isWholeNumber ? WholeNumbers::compare : Arrays::compareUnsigned;
+        Comparator<byte[]> byValue = Arrays::compareUnsigned;
         return entries.map(this::keyed)
                 .sorted(Comparator.comparing(Keyed::value, Comparator.nullsLast(byValue)))
                 .map(Keyed::entry);
@@ -59,13 +58,13 @@ final class ContentsOrder {
     private Keyed keyed(PackedEntry entry) {
         EntryType type = entry.type();
         int index = fieldIndexes.computeIfAbsent(type, this::fieldIndexIn);
-        return new Keyed(index < 0 ? null : PackedFields.unpack(entry.fields(), type.fieldCount())[index], entry);
+        byte[] value = index < 0 ? null : PackedFields.unpack(entry.fields(), type.fieldCount())[index];
+        return new Keyed(value == null || key == null ? value : key.apply(value), entry);
     }
 
     /** Returns the index of the field in a subclass or another version of the queried class, or -1 if it is missing. */
     private int fieldIndexIn(EntryType type) {
         var version = new EntryType(type.levels().subList(0, queried.levels().size()));
-        return FieldMapping.of(version, queried, WholeNumbers.COMPARED_BY_VALUE_SINCE)
-                .sourceIndex(field);
+        return FieldMapping.byValue(version, queried).sourceIndex(field);
     }
 }

@@ -9,9 +9,11 @@ import java.util.stream.Stream;
 import org.gridspace.annotation.Internal;
 import org.gridspace.client.session.Session;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.EnumRanks;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.WholeNumbers;
+import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.RequestLimits;
 import org.gridspace.vocabulary.Template;
@@ -22,9 +24,10 @@ import org.gridspace.wire.WireLimits;
  *
  * @param entry the class to match and the values that its fields must have; a null field matches any value
  * @param conditions additional conditions, all of which must hold
+ * @param isByValue whether the template selects what Java would select, rather than equal bytes
  */
 @Internal
-public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
+public record PackedTemplate(PackedEntry entry, List<Condition> conditions, boolean isByValue) {
     /** Maximum total size of the templates in one request, which must fit in one frame. */
     private static final long MAX_REQUEST_BYTES = WireLimits.FRAME_BYTES - (1 << 20);
 
@@ -52,6 +55,11 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
         }
     }
 
+    /** Creates a template that compares bytes. */
+    public PackedTemplate(PackedEntry entry, List<Condition> conditions) {
+        this(entry, conditions, false);
+    }
+
     /** Creates a standard JavaSpaces template, which has no conditions. */
     public PackedTemplate(PackedEntry entry) {
         this(entry, List.of());
@@ -74,7 +82,8 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
         return hasOrder()
                 ? new PackedTemplate(
                         entry,
-                        conditions.stream().filter(each -> !each.isOrder()).toList())
+                        conditions.stream().filter(each -> !each.isOrder()).toList(),
+                        isByValue)
                 : this;
     }
 
@@ -102,8 +111,27 @@ public record PackedTemplate(PackedEntry entry, List<Condition> conditions) {
     Template numbered(int typeId, Session session) {
         boolean anyVersion = typeId != 0 && session.version() >= ANY_VERSION_SINCE;
         int anyWidth = session.version() >= WholeNumbers.COMPARED_BY_VALUE_SINCE ? EntryType.ANY_WIDTH : 0;
-        return new Template(
-                anyVersion ? EntryType.ANY_VERSION + anyWidth + typeId : typeId, entry.fields(), conditions);
+        if (isByValue && session.version() < EntryType.BY_VALUE_SINCE) {
+            return new PackedTemplate(
+                            entry,
+                            conditions.stream()
+                                    .flatMap(PackedTemplate::byPosition)
+                                    .toList())
+                    .numbered(typeId, session);
+        }
+        int flags = EntryType.ANY_VERSION + anyWidth + (isByValue ? EntryType.BY_VALUE : 0);
+        return new Template(anyVersion ? flags + typeId : typeId, entry.fields(), conditions);
+    }
+
+    /** Returns the conditions for a space that knows only the stored positions of enum constants. */
+    private static Stream<Condition> byPosition(Condition condition) {
+        EnumRanks ranks = condition.comparison() == Comparison.AT_LEAST ? EnumRanks.decode(condition.value()) : null;
+        List<byte[]> constants = ranks == null ? List.of() : ranks.constants();
+        return constants.isEmpty()
+                ? Stream.of(condition)
+                : Stream.of(
+                        new Condition(condition.field(), Comparison.AT_LEAST, constants.get(0)),
+                        new Condition(condition.field(), Comparison.AT_MOST, constants.get(constants.size() - 1)));
     }
 
     static List<Template> numbered(

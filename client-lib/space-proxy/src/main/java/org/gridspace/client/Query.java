@@ -33,10 +33,13 @@ import org.jspecify.annotations.Nullable;
  * <p>A query is validated as it is built. An unknown field, or a value that does not fit the field, causes an
  * {@link IllegalArgumentException} that names the class and the field. Queries are immutable and can be reused.
  *
- * <p>As everywhere in a space, two values are equal if their encodings are equal, so the decimal 1.0 does not equal
- * 1.00. Range conditions use the order of {@code compareTo} and support numbers, strings, characters, enums, UUIDs and
- * the JDK's dates and times. For example, 1.0 and 1.00 compare as equal, so both are at most 1. A null field satisfies
- * no condition.
+ * <p>A condition selects what the same test selects in Java, or is refused. {@code is} and {@code isNot} follow {@code equals}, so
+ * an {@code ArrayList} equals a list from {@code List.of}, and the decimal 1.0 does not equal 1.00. Range conditions follow
+ * {@code compareTo}, and support numbers, strings, characters, enums, UUIDs and the JDK's dates and times. Floating-point fields
+ * follow Java's operators, so both zeros are equal, and NaN is in no range. A null field satisfies no condition.
+ *
+ * <p>An operation throws {@link org.gridspace.failure.RequestDenied} while the space holds entries of another version of the class
+ * in which it cannot compare a field that the query uses.
  *
  * @param <T> the class of the entries
  */
@@ -72,7 +75,8 @@ public final class Query<T> {
         this.packedType = other.packedType;
         this.fieldTypes = other.fieldTypes;
         this.values = values;
-        this.template = new PackedTemplate(new PackedEntry(packedType, PackedFields.pack(values)), conditions);
+        this.template = new PackedTemplate(
+                new PackedEntry(packedType, PackedFields.pack(values)), conditions, other.template.isByValue());
         this.decoder = other.decoder;
         this.groupField = groupField;
         this.groupLimit = groupLimit;
@@ -92,10 +96,16 @@ public final class Query<T> {
         this.packedType = packedType;
         this.fieldTypes = fieldTypes;
         this.values = values;
-        this.template = new PackedTemplate(new PackedEntry(packedType, PackedFields.pack(values)), conditions);
+        this.template = templateOf(new PackedEntry(packedType, PackedFields.pack(values)), conditions);
         this.decoder = null;
         this.groupField = ClaimRequest.Claim.NO_GROUPS;
         this.groupLimit = 1;
+    }
+
+    /** Returns the template of a query. Gridspace's own classes need no more than equal bytes. */
+    static PackedTemplate templateOf(PackedEntry entry, List<Condition> conditions) {
+        return new PackedTemplate(
+                entry, conditions, !entry.type().isJobEntry() && !entry.type().isBookkeeping());
     }
 
     /**
@@ -110,21 +120,15 @@ public final class Query<T> {
     }
 
     /**
-     * Returns a query that matches the same entries as a JavaSpaces template: non-null fields must be equal, and null
+     * Returns a query that resembles a JavaSpaces template: non-null fields must be equal, as for {@code is}, and null
      * fields match any value. Primitive record components cannot be null; to leave them unconstrained, use {@link #of}.
      *
      * @param template a record or an {@code Entry}
      */
     @SuppressWarnings("unchecked")
     public static <T> Query<T> like(T template) {
-        PackedEntry packed = CODEC.packObject(template);
         Class<T> type = (Class<T>) template.getClass();
-        return new Query<>(
-                type,
-                packed.type(),
-                CODEC.fieldTypesOf(type),
-                PackedFields.unpack(packed.fields(), packed.type().fieldCount()),
-                List.of());
+        return new Query<>(type, CODEC.typeOf(type), CODEC.fieldTypesOf(type), CODEC.encodeFields(template), List.of());
     }
 
     /**
@@ -158,7 +162,10 @@ public final class Query<T> {
                     + fieldType.getTypeName() + " have no order in a space; use a number, a string, an enum or a time");
         }
         var conditions = new ArrayList<>(template.unordered().conditions());
-        conditions.add(Condition.orderBy(index));
+        conditions.add(
+                fieldType.isEnum()
+                        ? new Condition(index, Comparison.ORDER, QueryValueEncoder.constants(fieldType, any -> true))
+                        : Condition.orderBy(index));
         return new Query<>(this, values, conditions, groupField, groupLimit);
     }
 
@@ -269,7 +276,8 @@ public final class Query<T> {
 
         private Field(int index, String name, Class<?> fieldType) {
             this.index = index;
-            this.value = new QueryValueEncoder(Query.this.type, Query.this.type.getName() + "." + name, fieldType);
+            this.value =
+                    new QueryValueEncoder(Query.this.type, index, Query.this.type.getName() + "." + name, fieldType);
         }
 
         /**
@@ -296,46 +304,50 @@ public final class Query<T> {
 
         /** Returns a query that also requires the field to be less than the limit. */
         public Query<T> lessThan(Comparable<?> limit) {
-            return with(Comparison.LESS, value.encodeLowerBound(limit));
+            return range(Comparison.LESS, limit);
         }
 
         /** Returns a query that also requires the field to be less than or equal to the limit. */
         public Query<T> atMost(Comparable<?> limit) {
-            return with(Comparison.AT_MOST, value.encodeUpperBound(limit));
+            return range(Comparison.AT_MOST, limit);
         }
 
         /** Returns a query that also requires the field to be greater than the limit. */
         public Query<T> greaterThan(Comparable<?> limit) {
-            return with(Comparison.GREATER, value.encodeUpperBound(limit));
+            return range(Comparison.GREATER, limit);
         }
 
         /** Returns a query that also requires the field to be greater than or equal to the limit. */
         public Query<T> atLeast(Comparable<?> limit) {
-            return with(Comparison.AT_LEAST, value.encodeLowerBound(limit));
+            return range(Comparison.AT_LEAST, limit);
         }
 
         /** Returns a query that also requires the field to be between two values, both inclusive. */
         public Query<T> between(Comparable<?> least, Comparable<?> most) {
-            return atLeast(least).with(index, Comparison.AT_MOST, value.encodeUpperBound(most));
+            return atLeast(least).with(value.range(Comparison.AT_MOST, most));
         }
 
         /** Returns a query that also requires the field to be a string that starts with the prefix. */
         public Query<T> startsWith(String prefix) {
-            byte[] encoded = value.encodeOrdered(prefix);
+            byte[] encoded = value.encode(prefix);
             byte[] first = Arrays.copyOf(encoded, encoded.length - 1); // drop the terminator, the lowest byte
             byte[] beyond = encoded.clone();
             beyond[beyond.length - 1] = (byte) 0xff; // never occurs in an encoded string
-            return with(Comparison.AT_LEAST, first).with(index, Comparison.LESS, beyond);
+            return with(Comparison.AT_LEAST, first).with(new Condition(index, Comparison.LESS, beyond));
         }
 
         private Query<T> with(Comparison comparison, byte[] encoded) {
-            return Query.this.with(index, comparison, encoded);
+            return Query.this.with(new Condition(index, comparison, encoded));
+        }
+
+        private Query<T> range(Comparison comparison, Comparable<?> limit) {
+            return Query.this.with(value.range(comparison, limit));
         }
     }
 
-    private Query<T> with(int field, Comparison comparison, byte[] encoded) {
+    private Query<T> with(Condition condition) {
         var more = new ArrayList<>(template.conditions());
-        more.add(new Condition(field, comparison, encoded));
+        more.add(condition);
         return new Query<>(this, values, more, groupField, groupLimit);
     }
 }

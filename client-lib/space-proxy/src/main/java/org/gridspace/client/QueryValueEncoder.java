@@ -3,19 +3,34 @@ package org.gridspace.client;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.function.Predicate;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.ValueBounds;
+import org.gridspace.entry.EnumRanks;
+import org.gridspace.vocabulary.Comparison;
+import org.gridspace.vocabulary.Condition;
 
 /**
  * Validates and encodes the values that a query compares with one field.
  *
  * @param entryClass the class that has the field
+ * @param index the field's index in the entry type
  * @param name the field's name, qualified with its class name, for error messages
  * @param type the field's declared type
  */
-record QueryValueEncoder(Class<?> entryClass, String name, Class<?> type) {
-    /** Encodes the value as it would be encoded in the field. */
+record QueryValueEncoder(Class<?> entryClass, int index, String name, Class<?> type) {
+    /** Encodes a value that the field must equal, or differ from. */
     byte[] encode(Object value) {
+        if (type == BigDecimal.class && value instanceof Number && !(value instanceof BigDecimal)) {
+            throw new IllegalArgumentException(
+                    name + " is a BigDecimal, whose scale counts for equality; pass a BigDecimal,"
+                            + " or use between to accept any scale");
+        }
+        return encodeConverted(value);
+    }
+
+    private byte[] encodeConverted(Object value) {
         if (value == null) {
             throw new IllegalArgumentException(
                     name + " cannot be compared with null; omit the condition to match any value");
@@ -26,27 +41,33 @@ record QueryValueEncoder(Class<?> entryClass, String name, Class<?> type) {
             throw new IllegalArgumentException(name + " is a " + boxed.getName() + " and cannot be compared with a "
                     + value.getClass().getName() + "; pass a value of the field's type");
         }
-        return Query.CODEC.encodeFor(entryClass, fitting);
+        return Query.CODEC.encodeFor(entryClass, index, fitting);
     }
 
-    /** Encodes the value like {@link #encode}, and checks that the encoding of its type preserves order. */
-    byte[] encodeOrdered(Object value) {
-        byte[] encoded = encode(value);
-        if (!EntryCodec.isOrdered(encoded)) {
-            throw new IllegalArgumentException(name + " cannot be used in a range condition: values of "
-                    + value.getClass().getName() + " have no order in a space; use is or isNot");
+    /** Returns the condition that the field is on one side of a limit. */
+    Condition range(Comparison comparison, Comparable<?> limit) {
+        byte[] encoded = encodeConverted(limit);
+        if (!ValueBounds.isOrdered(MethodType.methodType(type).wrap().returnType()) || !EntryCodec.isOrdered(encoded)) {
+            throw new IllegalArgumentException(
+                    name + " cannot be used in a range condition: values of " + type.getTypeName()
+                            + " have no order in a space; declare it as a number, a string, an enum or a time");
+        } else if (limit instanceof Enum<?> constant) {
+            return new Condition(
+                    index,
+                    Comparison.AT_LEAST,
+                    constants(type, each -> comparison.accepts(each.ordinal() - constant.ordinal())));
         }
-        return encoded;
+        boolean isLower = comparison == Comparison.LESS || comparison == Comparison.AT_LEAST;
+        return new Condition(
+                index, comparison, isLower ? ValueBounds.lowerBound(encoded) : ValueBounds.upperBound(encoded));
     }
 
-    /** Returns the smallest encoding of a value equal to {@code limit}, for {@code <} and {@code >=}. */
-    byte[] encodeLowerBound(Comparable<?> limit) {
-        return ValueBounds.lowerBound(encodeOrdered(limit));
-    }
-
-    /** Returns the largest encoding of a value equal to {@code limit}, for {@code <=} and {@code >}. */
-    byte[] encodeUpperBound(Comparable<?> limit) {
-        return ValueBounds.upperBound(encodeOrdered(limit));
+    /** Encodes the {@linkplain EnumRanks list} of an enum's constants that pass a test. */
+    static byte[] constants(Class<?> type, Predicate<Enum<?>> test) {
+        return EnumRanks.encode(Arrays.stream(type.getEnumConstants())
+                .filter(each -> test.test((Enum<?>) each))
+                .map(Query.CODEC::encode)
+                .toList());
     }
 
     /** Converts a number to the field's type, or returns it unchanged if there is no lossless conversion. */

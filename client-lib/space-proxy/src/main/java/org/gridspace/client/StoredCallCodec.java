@@ -136,7 +136,7 @@ final class StoredCallCodec {
                     in.constant(Comparison.values()),
                     in.bytes(WireLimits.ENTRY_BYTES, "value of a condition")));
         }
-        return new Query<>(new PackedTemplate(entry, conditions), PackedEntry.class, Function.identity());
+        return new Query<>(Query.templateOf(entry, conditions), PackedEntry.class, Function.identity());
     }
 
     private static PackedEntry readEntry(WireReader in) throws WireFormatException {

@@ -139,10 +139,11 @@ class QueryTest {
     void number_ofAnotherType_becomesTheFieldsIfItFits() {
         assertThat(value(ORDERS.where("amount").atLeast(100L))).isEqualTo(codec.encode(100));
         assertThat(value(ORDERS.where("number").atLeast(100))).isEqualTo(codec.encode(100L));
-        assertThat(value(ORDERS.where("price").isNot(100))).isEqualTo(codec.encode(new BigDecimal(100)));
+        assertThat(value(ORDERS.where("price").atLeast(100)))
+                .isEqualTo(value(ORDERS.where("price").atLeast(new BigDecimal(100))));
         assertThat(value(ORDERS.where("rate").atLeast(1))).isEqualTo(codec.encode(1.0));
         assertThat(value(ORDERS.where("rate").atLeast(0.5f))).isEqualTo(codec.encode(0.5));
-        assertThat(value(ORDERS.where("note").atLeast(1))).isEqualTo(codec.encode(1));
+        assertThat(value(ORDERS.where("note").isNot(1))).isEqualTo(codec.encode(1));
     }
 
     private static byte[] value(Query<?> query) {
@@ -206,6 +207,11 @@ class QueryTest {
         refused(() -> ORDERS.where("amount").atLeast(1L << 40), "out of range");
         refused(() -> ORDERS.where("amount").atLeast(1.5), "amount");
         refused(() -> ORDERS.where("paid").atLeast(true), "no order");
+        refused(() -> ORDERS.where("note").atLeast(1), "no order");
+        refused(() -> ORDERS.where("price").isNot(100), "scale");
+        refused(() -> ORDERS.where("note").is(new java.util.ArrayDeque<>()), "equals");
+        refused(() -> ORDERS.where("note").is(java.net.URI.create("file:/a")), "equals");
+        refused(() -> ORDERS.where("note").is(List.of(1)), "number");
         refused(() -> ORDERS.where("amount").is(1).where("amount").is(2), "amount");
         refused(() -> ORDERS.where("amount").startsWith("1"), "amount");
         assertThatThrownBy(() -> Query.of(String.class)).isInstanceOf(IllegalArgumentException.class);

@@ -1,6 +1,7 @@
 package org.gridspace.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -138,6 +139,7 @@ class StrandedEntriesTest extends ConsumerRig {
 
     @Test
     void consume_conditionsOnChangedFields_nameEachDifference() throws Exception {
+        space.count(CHARGES); // makes the others later versions, which do not keep this consumer from claiming
         writeAs(new WithoutAccount(5), CHARGE);
         writeAs(new WithText("ada", "5"), CHARGE);
         writeAs(new WithWrapper("ada", 0L), CHARGE);
@@ -212,8 +214,16 @@ class StrandedEntriesTest extends ConsumerRig {
                         CHARGES.where("cents").is(5),
                         CHARGES.where("cents").isNot(6),
                         CHARGES.where("cents").atLeast(1)))
-                .allSatisfy(query -> assertThat(query.reach(spaceLevel).finds(type))
-                        .isEqualTo(space.count(query).ready() == 1));
+                .allSatisfy(query -> {
+                    if (spaceLevel > 8
+                            && entry instanceof WithText
+                            && query.reach(spaceLevel).compared().contains(1)) {
+                        assertThatThrownBy(() -> space.count(query)).hasMessageContainingAll("cents", "another type");
+                    } else {
+                        assertThat(query.reach(spaceLevel).finds(type))
+                                .isEqualTo(space.count(query).ready() == 1);
+                    }
+                });
     }
 
     @ParameterizedTest

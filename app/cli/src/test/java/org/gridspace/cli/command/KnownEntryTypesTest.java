@@ -42,7 +42,7 @@ class KnownEntryTypesTest {
         ConditionArguments monday = ConditionArguments.parse(List.of("day=MONDAY"));
         EntryType shift = codec.typeOf(Shift.class);
 
-        assertThat(TypedConditions.of(shift, monday, 6).template().entry())
+        assertThat(TypedConditions.of(shift, monday, 6).template(false).entry())
                 .isEqualTo(codec.packObject(new Shift(DayOfWeek.MONDAY)));
         assertThatThrownBy(() -> TypedConditions.of(shift, monday, 5)).hasMessageContaining("upgraded");
     }

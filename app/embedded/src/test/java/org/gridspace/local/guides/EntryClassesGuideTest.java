@@ -65,12 +65,11 @@ class EntryClassesGuideTest extends GuideFixture {
     }
 
     @GridTest
-    void condition_onAList_comparesItsClassToo() {
+    void condition_onAList_comparesItsElements() {
         typed.write(new Cart("ada", new ArrayList<>(List.of("pen"))), TypedSpace.FOREVER);
         Query<Cart> query = Query.of(Cart.class).where("products").is(List.of("pen"));
 
-        assertThat(typed.contents(query)).isEmpty();
-        assertThat(ready(Cart.class)).containsExactly(new Cart("ada", List.of("pen")));
+        assertThat(typed.contents(query)).containsExactly(new Cart("ada", List.of("pen")));
     }
 
     @GridTest
@@ -89,7 +88,7 @@ class EntryClassesGuideTest extends GuideFixture {
     }
 
     @GridTest
-    void constantAtTheEnd_comesLastInARange() {
+    void range_onAnEnum_followsItsConstants() {
         Stream.of(State.values()).forEach(state -> write(new Invoice(state)));
 
         assertThat(typed.contents(Query.of(Invoice.class).where("state").atLeast(State.SHIPPED)))

@@ -45,6 +45,8 @@ public record QueryReach(EntryType type, List<Integer> compared, int groupField,
             return Optional.of("a field named job makes their version an unrelated class");
         }
         return compared.stream()
+                .filter(field -> level < EntryType.BY_VALUE_SINCE
+                        || FieldMapping.byValue(version, type).sourceIndex(field) < 0)
                 .flatMap(field -> difference(version, field).stream())
                 .findFirst();
     }

@@ -33,7 +33,8 @@ import org.gridspace.entry.WholeNumbers;
  *       and a claim can allow several entries of a group at a time. A new token retries only the claims of its class.
  *       Delayed entries can be made due or dead by a template.
  *   <li>A named map, queue or atomic value that holds something outlasts its lease. A space has at most 5,000 of them.
- *       A client can give back the entries of a take.
+ *       A client can give back the entries of a take. Templates with the flag {@code EntryType.BY_VALUE} select what Java
+ *       would select, or are refused.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.

@@ -31,15 +31,19 @@ final class ClassVersions {
 
     private record Subclass(String className, boolean hasJob) {}
 
-    /** The mappings from one version to another, without and with {@link EntryType#ANY_WIDTH}. */
-    record Mappings(FieldMapping sameTypes, FieldMapping anyWidth) {
+    /** The mappings from one version to another, without flags, with {@link EntryType#ANY_WIDTH}, and with {@link EntryType#BY_VALUE}. */
+    record Mappings(FieldMapping sameTypes, FieldMapping anyWidth, FieldMapping byValue) {
         static Mappings of(TypeNode from, TypeNode to) {
             FieldMapping anyWidth = FieldMapping.of(from.type(), to.type(), WholeNumbers.COMPARED_BY_VALUE_SINCE);
-            return new Mappings(anyWidth.resizes() ? FieldMapping.of(from.type(), to.type()) : anyWidth, anyWidth);
+            FieldMapping byValue = FieldMapping.byValue(from.type(), to.type());
+            return new Mappings(
+                    anyWidth.resizes() ? FieldMapping.of(from.type(), to.type()) : anyWidth,
+                    anyWidth,
+                    byValue.hasSourcesOf(anyWidth) ? anyWidth : byValue);
         }
 
         FieldMapping usedBy(CompiledTemplate pattern) {
-            return pattern.anyWidth() ? anyWidth : sameTypes;
+            return pattern.isByValue() ? byValue : pattern.anyWidth() ? anyWidth : sameTypes;
         }
     }
 

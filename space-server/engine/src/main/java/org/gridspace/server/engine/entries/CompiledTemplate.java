@@ -9,6 +9,7 @@ import org.gridspace.entry.FieldMapping;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.ValueTest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param type the type to match, including its subtypes
  * @param anyVersion whether entries of other versions of the class also match, as if they were of this version
  * @param anyWidth whether whole numbers of another width in those versions are compared by value
+ * @param wanted for a template with {@link EntryType#BY_VALUE}, the test of each field that is set; otherwise null
  * @param skipsJobEntries whether job entries never match
  * @param fields the packed fields
  * @param mask bit i is set if field i is not null
@@ -31,6 +33,7 @@ public record CompiledTemplate(
         TypeNode type,
         boolean anyVersion,
         boolean anyWidth,
+        @Nullable ValueTest @Nullable [] wanted,
         boolean skipsJobEntries,
         byte[] fields,
         long mask,
@@ -58,11 +61,13 @@ public record CompiledTemplate(
         boolean anyVersion = template.typeId() >= EntryType.ANY_VERSION;
         boolean anyWidth = (template.typeId() & EntryType.ANY_WIDTH) != 0;
         boolean skipsJobEntries = (template.typeId() & EntryType.NO_JOB_ENTRIES) != 0;
-        FieldConditions conditions = FieldConditions.of(template.conditions());
+        boolean byValue = (template.typeId() & EntryType.BY_VALUE) != 0;
+        FieldConditions conditions = FieldConditions.of(template.conditions(), byValue ? type : null);
         return new CompiledTemplate(
                 type,
                 anyVersion,
                 anyWidth,
+                byValue ? testsOf(type, fields) : null,
                 skipsJobEntries,
                 fields,
                 mask,
@@ -73,12 +78,29 @@ public record CompiledTemplate(
                 0);
     }
 
+    private static @Nullable ValueTest[] testsOf(TypeNode type, byte[] fields) {
+        @Nullable ValueTest[] tests = new @Nullable ValueTest[type.fieldCount()];
+        int at = 0;
+        for (int i = 0; i < tests.length; i++) {
+            int start = PackedFields.valueStart(fields, at);
+            at = PackedFields.next(fields, at);
+            tests[i] = start < 0 ? null : new ValueTest(type.fieldType(i), Arrays.copyOfRange(fields, start, at));
+        }
+        return tests;
+    }
+
+    /** Returns whether this template has the flag {@link EntryType#BY_VALUE}. */
+    public boolean isByValue() {
+        return wanted != null;
+    }
+
     /** Returns a copy for a scoped session, which sets the given fields in all its templates of this type. */
     public CompiledTemplate scoped(long scopeFields, FieldHash keyed) {
         return new CompiledTemplate(
                 type,
                 anyVersion,
                 anyWidth,
+                wanted,
                 skipsJobEntries,
                 fields,
                 mask,
@@ -93,7 +115,18 @@ public record CompiledTemplate(
     CompiledTemplate withoutConditions() {
         byte[] none = PackedFields.pack(new byte[type.fieldCount()][]);
         return new CompiledTemplate(
-                type, anyVersion, anyWidth, skipsJobEntries, none, 0, 0, FieldConditions.NONE, false, 0, 0);
+                type,
+                anyVersion,
+                anyWidth,
+                wanted == null ? null : testsOf(type, none),
+                skipsJobEntries,
+                none,
+                0,
+                0,
+                FieldConditions.NONE,
+                false,
+                0,
+                0);
     }
 
     /** Returns whether this template can match other versions of its class that exist. */
@@ -107,6 +140,7 @@ public record CompiledTemplate(
                 type,
                 false,
                 false,
+                wanted,
                 skipsJobEntries,
                 fields,
                 mask,
@@ -125,7 +159,7 @@ public record CompiledTemplate(
     @Nullable
     CompiledTemplate translated(ClassVersions.OtherVersion version, FieldHash keyed) {
         FieldMapping to = version.to().usedBy(this);
-        byte[] translated = to.translateAndResize(fields);
+        byte[] translated = isByValue() ? to.translate(fields) : to.translateAndResize(fields);
         if (countValues(translated) < countValues(fields)) {
             return null;
         }
@@ -135,7 +169,7 @@ public record CompiledTemplate(
             if (field < 0 && !condition.isOrder()) {
                 return null;
             }
-            int width = field < 0 ? 0 : to.resizedWidth(field);
+            int width = field < 0 || isByValue() ? 0 : to.resizedWidth(field);
             demanded.add(new Condition(field, condition.comparison(), condition.value()).forWidth(width));
         }
         return of(version.type(), new Template(idOf(version.type()), translated, demanded), keyed);
@@ -156,7 +190,7 @@ public record CompiledTemplate(
     }
 
     private int idOf(TypeNode version) {
-        return skipsJobEntries ? EntryType.NO_JOB_ENTRIES + version.id() : version.id();
+        return (skipsJobEntries ? EntryType.NO_JOB_ENTRIES : 0) + (isByValue() ? EntryType.BY_VALUE : 0) + version.id();
     }
 
     /** Returns whether entries of the given type never match, even if the type is a subtype of this template's. */
@@ -240,7 +274,7 @@ public record CompiledTemplate(
             return false;
         }
         FieldMapping toOwn = version.to().usedBy(this);
-        if (!toOwn.resizes()) {
+        if (isByValue() || !toOwn.resizes()) {
             return matches(toOwn.translate(entry));
         }
         // The entry's number may not fit this version, so the template is translated, as for a search. No index needs
@@ -254,18 +288,24 @@ public record CompiledTemplate(
         int mine = 0;
         int entryAt = 0;
         int end = mask == 0 && fields.length <= MASKED_FIELDS ? 0 : fields.length; // 0 if no field is set
-        while (mine < end) {
+        for (int field = 0; mine < end; field++) {
             int myNext = PackedFields.next(fields, mine);
             int entryNext = PackedFields.next(entry, entryAt);
             if (fields[mine] != 0
                     && !Arrays.equals(fields, mine, myNext, entry, entryAt, entryNext)
-                    && !matchesByName(mine, myNext, entry, entryAt, entryNext)) {
+                    && !(wanted == null
+                            ? matchesByName(mine, myNext, entry, entryAt, entryNext)
+                            : isEqual(wanted[field], entry, entryAt, entryNext))) {
                 return false;
             }
             mine = myNext;
             entryAt = entryNext;
         }
         return conditions == FieldConditions.NONE || conditions.areMetBy(type, entry);
+    }
+
+    private static boolean isEqual(@Nullable ValueTest test, byte[] entry, int at, int next) {
+        return test != null && entry[at] != 0 && test.isEqual(entry, PackedFields.valueStart(entry, at), next);
     }
 
     private boolean matchesByName(int mine, int myNext, byte[] entry, int entryAt, int entryNext) {

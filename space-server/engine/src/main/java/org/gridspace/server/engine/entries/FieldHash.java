@@ -3,14 +3,17 @@ package org.gridspace.server.engine.entries;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import org.gridspace.entry.EnumValues;
+import org.gridspace.entry.Numbers;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.ValueFingerprint;
+import org.gridspace.vocabulary.ValueTest;
 
 /**
  * Hashes the entry fields that a bit mask selects. The hash is keyed, so that a client that does not know the key
  * cannot craft colliding entries. Collisions only cost time, because every match is compared byte by byte. The mixing
  * function is that of wyhash (Wang Yi, public domain): multiply two 64-bit values and fold the halves of the product.
  *
- * <p>The ordinal of an enum constant is left out at every feature level, so indexes stay valid when the level rises.
+ * <p>Values that any template finds equal have the same hash at every feature level, so indexes stay valid when the level rises.
  */
 public class FieldHash {
     /** The result when a selected field is null. Such an entry matches no template that sets those fields. */
@@ -66,16 +69,23 @@ public class FieldHash {
                 if (start < 0) {
                     return NONE;
                 }
-                int ordinal = EnumValues.ordinalOffset(fields, start, end);
-                if (ordinal >= 0) {
-                    hash = bytes(fields, start, ordinal, hash);
-                    start = ordinal + EnumValues.ORDINAL_BYTES;
-                }
-                hash = bytes(fields, start, end, hash);
+                hash = value(fields, start, end, hash);
             }
             at = end;
         }
         return hash == NONE ? 1 : hash;
+    }
+
+    private static long value(byte[] fields, int start, int end, long seed) {
+        if (Numbers.isNumber(fields, start, end)) {
+            return mix(mix(seed ^ Numbers.hash(fields, start), K1) ^ seed, K0);
+        } else if (ValueTest.isComposite(fields, start, end)) {
+            return mix(seed ^ ValueFingerprint.hash(fields, start, end, seed), K1);
+        }
+        int ordinal = EnumValues.ordinalOffset(fields, start, end);
+        return ordinal < 0
+                ? bytes(fields, start, end, seed)
+                : bytes(fields, ordinal + EnumValues.ORDINAL_BYTES, end, bytes(fields, start, ordinal, seed));
     }
 
     private static long bytes(byte[] data, int start, int end, long seed) {

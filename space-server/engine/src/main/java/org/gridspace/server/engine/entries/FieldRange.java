@@ -2,10 +2,12 @@ package org.gridspace.server.engine.entries;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.WholeNumbers;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.SortKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param high the upper bound, or null if there is none
  * @param highIncluded whether the upper bound is inclusive
  * @param empty whether the range contains no value
+ * @param key maps the values to the bytes that the tag, the bounds and the order refer to, or null if these are the values
  */
 record FieldRange(
         int field,
@@ -28,7 +31,8 @@ record FieldRange(
         boolean lowIncluded,
         byte @Nullable [] high,
         boolean highIncluded,
-        boolean empty) {
+        boolean empty,
+        @Nullable SortKey key) {
     /** The tag of a range that contains all values, followed by null. */
     static final int ANY_TAG = Integer.MIN_VALUE;
 
@@ -47,22 +51,56 @@ record FieldRange(
             }
             if (range == null) {
                 byte tag = condition.value().length == 0 ? 0 : condition.value()[0];
-                range = new FieldRange(condition.field(), tag, null, true, null, true, false);
+                range = new FieldRange(condition.field(), tag, null, true, null, true, false, null);
             }
             if (condition.field() == range.field) {
                 range = range.and(condition);
             }
         }
         if (range == null && order != null) {
-            return new FieldRange(order.field(), ANY_TAG, null, true, null, true, false);
+            return new FieldRange(order.field(), ANY_TAG, null, true, null, true, false, null);
         }
         return range == null || range.low == null || range.high == null ? range : range.checked(range.low, range.high);
+    }
+
+    /** Like {@link #of}, for a template of the given type that compares by value. */
+    static @Nullable FieldRange byValue(List<Condition> conditions, TypeNode type) {
+        FieldRange plain = of(conditions);
+        SortKey key = plain == null || plain.field < 0
+                ? null
+                : SortKey.of(type.fieldType(plain.field), plain.field, conditions);
+        if (key == null) {
+            return plain;
+        }
+        // Any value that a list of constants lacks has the key after the last constant.
+        FieldRange range = Objects.requireNonNull(of(conditions.stream()
+                .map(each -> each.isOrder() || each.comparison() == Comparison.NOT_EQUAL
+                        ? each
+                        : new Condition(
+                                each.field(),
+                                key.constants() == null ? each.comparison() : Comparison.LESS,
+                                key.apply(each.value())))
+                .toList()));
+        return new FieldRange(
+                range.field, range.tag, range.low, range.lowIncluded, range.high, range.highIncluded, range.empty, key);
+    }
+
+    /** Returns the packed fields that {@link #valueStart} and {@link #valueEnd} expect: the entry's, or just its key. */
+    byte[] keyed(byte[] fields) {
+        if (key == null) {
+            return fields;
+        }
+        int at = offsetIn(fields);
+        int start = PackedFields.valueStart(fields, at);
+        return PackedFields.pack(new byte[][] {
+            start < 0 ? null : key.apply(Arrays.copyOfRange(fields, start, PackedFields.next(fields, at)))
+        });
     }
 
     private FieldRange and(Condition condition) {
         byte[] value = condition.value();
         if (value.length == 0 || value[0] != tag) {
-            return new FieldRange(field, tag, low, lowIncluded, high, highIncluded, true);
+            return new FieldRange(field, tag, low, lowIncluded, high, highIncluded, true, key);
         }
         return switch (condition.comparison()) {
             case NOT_EQUAL, ORDER -> this;
@@ -78,7 +116,7 @@ record FieldRange(
         if (order > 0) {
             return this;
         }
-        return new FieldRange(field, tag, low, lowIncluded, value, included && (order < 0 || highIncluded), empty);
+        return new FieldRange(field, tag, low, lowIncluded, value, included && (order < 0 || highIncluded), empty, key);
     }
 
     private FieldRange above(byte[] value, boolean included) {
@@ -86,18 +124,19 @@ record FieldRange(
         if (order < 0) {
             return this;
         }
-        return new FieldRange(field, tag, value, included && (order > 0 || lowIncluded), high, highIncluded, empty);
+        return new FieldRange(
+                field, tag, value, included && (order > 0 || lowIncluded), high, highIncluded, empty, key);
     }
 
     private FieldRange checked(byte[] least, byte[] most) {
         int order = Arrays.compareUnsigned(least, most);
         boolean none = order > 0 || order == 0 && !(lowIncluded && highIncluded);
-        return new FieldRange(field, tag, low, lowIncluded, high, highIncluded, empty || none);
+        return new FieldRange(field, tag, low, lowIncluded, high, highIncluded, empty || none, key);
     }
 
     /** Compares two entries by the range's field, with null last, and then by age. */
     int compare(byte[] one, long oneId, byte[] other, long otherId) {
-        int order = compareValues(one, this, other, false);
+        int order = compareValues(keyed(one), this, keyed(other), false);
         return order != 0 ? order : Long.compare(oneId, otherId);
     }
 
@@ -108,7 +147,7 @@ record FieldRange(
      * @param type the version to which this range belongs
      */
     int compare(TypeNode type, byte[] one, long oneId, FieldRange otherRange, byte[] other, long otherId) {
-        int order = compareValues(one, otherRange, other, field >= 0 && type.isResized(field));
+        int order = compareValues(keyed(one), otherRange, otherRange.keyed(other), field >= 0 && type.isResized(field));
         return order != 0 ? order : Long.compare(oneId, otherId);
     }
 
@@ -137,10 +176,11 @@ record FieldRange(
     }
 
     /** Returns whether the entry's value, which must have the range's tag, is above the upper bound. */
-    boolean endsBefore(byte[] fields) {
+    boolean endsBefore(byte[] entry) {
         if (high == null) {
             return false;
         }
+        byte[] fields = keyed(entry);
         int at = at(fields);
         int start = PackedFields.valueStart(fields, at);
         int order = Arrays.compareUnsigned(fields, start, PackedFields.next(fields, at), high, 0, high.length);
@@ -148,6 +188,10 @@ record FieldRange(
     }
 
     private int at(byte[] fields) {
+        return key == null ? offsetIn(fields) : 0;
+    }
+
+    private int offsetIn(byte[] fields) {
         int at = 0;
         for (int i = 0; i < field; i++) {
             at = PackedFields.next(fields, at);

@@ -31,6 +31,7 @@ record GroupQuery(CompiledTemplate pattern, int field, int limit) implements Com
         order = order != 0 ? order : Integer.compare(limit, other.limit);
         order = order != 0 ? order : Boolean.compare(pattern.anyVersion(), other.pattern.anyVersion());
         order = order != 0 ? order : Boolean.compare(pattern.anyWidth(), other.pattern.anyWidth());
+        order = order != 0 ? order : Boolean.compare(pattern.isByValue(), other.pattern.isByValue());
         order = order != 0 ? order : Arrays.compare(pattern.fields(), other.pattern.fields());
         order = order != 0 ? order : Integer.compare(mine.size(), theirs.size());
         for (int i = 0; order == 0 && i < mine.size(); i++) {

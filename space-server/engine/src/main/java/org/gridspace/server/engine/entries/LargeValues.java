@@ -5,6 +5,7 @@ import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Cell;
 import org.gridspace.server.engine.command.ValueLoad;
@@ -12,6 +13,7 @@ import org.gridspace.server.engine.command.ValueStore;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.Template;
+import org.gridspace.vocabulary.ValueTest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,9 +143,17 @@ public final class LargeValues {
 
     /** Makes the fields resident whose large values a valid template compares. No cursor may be in use. */
     public void use(TypeNode type, Template template) {
-        if (values != ValueStore.NONE && (!template.conditions().isEmpty() || mayHaveLarge(template.fields()))) {
-            use(type, comparedBy(template));
+        if (values != ValueStore.NONE
+                && (!template.conditions().isEmpty() || mayHaveLarge(template.fields()) || isByValue(template))) {
+            BitSet compared = comparedBy(template);
+            if (!compared.isEmpty()) {
+                use(type, compared);
+            }
         }
+    }
+
+    private static boolean isByValue(Template template) {
+        return (template.typeId() & EntryType.BY_VALUE) != 0;
     }
 
     private boolean mayHaveLarge(byte[] fields) {
@@ -184,7 +194,9 @@ public final class LargeValues {
     public BitSet comparedBy(Template template) {
         var fields = new BitSet();
         for (Condition condition : template.conditions()) {
-            if (condition.comparison() != Comparison.NOT_EQUAL || isLarge(condition.value())) {
+            if (condition.comparison() != Comparison.NOT_EQUAL
+                    || isLarge(condition.value())
+                    || isByValue(template) && ValueTest.isComposite(condition.value(), 0, condition.value().length)) {
                 fields.set(condition.field());
             }
         }
@@ -192,6 +204,14 @@ public final class LargeValues {
             fields.set(field);
             return false;
         });
+        byte[] wanted = template.fields();
+        for (int at = 0, field = 0; isByValue(template) && at < wanted.length; field++) {
+            int start = PackedFields.valueStart(wanted, at);
+            at = PackedFields.next(wanted, at);
+            if (start >= 0 && ValueTest.isComposite(wanted, start, at)) { // an equal value may be larger
+                fields.set(field);
+            }
+        }
         return fields;
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -61,7 +62,7 @@ public final class OrderedIndex {
 
     OrderedIndex(long mask, FieldRange range, FieldHash hash, EntryTable entries) {
         this.mask = mask;
-        this.indexed = new FieldRange(range.field(), range.tag(), null, true, null, true, false);
+        this.indexed = new FieldRange(range.field(), range.tag(), null, true, null, true, false, range.key());
         this.tagBytes = range.tag() == FieldRange.ANY_TAG ? 0 : 1;
         this.hash = hash;
         this.entries = entries;
@@ -69,7 +70,10 @@ public final class OrderedIndex {
 
     /** Returns whether this index can answer templates with the given shape and range. */
     boolean serves(long shape, FieldRange range) {
-        return mask == shape && indexed.field() == range.field() && indexed.tag() == range.tag();
+        return mask == shape
+                && indexed.field() == range.field()
+                && indexed.tag() == range.tag()
+                && Objects.equals(indexed.key(), range.key());
     }
 
     long lastUsed() {
@@ -272,7 +276,7 @@ public final class OrderedIndex {
         probe.prefix = other.rows[at + 1];
         probe.tail = other.rows[at + 2];
         if (probe.tail >>> LENGTH_SHIFT == LONG_VALUE && probe.prefix == one.rows[row * WIDTH + 1]) {
-            probe.bytes = entries.fields(probe.tail & ID_MASK);
+            probe.bytes = indexed.keyed(entries.fields(probe.tail & ID_MASK));
             probe.from = indexed.valueStart(probe.bytes) + tagBytes;
             probe.to = indexed.valueEnd(probe.bytes);
         }
@@ -299,13 +303,14 @@ public final class OrderedIndex {
         return byKey != 0 ? byKey : indexed.compare(oneFields, one, otherFields, other);
     }
 
-    private boolean probeFor(long id, byte[] fields) {
+    private boolean probeFor(long id, byte[] entry) {
+        byte[] fields = indexed.keyed(entry);
         int start = indexed.valueStart(fields);
         int end = start < 0 ? start : indexed.valueEnd(fields);
         if (indexed.tag() != FieldRange.ANY_TAG && (start == end || fields[start] != indexed.tag())) {
             return false;
         }
-        long key = hash.of(fields, mask);
+        long key = hash.of(entry, mask);
         set(key, fields, start + tagBytes, end, id);
         if (start < 0) {
             probe.prefix = -1;
@@ -366,7 +371,7 @@ public final class OrderedIndex {
         }
         long tail = rows[at + 2];
         if (tail >>> LENGTH_SHIFT == LONG_VALUE && row.tail >>> LENGTH_SHIFT == LONG_VALUE) {
-            byte[] fields = entries.fields(tail & ID_MASK);
+            byte[] fields = indexed.keyed(entries.fields(tail & ID_MASK));
             int start = indexed.valueStart(fields) + tagBytes;
             int order = Arrays.compareUnsigned(fields, start, indexed.valueEnd(fields), row.bytes, row.from, row.to);
             if (order != 0) {

@@ -46,7 +46,8 @@ public final class RequestValidator {
 
     /** Returns the type of a template, or null if it is not defined. */
     private @Nullable TypeNode typeOf(Template template) {
-        if ((template.typeId() & EntryType.ANY_WIDTH) != 0 && level.getAsInt() < WholeNumbers.COMPARED_BY_VALUE_SINCE) {
+        if ((template.typeId() & EntryType.ANY_WIDTH) != 0 && level.getAsInt() < WholeNumbers.COMPARED_BY_VALUE_SINCE
+                || (template.typeId() & EntryType.BY_VALUE) != 0 && level.getAsInt() < EntryType.BY_VALUE_SINCE) {
             return null;
         } else if (level.getAsInt() >= FeatureLevel.JOB_PROTECTION) {
             return types.node(template.typeIdWithoutFlags());
@@ -117,6 +118,22 @@ public final class RequestValidator {
             }
         }
         return refusalOfScans(templates);
+    }
+
+    /** Like {@link #refusalOf(Template)}, for a new request, which must also be able to compare the stored entries. */
+    public Outcome.@Nullable Refused refusalOfSearch(Template template, StoredVersions.Search search) {
+        Outcome.Refused invalid = refusalOf(template);
+        return invalid != null ? invalid : StoredVersions.refusalOf(store, definedType(template), template, search);
+    }
+
+    /** Like {@link #refusalOfTemplates}, for a new request, which must also be able to compare the stored entries. */
+    public Outcome.@Nullable Refused refusalOfSearch(List<Template> templates) {
+        Outcome.Refused refusal = refusalOfTemplates(templates);
+        for (int i = 0; refusal == null && i < templates.size(); i++) {
+            refusal = StoredVersions.refusalOf(
+                    store, definedType(templates.get(i)), templates.get(i), StoredVersions.Search.LIVING);
+        }
+        return refusal;
     }
 
     /** Returns a refusal if one request could need too many scans for the given valid templates, and otherwise null. */

@@ -102,6 +102,11 @@ public final class TypeNode {
         return fieldCount;
     }
 
+    /** Returns the binary name of a field's declared type. */
+    public String fieldType(int index) {
+        return fields.get(index).typeName();
+    }
+
     String fieldName(int index) {
         return fields.get(index).name();
     }

@@ -52,7 +52,7 @@ public final class WatcherIndex<W extends EntryWatcher> {
         for (ClassVersions.OtherVersion version : type.otherVersions()) {
             TypeWatcherIndex<W> shapes = of(version.type());
             if (shapes != null && shapes.shapeCount() > 0) {
-                buckets = shapes.collect(version.to().anyWidth().translateAndResize(fields), hash, buckets);
+                buckets = shapes.collect(version.to().byValue().translate(fields), hash, buckets);
             }
         }
         return buckets;

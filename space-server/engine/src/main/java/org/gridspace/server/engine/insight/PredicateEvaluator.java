@@ -1,5 +1,9 @@
 package org.gridspace.server.engine.insight;
 
+import org.gridspace.vocabulary.ValueTest;
+import org.gridspace.entry.Numbers;
+import java.util.Map;
+import java.util.HashMap;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +25,8 @@ final class PredicateEvaluator {
 
     private final List<Filter.Test> tests;
     private final Function<TypeNode, int[]> fieldIndexes;
+ private final boolean isByValue;
+ private final Map<List<Object>, ValueTest> valueTests = new HashMap<>();
     private final Int2ObjectOpenHashMap<int[]> known = new Int2ObjectOpenHashMap<>();
 
     /**
@@ -28,7 +34,7 @@ final class PredicateEvaluator {
      *
      * @param fieldIndexes returns the index of each tested field in a type, or {@link #NO_FIELD}
      */
-    PredicateEvaluator(List<Filter.Test> tests, Function<TypeNode, int[]> fieldIndexes) {
+    PredicateEvaluator(List<Filter.Test> tests, boolean isByValue, Function<TypeNode, int[]> fieldIndexes) { this.isByValue = isByValue;
         this.tests = tests;
         this.fieldIndexes = fieldIndexes;
     }
@@ -38,7 +44,7 @@ final class PredicateEvaluator {
      * is used.
      */
     static PredicateEvaluator byNames(List<Filter.Test> tests) {
-        return new PredicateEvaluator(tests, type -> {
+        return new PredicateEvaluator(tests, false, type -> {
             List<String> names =
                     type.type().fields().stream().map(EntryType.Field::name).toList();
             return tests.stream()
@@ -146,7 +152,7 @@ final class PredicateEvaluator {
         return at;
     }
 
-    private static boolean isMet(Filter.Test test, TypeNode type, byte[] fields, int fieldIndex) {
+    private boolean isMet(Filter.Test test, TypeNode type, byte[] fields, int fieldIndex) {
         int at = start(fields, fieldIndex);
         int start = PackedFields.valueStart(fields, at);
         if (start < 0) {
@@ -154,6 +160,10 @@ final class PredicateEvaluator {
         }
         int end = PackedFields.next(fields, at);
         Filter.Comparison comparison = test.comparison();
+        if (isByValue && comparison != Filter.Comparison.STARTS_WITH) {
+            String typeName = type.fieldType(fieldIndex);
+            return comparison.isMet(valueTests.computeIfAbsent(List.of(test, Numbers.isNumeric(typeName)), any -> new ValueTest(typeName, test.value())), fields, start, end);
+        }
         if ((comparison == Filter.Comparison.IS || comparison == Filter.Comparison.IS_NOT)
                 && type.matchesByName(fields, start, end, test.value(), 0, test.value().length)) {
             return comparison == Filter.Comparison.IS;

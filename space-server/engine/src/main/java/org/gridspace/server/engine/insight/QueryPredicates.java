@@ -92,6 +92,7 @@ final class QueryPredicates {
         }
         PredicateEvaluator evaluator = new PredicateEvaluator(
                 tests,
+                pattern.isByValue(),
                 type -> places.stream()
                         .mapToInt(place -> pattern.fieldIndexIn(place, type))
                         .toArray());

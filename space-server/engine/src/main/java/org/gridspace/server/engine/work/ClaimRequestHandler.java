@@ -1,11 +1,11 @@
 package org.gridspace.server.engine.work;
 
-import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
-import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import static org.gridspace.server.engine.entries.RequestValidator.refused;
 import static org.gridspace.server.engine.entries.RequestValidator.unknownTransaction;
 
 import it.unimi.dsi.fastutil.longs.LongList;
+import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
+import it.unimi.dsi.fastutil.longs.LongRBTreeSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +20,7 @@ import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntrySelection;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
+import org.gridspace.server.engine.entries.StoredVersions;
 import org.gridspace.server.engine.session.EntryBatch;
 import org.gridspace.server.engine.session.MatchParameters;
 import org.gridspace.server.engine.session.Session;
@@ -53,7 +54,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
 
     @Override
     public Outcome claim(ClaimRequest.Claim request, Session session) {
-        Outcome.Refused refusal = refusalOf(request.template());
+        Outcome.Refused refusal = refusalOf(request.template(), StoredVersions.Search.CLAIM);
         if (refusal != null) {
             return refusal;
         } else if (!request.retry().isValid()
@@ -130,7 +131,8 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         Outcome receipt = session.receipt(request.take());
         for (FoundEntry entry : receipt == null ? List.<FoundEntry>of() : Session.entriesOf(receipt)) {
             if (asked.contains(entry.entryId())
-                    && !Objects.requireNonNull(state.types().node(entry.typeId())).isJobEntry()) {
+                    && !Objects.requireNonNull(state.types().node(entry.typeId()))
+                            .isJobEntry()) {
                 ids.add(entry.entryId());
             }
         }
@@ -374,7 +376,11 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
     }
 
     private Outcome.@Nullable Refused refusalOf(Template template) {
-        return refusalOf(validator.refusalOf(template), template.typeIdWithoutFlags());
+        return refusalOf(template, StoredVersions.Search.ALL);
+    }
+
+    private Outcome.@Nullable Refused refusalOf(Template template, StoredVersions.Search search) {
+        return refusalOf(validator.refusalOfSearch(template, search), template.typeIdWithoutFlags());
     }
 
     /** @param invalid the refusal of the request's entry or template, or null if that is valid */

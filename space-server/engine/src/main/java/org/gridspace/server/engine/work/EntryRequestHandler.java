@@ -10,6 +10,7 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
+import org.gridspace.server.engine.entries.StoredVersions;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.MatchParameters;
 import org.gridspace.server.engine.session.Session;
@@ -87,7 +88,7 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
                 || holds && (request.transaction() != 0 || !request.kind().takes())) {
             return refused(Refusal.BAD_REQUEST, "a negative time, or a hold that is no plain take");
         }
-        Outcome.Refused refusal = validator.refusalOf(request.template());
+        Outcome.Refused refusal = validator.refusalOfSearch(request.template(), StoredVersions.Search.LIVING);
         if (refusal != null) {
             return refusal;
         }
@@ -105,7 +106,7 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
         if (request.timeoutMillis() < 0 || request.maxEntries() <= 0) {
             return refused(Refusal.BAD_REQUEST, "a negative time, or a batch of nothing");
         }
-        Outcome.Refused refusal = validator.refusalOfTemplates(request.templates());
+        Outcome.Refused refusal = validator.refusalOfSearch(request.templates());
         if (refusal != null) {
             return refusal;
         }

@@ -7,6 +7,7 @@ import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.RequestValidator;
+import org.gridspace.server.engine.entries.StoredVersions;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.TypeTree;
 import org.gridspace.server.engine.session.HeapWaitParameters;
@@ -94,7 +95,7 @@ public final class ReadOnlyCommandHandler {
                 || request.timeoutMillis() < 0
                 || request.holdMillis() != 0
                 || !isNew(request.sequence(), session)
-                || validator.refusalOf(request.template()) != null) {
+                || validator.refusalOfSearch(request.template(), StoredVersions.Search.LIVING) != null) {
             return null;
         }
         CompiledTemplate pattern =

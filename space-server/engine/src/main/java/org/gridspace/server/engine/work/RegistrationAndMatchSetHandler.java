@@ -41,7 +41,7 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
         if (request.maxEntries() <= 0 || request.count() < 0) { // a count of 0 is valid and only opens the match set
             return refused(Refusal.BAD_REQUEST, "a match set of nothing");
         }
-        Outcome.Refused refusal = validator.refusalOfTemplates(request.templates());
+        Outcome.Refused refusal = validator.refusalOfSearch(request.templates());
         if (refusal != null) {
             return refusal;
         }
@@ -72,7 +72,7 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
         if (request.leaseMillis() <= 0) {
             return badLease();
         }
-        Outcome.Refused refusal = validator.refusalOfTemplates(request.templates());
+        Outcome.Refused refusal = validator.refusalOfSearch(request.templates());
         if (refusal != null) {
             return refusal;
         }
