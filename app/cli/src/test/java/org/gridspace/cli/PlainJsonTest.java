@@ -186,14 +186,26 @@ class PlainJsonTest extends JsonCommandFixture {
     }
 
     @Test
-    void write_fractionAfterTheClassHasStarted_saysSoAndLeavesLaterEntriesVisible() throws Exception {
+    void write_fractionAfterTheClassHasStarted_isComparedByValue() throws Exception {
         String name = newClass();
         loaded("{\"n\":1}", "shop", name);
 
-        assertThat(loaded("{\"n\":1.5}", "shop", name).err()).contains("field 'n'", "type long", "1.0");
+        assertThat(loaded("{\"n\":1.5}", "shop", name).err()).isEmpty();
         loaded("{\"n\":2,\"more\":true}", "shop", name);
         assertThat(fields("shop", name)).isEqualTo(parse("{\"n\":1} {\"n\":1.5} {\"n\":2,\"more\":true}"));
-        assertThat(fields("shop", name, "n>=1")).hasSize(2);
+        assertThat(fields("shop", name, "n>=1")).hasSize(3);
+        assertThat(fields("shop", name, "n=1.5")).hasSize(1);
+        assertThat(fields("shop", name, "n>1.2", "n!=2.0")).isEqualTo(parse("{\"n\":1.5}"));
+    }
+
+    @Test
+    void query_ofARecordWithADouble_ordersLateFractionsByValue() throws Exception {
+        record Offer(double price) {}
+        loaded("{\"price\":20}", "shop", Offer.class.getName());
+        loaded("{\"price\":19.99} {\"price\":9.5} {\"price\":10}", "shop", Offer.class.getName());
+
+        assertThat(space.takeAll(Query.of(Offer.class).where("price").atLeast(10), 9, java.time.Duration.ZERO))
+                .containsExactly(new Offer(10), new Offer(19.99), new Offer(20));
     }
 
     @Test

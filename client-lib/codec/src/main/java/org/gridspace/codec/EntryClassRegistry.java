@@ -1,18 +1,18 @@
 package org.gridspace.codec;
 
-import org.gridspace.entry.PackedFields;
-import org.gridspace.entry.PackedEntry;
-import java.util.TreeSet;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import net.jini.core.entry.UnusableEntryException;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.FieldMapping;
+import org.gridspace.entry.PackedEntry;
+import org.gridspace.entry.PackedFields;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryClassRegistry {
     private final AllowList allowed;
-    
+
     private final Map<String, WeakReference<Class<?>>> byName = new ConcurrentHashMap<>();
     private final Map<ClassLoader, Map<EntryType, CachedLookup>> found =
             Collections.synchronizedMap(new WeakHashMap<>());
@@ -61,7 +61,7 @@ final class EntryClassRegistry {
          */
         @Nullable
         Object read(ValueReader in, int field, int start, int end) throws UnreadableValue {
-            if (start < 0 && common != null && (common.sourceIndex(field) < 0 || OpenClass.isOpen(written))) {
+            if (start < 0 && common != null && (common.sourceIndex(field) < 0 || written.isOpen())) {
                 return plan.initialValue(field); // the entry lacks the field, or its JSON lacks the key
             }
             try {
@@ -99,7 +99,7 @@ final class EntryClassRegistry {
                 }
             }
             byte[] translated = common.translate(packed.fields());
-            if (OpenClass.isOpen(written)) {
+            if (written.isOpen()) {
                 translated = OpenClass.withExactValues(packed, plan.type(), sources, translated, lost);
             }
             dropped.add(plan.entryClass(), lost, lacksField);
@@ -123,7 +123,6 @@ final class EntryClassRegistry {
 
     EntryClassRegistry(AllowList allowed) {
         this.allowed = allowed;
-        
     }
 
     /**
@@ -155,10 +154,12 @@ final class EntryClassRegistry {
 
     private static FieldMapping mapping(EntryType written, EntryClassMetadata plan) {
         FieldMapping mapping = FieldMapping.byName(written, plan.type());
-        List<String> stored = written.fields().stream().map(EntryType.Field::name).toList();
+        List<String> stored =
+                written.fields().stream().map(EntryType.Field::name).toList();
         for (int i = 0; i < plan.fieldCount(); i++) {
             if (mapping.sourceIndex(i) < 0) {
-                mapping = mapping.withSource(i, DeclaredChanges.of(plan.entryClass()).formerIndex(plan.fieldName(i), stored));
+                mapping = mapping.withSource(
+                        i, DeclaredChanges.of(plan.entryClass()).formerIndex(plan.fieldName(i), stored));
             }
         }
         return mapping;

@@ -239,7 +239,7 @@ public final class FieldValueTextConverter {
      */
     public static Map<String, @Nullable Object> describe(PackedEntry entry) {
         try {
-            return OpenClass.isOpen(entry.type()) ? OpenClass.unpack(entry) : describeFields(entry);
+            return entry.type().isOpen() ? OpenClass.unpack(entry) : describeFields(entry);
         } catch (IllegalArgumentException e) {
             return describeFields(entry);
         }

@@ -1,12 +1,12 @@
 package org.gridspace.codec;
 
-import java.util.Set;
 import com.esotericsoftware.kryo.KryoException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A version of a class that JSON without types has started. Its entries keep any JSON object exactly. Each key becomes a field
- * with the type of its first value, so that conditions and Java programs can use it. One further field, {@link #OTHER}, marks
+ * with the type of its first value, so that conditions and Java programs can use it. A numeric field holds any number. One further field, {@link #OTHER}, marks
  * the class as open, and holds the members that the fields do not represent exactly: nulls, values of another type, and keys
  * without a field. A null field therefore stands for a missing key. Immutable.
  */
 public final class OpenClass {
     /** The field for the remaining members. */
- public static final EntryType.Field OTHER = EntryType.OTHER_JSON;
+    public static final EntryType.Field OTHER = EntryType.OTHER_JSON;
 
     /** Each field costs every entry a byte, even if the entry lacks its key. */
     private static final int MAX_FIELDS = 256;
@@ -58,14 +58,10 @@ public final class OpenClass {
             fieldTypes.put(JOB, STRING);
         }
         versions.stream()
-                .filter(OpenClass::isOpen)
+                .filter(EntryType::isOpen)
                 .reduce((older, newer) -> older.fieldCount() > newer.fieldCount() ? older : newer)
                 .ifPresent(widest -> widest.fields().forEach(field -> fieldTypes.put(field.name(), field.typeName())));
         return new OpenClass(className, fieldTypes, versions.isEmpty());
-    }
-
-    public static boolean isOpen(EntryType type) {
-        return type.levels().size() == 1 && type.levels().get(0).fields().contains(OTHER);
     }
 
     /** Returns the binary name of the type that a {@linkplain JsonValues plain value} gives a new field. */
@@ -129,7 +125,7 @@ public final class OpenClass {
             } else if (exact != null) {
                 hidden.accept(key, fieldType == null ? null : JsonValues.nameOf(fieldType));
             }
-            if (value == null || !value.equals(exact)) {
+            if (value == null || !value.equals(exact) || value instanceof Long && DOUBLE.equals(fieldType)) {
                 other.put(key, exact);
             }
         });
@@ -146,6 +142,15 @@ public final class OpenClass {
 
     /** Returns what a field of the given type holds for a value: the value itself, the nearest number, or null. */
     private static @Nullable Object inField(@Nullable String fieldType, @Nullable Object exact) {
+        Object declared = asDeclared(fieldType, exact);
+        if (exact instanceof Long && declared instanceof Double && ExactNumbers.convert(exact, Double.class) == null) {
+            return exact;
+        }
+        return declared == null && LONG.equals(fieldType) ? asDeclared(DOUBLE, exact) : declared;
+    }
+
+    /** Like {@link #inField}, but returns only values of the field's type, which are all that earlier releases have stored. */
+    private static @Nullable Object asDeclared(@Nullable String fieldType, @Nullable Object exact) {
         if (exact instanceof Double number && LONG.equals(fieldType)) {
             return number % 1 == 0 && Math.abs(number) < 0x1p63 ? number.longValue() : null;
         } else if (exact instanceof Number number && DOUBLE.equals(fieldType)) {
@@ -168,7 +173,9 @@ public final class OpenClass {
             EntryType.Field field = fields.get(i);
             if (!field.equals(OTHER)) {
                 Object value = decode(field, values[i]);
-                if (!Objects.equals(value, inField(field.typeName(), other.get(field.name())))) {
+                Object exact = other.get(field.name());
+                if (!Objects.equals(value, inField(field.typeName(), exact))
+                        && !Objects.equals(value, asDeclared(field.typeName(), exact))) {
                     object.put(field.name(), value);
                 }
             }
@@ -185,7 +192,8 @@ public final class OpenClass {
      * @param lost receives the keys of the values that remain hidden from the program
      * @throws IllegalArgumentException if a value is malformed
      */
-    static byte[] withExactValues(PackedEntry entry, EntryType local, List<String> keys, byte[] translated, Set<String> lost) {
+    static byte[] withExactValues(
+            PackedEntry entry, EntryType local, List<String> keys, byte[] translated, Set<String> lost) {
         List<EntryType.Field> fields = entry.type().fields();
         byte[] @Nullable [] stored = PackedFields.unpack(entry.fields(), fields.size());
         Map<String, @Nullable Object> hidden = other(fields, stored);
@@ -201,8 +209,9 @@ public final class OpenClass {
             byte[] shown = values[i];
             boolean isDouble = List.of("double", DOUBLE).contains(wanted.get(i).typeName());
             Object exact = hidden.remove(name) == null ? null : object.get(name);
-            if (exact != null && !(isDouble && shown != null && shown.length > 0 && shown[0] == TypeTag.DOUBLE)) {
-                values[i] = JsonValues.encode(new ValuePath(name), out -> out.putValue(exact));
+            Object given = isDouble && exact instanceof Long whole ? (Object) whole.doubleValue() : exact;
+            if (given != null && !(isDouble && shown != null && shown.length > 0 && shown[0] == TypeTag.DOUBLE)) {
+                values[i] = JsonValues.encode(new ValuePath(name), out -> out.putValue(given));
             }
         }
         lost.addAll(hidden.keySet());

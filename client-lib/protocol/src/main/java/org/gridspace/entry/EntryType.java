@@ -175,6 +175,11 @@ public record EntryType(List<Level> levels) implements Serializable {
         return false;
     }
 
+    /** Returns whether plain JSON has started this type. A numeric field of such a type holds both longs and doubles. */
+    public boolean isOpen() {
+        return levels.size() == 1 && levels.get(0).fields().contains(OTHER_JSON);
+    }
+
     /** Returns all fields in matching order, inherited fields first. */
     public List<Field> fields() {
         var all = new ArrayList<Field>(fieldCount());

@@ -1,12 +1,12 @@
 package org.gridspace.insight;
 
-import org.gridspace.vocabulary.ValueTest;
 import java.util.Arrays;
 import java.util.List;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.vocabulary.ValueTest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +45,11 @@ public record Filter(String className, List<Test> tests) {
                 && tests.stream().allMatch(test -> {
                     int index = names.lastIndexOf(test.field());
                     byte[] value = index < 0 ? null : values[index];
+                    if (value != null && entry.type().isOpen() && test.comparison() != Comparison.STARTS_WITH) {
+                        var wanted =
+                                new ValueTest(entry.type().fields().get(index).typeName(), test.value());
+                        return test.comparison().isMet(wanted, value, 0, value.length);
+                    }
                     return value != null && test.isMetBy(value);
                 });
     }
@@ -80,7 +85,9 @@ public record Filter(String className, List<Test> tests) {
                             this == IS_NOT
                                     ? org.gridspace.vocabulary.Comparison.NOT_EQUAL
                                     : org.gridspace.vocabulary.Comparison.valueOf(name()),
-                            fields, start, end);
+                            fields,
+                            start,
+                            end);
         }
 
         /**

@@ -72,7 +72,8 @@ final class ConditionChecker {
 
     /** Returns a template, which can name only fields of the class itself. */
     PackedTemplate template() throws Exception {
-        return first(encode(known.versionsFor(className, wanted.fields()))).template();
+        return first(encode(known.versionsFor(className, wanted.fields())))
+                .template(known.named(className).stream().anyMatch(EntryType::isOpen));
     }
 
     /** Returns a filter for an inspection. Not for removals: a space applies it even where a field has another type. */

@@ -98,11 +98,10 @@ final class EntryAssembler {
         } else if (open != null) {
             return open.pack(entry.fields(), (key, type) -> reportHidden(name, key, type));
         } else if (entry.isPlain()
-                && (entry.opens() || all.isEmpty() || all.stream().anyMatch(OpenClass::isOpen))) {
+                && (entry.opens() || all.isEmpty() || all.stream().anyMatch(EntryType::isOpen))) {
             return packInNewVersion(entry, upcoming);
         }
-        List<EntryType> declared =
-                all.stream().filter(type -> !OpenClass.isOpen(type)).toList();
+        List<EntryType> declared = all.stream().filter(type -> !type.isOpen()).toList();
         if (!entry.defines() && !declared.isEmpty()) {
             throw new IllegalArgumentException(entry.mismatch(declared.get(declared.size() - 1)));
         }
@@ -117,7 +116,7 @@ final class EntryAssembler {
     /** Returns the open version that an entry gets, or null if the entry needs a new one or a type of another kind. */
     private @Nullable OpenClass settledFor(JsonEntry entry) {
         List<EntryType> all = versionsOf(entry.className());
-        if (!entry.isPlain() || all.stream().noneMatch(OpenClass::isOpen)) {
+        if (!entry.isPlain() || all.stream().noneMatch(EntryType::isOpen)) {
             return null;
         }
         OpenClass open = openClasses.computeIfAbsent(entry.className(), name -> OpenClass.of(name, all));
@@ -144,14 +143,12 @@ final class EntryAssembler {
 
     private void reportHidden(String className, String key, @Nullable String fieldType) {
         if (hiddenKeys.size() < MAX_HIDDEN_KEYS && hiddenKeys.add(List.of(className, key))) {
-            notes.accept((fieldType == null
-                            ? className + " cannot get a field for the key '" + Texts.cleaned(key, 100) + "'"
-                            : "field '" + key + "' of " + className + " has the type " + fieldType
-                                    + ", which a value does not fit")
-                    + ". The value is kept and returns in JSON, but conditions do not see it, and a Java class must declare a type that holds it"
-                    + ("long".equals(fieldType)
-                            ? ". For fractions, use a new class, and give the field's first value one, as in 1.0"
-                            : ""));
+            notes.accept(
+                    (fieldType == null
+                                    ? className + " cannot get a field for the key '" + Texts.cleaned(key, 100) + "'"
+                                    : "field '" + key + "' of " + className + " has the type " + fieldType
+                                            + ", which a value does not fit")
+                            + ". The value is kept and returns in JSON, but conditions do not see it, and a Java class must declare a type that holds it");
         }
     }
 
@@ -205,7 +202,7 @@ final class EntryAssembler {
         List<EntryType> all = versionsOf(entry.className());
         EntryType stated = entry.defines() ? entry.statedType(all) : null;
         return all.stream()
-                .filter(type -> !OpenClass.isOpen(type) && !(entry.opens() && entry.isPlain()))
+                .filter(type -> !type.isOpen() && !(entry.opens() && entry.isPlain()))
                 .filter(type -> entry.defines() ? type.equals(stated) : entry.mismatch(type) == null)
                 .reduce((older, newer) -> newer)
                 .orElse(null);

@@ -8,7 +8,6 @@ import java.util.Set;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.cli.output.Json;
-import org.gridspace.codec.OpenClass;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
@@ -38,7 +37,7 @@ final class EntryExport {
 
     void print(PackedEntry entry) {
         Set<EntryType> seen = versions.computeIfAbsent(entry.type().className(), name -> new HashSet<>());
-        seen.add(OpenClass.isOpen(entry.type()) ? EntryType.ANY : entry.type()); // the open versions count as one
+        seen.add(entry.type().isOpen() ? EntryType.ANY : entry.type()); // the open versions count as one
         try {
             command.out()
                     .print(Json.escaped(new String(EntryJson.line(entry, seen.size() > 1), StandardCharsets.UTF_8)));

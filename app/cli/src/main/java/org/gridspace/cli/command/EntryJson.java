@@ -56,7 +56,7 @@ final class EntryJson {
     }
 
     private static Map<String, @Nullable Object> members(PackedEntry entry, boolean defines) {
-        if (OpenClass.isOpen(entry.type())) {
+        if (entry.type().isOpen()) {
             Map<String, @Nullable Object> members = Json.object(
                     "class", entry.type().className(), "fields", OpenClass.unpack(entry), "types", Map.of());
             if (defines) {

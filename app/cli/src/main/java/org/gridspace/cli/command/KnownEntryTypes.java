@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
-import org.gridspace.codec.OpenClass;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Filter;
@@ -117,7 +116,7 @@ final class KnownEntryTypes {
         List<EntryType> versions = new ArrayList<>(named(className));
         if (!fields.stream().allMatch(FieldArgument::isTyped)) {
             Collections.reverse(versions);
-        } else if (versions.stream().anyMatch(OpenClass::isOpen)) {
+        } else if (versions.stream().anyMatch(EntryType::isOpen)) {
             Collections.reverse(versions);
             versions.sort(Comparator.comparingInt(type -> -type.fieldCount()));
         }

@@ -46,8 +46,12 @@ record TypedConditions(EntryType type, List<Filter.Test> tests) {
                 .toList();
     }
 
-    /** Returns the template. The space applies it to each version in which the fields have the same types. */
-    PackedTemplate template() {
+    /**
+     * Returns the template.
+     *
+     * @param isByValue false to apply it only to the versions in which the fields have the same types
+     */
+    PackedTemplate template(boolean isByValue) {
         List<String> names = type.fields().stream().map(EntryType.Field::name).toList();
         byte[] @Nullable [] values = new byte[names.size()][];
         List<Condition> others = new ArrayList<>();
@@ -61,6 +65,7 @@ record TypedConditions(EntryType type, List<Filter.Test> tests) {
                             index, Comparison.valueOf(test.comparison().name()), test.value()));
             }
         }
-        return UsageErrors.validate(() -> new PackedTemplate(new PackedEntry(type, PackedFields.pack(values)), others));
+        return UsageErrors.validate(
+                () -> new PackedTemplate(new PackedEntry(type, PackedFields.pack(values)), others, isByValue));
     }
 }

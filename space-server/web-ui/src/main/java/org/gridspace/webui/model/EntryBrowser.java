@@ -12,6 +12,7 @@ import org.gridspace.client.TypeCount;
 import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueBounds;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.Numbers;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
@@ -226,7 +227,10 @@ public final class EntryBrowser {
                     FieldValueTextConverter.constant(
                             type, typed.value().replaceFirst("^" + FieldEncoder.ENUM_PREFIX, ""), spaceVersion));
         }
-        byte[] value = FieldValueTextConverter.parse(type, typed.value());
+        boolean isAnyNumber = typed.type().isEmpty()
+                && Numbers.isNumeric(type)
+                && types.stream().anyMatch(EntryType::isOpen);
+        byte[] value = isAnyNumber ? number(typed.value()) : FieldValueTextConverter.parse(type, typed.value());
         if (comparison == Filter.Comparison.STARTS_WITH) {
             if (!FieldValueTextConverter.typeName(value).equals(Optional.of("string"))) {
                 throw new IllegalArgumentException("'starts with' requires a string, but " + typed.field()
@@ -239,6 +243,15 @@ public final class EntryBrowser {
             throw onlyEquality(typed, type);
         }
         return new Filter.Test(typed.field(), comparison, bound(comparison, value));
+    }
+
+    /** Encodes a number for a field of an open class, which compares numbers by value. */
+    private static byte[] number(String text) {
+        try {
+            return FieldValueTextConverter.parse("long", text);
+        } catch (IllegalArgumentException e) {
+            return FieldValueTextConverter.parse("double", text);
+        }
     }
 
     private static IllegalArgumentException onlyEquality(FieldCondition typed, String type) {

@@ -1,19 +1,19 @@
 package org.gridspace.server.engine.insight;
 
-import org.gridspace.vocabulary.ValueTest;
-import org.gridspace.entry.Numbers;
-import java.util.Map;
-import java.util.HashMap;
 import it.unimi.dsi.fastutil.ints.Int2ObjectOpenHashMap;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.gridspace.entry.EntryType;
+import org.gridspace.entry.Numbers;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.WholeNumbers;
 import org.gridspace.insight.Filter;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.TypeNode;
+import org.gridspace.vocabulary.ValueTest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +25,8 @@ final class PredicateEvaluator {
 
     private final List<Filter.Test> tests;
     private final Function<TypeNode, int[]> fieldIndexes;
- private final boolean isByValue;
- private final Map<List<Object>, ValueTest> valueTests = new HashMap<>();
+    private final boolean isByValue;
+    private final Map<List<Object>, ValueTest> valueTests = new HashMap<>();
     private final Int2ObjectOpenHashMap<int[]> known = new Int2ObjectOpenHashMap<>();
 
     /**
@@ -34,7 +34,8 @@ final class PredicateEvaluator {
      *
      * @param fieldIndexes returns the index of each tested field in a type, or {@link #NO_FIELD}
      */
-    PredicateEvaluator(List<Filter.Test> tests, boolean isByValue, Function<TypeNode, int[]> fieldIndexes) { this.isByValue = isByValue;
+    PredicateEvaluator(List<Filter.Test> tests, boolean isByValue, Function<TypeNode, int[]> fieldIndexes) {
+        this.isByValue = isByValue;
         this.tests = tests;
         this.fieldIndexes = fieldIndexes;
     }
@@ -160,9 +161,14 @@ final class PredicateEvaluator {
         }
         int end = PackedFields.next(fields, at);
         Filter.Comparison comparison = test.comparison();
-        if (isByValue && comparison != Filter.Comparison.STARTS_WITH) {
+        if ((isByValue || type.type().isOpen()) && comparison != Filter.Comparison.STARTS_WITH) {
             String typeName = type.fieldType(fieldIndex);
-            return comparison.isMet(valueTests.computeIfAbsent(List.of(test, Numbers.isNumeric(typeName)), any -> new ValueTest(typeName, test.value())), fields, start, end);
+            return comparison.isMet(
+                    valueTests.computeIfAbsent(
+                            List.of(test, Numbers.isNumeric(typeName)), any -> new ValueTest(typeName, test.value())),
+                    fields,
+                    start,
+                    end);
         }
         if ((comparison == Filter.Comparison.IS || comparison == Filter.Comparison.IS_NOT)
                 && type.matchesByName(fields, start, end, test.value(), 0, test.value().length)) {
