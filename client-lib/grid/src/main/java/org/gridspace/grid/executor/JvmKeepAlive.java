@@ -1,6 +1,5 @@
 package org.gridspace.grid.executor;
 
-import org.gridspace.failure.GridException;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -8,7 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.gridspace.failure.GridUnavailable;
+import org.gridspace.failure.GridException;
 import org.jspecify.annotations.Nullable;
 
 /**
