@@ -1,5 +1,7 @@
 package org.gridspace.cli.command;
 
+import org.gridspace.server.host.DataFolders;
+import java.nio.file.Files;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.charset.StandardCharsets;
@@ -109,8 +111,9 @@ public final class SpaceCommand extends BaseCommand {
     @Override
     public Integer call() throws Exception {
         FatalErrorHandler.install("space " + name);
-        StorageConfig keeping = storage.storage(
-                UserFolder.gridspaceDirectory().resolve("spaces").resolve(folderName(name)));
+        Path usual = UserFolder.gridspaceDirectory().resolve("spaces").resolve(folderName(name));
+        StorageConfig keeping = storage.storage(usual);
+        requireNothingLeftBehind(usual, keeping);
         MetricsSettings scraping = metrics.settings();
         HostPort via = relay == null
                 ? null
@@ -163,6 +166,18 @@ public final class SpaceCommand extends BaseCommand {
             MetricsOptions.print(out(), scraped);
             served.awaitClosed();
         });
+    }
+
+    /** Refuses a new directory while the default one has the entries of a space of this name. */
+    private void requireNothingLeftBehind(Path usual, @Nullable StorageConfig keeping) {
+        if (keeping != null
+                && !keeping.isDefault()
+                && restore == null
+                && !Files.isDirectory(keeping.directory().resolve("groups"))
+                && DataFolders.holdsData(usual)) {
+            throw UsageErrors.of("the space " + name + " has its data in " + usual + "; pass that directory to --data."
+                    + " To start with an empty space, rename or delete it");
+        }
     }
 
     /** Returns a file name that no other space has, even on a file system that ignores case. */
