@@ -50,8 +50,8 @@ public final class StoredVersions {
                         ? null
                         : obstacle(version, field, values[field], template);
                 if (why != null) {
-                    return new Outcome.Refused(
-                            Refusal.LIMIT,
+                    return new Outcome.Refused( // only a consumer may wait for those entries to go, which can take days
+                            search == Search.CLAIM ? Refusal.LIMIT : Refusal.BAD_REQUEST,
                             "cannot compare the field " + shortened(type.fieldName(field))
                                     + " while the space holds entries of another version of "
                                     + shortened(type.type().className()) + ", " + why
@@ -78,7 +78,8 @@ public final class StoredVersions {
         }
         FieldMapping kept = FieldMapping.byName(own, stored);
         List<EntryType.Field> fields = stored.fields();
-        if (IntStream.range(0, fields.size())
+        boolean arePlainJson = own.isOpen() && stored.isOpen(); // concurrent writers define versions with different keys
+        if (!arePlainJson && IntStream.range(0, fields.size())
                 .anyMatch(i -> kept.sourceIndex(i) < 0 && !fields.get(i).equals(EntryType.OTHER_JSON))) {
             return "in which it may have another name";
         }
