@@ -127,6 +127,7 @@ class RunIT {
     }
 
     /** Runs a program that counts its runs in the space. */
+    @SuppressWarnings("checkstyle:RegexpSinglelineJava") // the program prints
     private Launched runCounter(List<String> java, String... options) throws Exception {
         Files.writeString(folder.resolve("Counter.java"), """
                 class Counter {
