@@ -1,10 +1,9 @@
 package org.gridspace.cli.command;
 
-import org.gridspace.server.host.DataFolders;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -18,6 +17,7 @@ import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.backup.BackupInfo;
 import org.gridspace.server.backup.RestoredSpaceState;
+import org.gridspace.server.host.DataFolders;
 import org.gridspace.server.host.RestoreSource;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;

@@ -31,7 +31,10 @@ final class LastDataDirectory {
             throw new CommandFailedException(
                     ExitCode.USAGE,
                     "the settings would leave the space's data behind in " + last + "; undo the change"
-                            + (next == null ? "" : ", or move that directory to " + next.directory() + " in place of any that is there")
+                            + (next == null
+                                    ? ""
+                                    : ", or move that directory to " + next.directory()
+                                            + " in place of any that is there")
                             + ". To do without the data, rename or delete the directory");
         }
     }

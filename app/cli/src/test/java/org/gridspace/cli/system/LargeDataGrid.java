@@ -67,7 +67,8 @@ public final class LargeDataGrid implements AutoCloseable {
                 SOURCE,
                 machine,
                 null,
-                "node --work false --durability memory --space large --host " + place + " --groups " + folder.getFileName());
+                "node --work false --durability memory --space large --host " + place + " --groups "
+                        + folder.getFileName());
         source.awaitReady();
         return source;
     }

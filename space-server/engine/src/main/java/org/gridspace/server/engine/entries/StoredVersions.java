@@ -78,9 +78,11 @@ public final class StoredVersions {
         }
         FieldMapping kept = FieldMapping.byName(own, stored);
         List<EntryType.Field> fields = stored.fields();
-        boolean arePlainJson = own.isOpen() && stored.isOpen(); // concurrent writers define versions with different keys
-        if (!arePlainJson && IntStream.range(0, fields.size())
-                .anyMatch(i -> kept.sourceIndex(i) < 0 && !fields.get(i).equals(EntryType.OTHER_JSON))) {
+        boolean arePlainJson =
+                own.isOpen() && stored.isOpen(); // concurrent writers define versions with different keys
+        if (!arePlainJson
+                && IntStream.range(0, fields.size())
+                        .anyMatch(i -> kept.sourceIndex(i) < 0 && !fields.get(i).equals(EntryType.OTHER_JSON))) {
             return "in which it may have another name";
         }
         String typeName = version.owner().fieldType(field);
