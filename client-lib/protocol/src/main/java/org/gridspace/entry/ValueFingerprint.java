@@ -79,7 +79,7 @@ public final class ValueFingerprint {
         return tag >= OBJECTS && tag <= OPTIONAL || tag == VIEW || tag == RECORD;
     }
 
-    /** Returns a keyed hash of a composite value, which is the same for all values that a condition finds equal. */
+    /** Returns a keyed hash of a composite value, which is the same for all values that a condition finds equal, or 0 if it is malformed. */
     public static long hash(byte[] bytes, int start, int end, long seed) {
         return new ValueFingerprint(bytes, start, end, seed, null, false).compute().value;
     }

@@ -79,8 +79,10 @@ public class FieldHash {
     private static long value(byte[] fields, int start, int end, long seed) {
         if (Numbers.isNumber(fields, start, end)) {
             return mix(mix(seed ^ Numbers.hash(fields, start), K1) ^ seed, K0);
-        } else if (ValueTest.isComposite(fields, start, end)) {
-            return mix(seed ^ ValueFingerprint.hash(fields, start, end, seed), K1);
+        }
+        long fingerprint = ValueTest.isComposite(fields, start, end) ? ValueFingerprint.hash(fields, start, end, seed) : 0;
+        if (fingerprint != 0) {
+            return mix(seed ^ fingerprint, K1);
         }
         int ordinal = EnumValues.ordinalOffset(fields, start, end);
         return ordinal < 0
