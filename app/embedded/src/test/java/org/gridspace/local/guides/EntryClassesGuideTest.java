@@ -1,5 +1,7 @@
 package org.gridspace.local.guides;
 
+import org.gridspace.client.RemovedFields;
+import org.gridspace.client.FormerName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,6 +37,9 @@ class EntryClassesGuideTest extends GuideFixture {
     record Cart(String customer, List<String> products) {}
 
     record Parcel(String id, String address, Integer grams) {}
+
+    @RemovedFields("note")
+    record Refund(String id, @FormerName("cents") long amountInCents) {}
 
     record Payment(String id, long cents) {}
 
@@ -77,6 +82,13 @@ class EntryClassesGuideTest extends GuideFixture {
         write(oldVersion(Parcel.class, "record %s(String id, String address) {}", "P-1", "Elm"));
 
         assertThat(ready(Parcel.class)).containsExactly(new Parcel("P-1", "Elm", null));
+    }
+
+    @GridTest
+    void declaredRenameAndRemoval_letATakeReadTheOldEntry() throws Exception {
+        write(oldVersion(Refund.class, "record %s(String id, int cents, String note) {}", "R-1", 990, "late"));
+
+        assertThat(typed.takeIfExists(Query.of(Refund.class), Duration.ZERO)).contains(new Refund("R-1", 990));
     }
 
     @GridTest

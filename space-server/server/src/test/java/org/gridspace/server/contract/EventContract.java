@@ -315,7 +315,7 @@ public abstract class EventContract extends Contract {
     }
 
     @Test
-    void listener_slowerThanItsQueueIsLong_findsAGap() throws Exception {
+    void listener_thatIsBusyDuringABurst_getsEveryEvent() throws Exception {
         int count = 25_000;
         var release = new CountDownLatch(1);
         var numbers = new LinkedBlockingQueue<Long>();
@@ -334,12 +334,9 @@ public abstract class EventContract extends Contract {
         } finally {
             release.countDown();
         }
-        await().atMost(20, SECONDS).until(() -> {
-            writeA(2);
-            settle();
-            return !numbers.isEmpty() && Collections.max(numbers) > registration.getSequenceNumber() + count;
-        });
-        assertThat(new ArrayList<>(numbers)).isSorted().doesNotHaveDuplicates().hasSizeLessThan(count);
+        await().atMost(20, SECONDS).until(() -> numbers.size() == count);
+        long first = registration.getSequenceNumber() + 1;
+        assertThat(numbers.toArray()).isEqualTo(LongStream.range(first, first + count).boxed().toArray());
     }
 
     @Test

@@ -91,7 +91,7 @@ class RestartedReplicaTest {
         SpaceHost first = start("first", 3);
         first.awaitReplicas();
         start("second", 1).awaitReplicas();
-        assertThat(first.otherReplicaHosts()).isEmpty();
+        await().atMost(SOON).until(() -> first.otherReplicaHosts().size() == 1); // a majority of three
 
         SpaceHost third = start("third", 3);
         third.awaitReplicas();
