@@ -518,7 +518,7 @@ class SpaceListenerTest {
             await().atMost(LONG).during(Duration.ofMillis(300)).until(() -> warnings.size() == 1);
 
             assertThat(warnings.element().getMessage())
-                    .contains("2 waiting entries of " + Order.class.getName(), "field id", "String instead of int");
+                    .contains("another version of " + Order.class.getName(), "field id", "another type", "Consume or remove");
         }
     }
 
