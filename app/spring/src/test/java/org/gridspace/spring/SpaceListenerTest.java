@@ -518,7 +518,11 @@ class SpaceListenerTest {
             await().atMost(LONG).during(Duration.ofMillis(300)).until(() -> warnings.size() == 1);
 
             assertThat(warnings.element().getMessage())
-                    .contains("another version of " + Order.class.getName(), "field id", "another type", "Consume or remove");
+                    .contains(
+                            "another version of " + Order.class.getName(),
+                            "field id",
+                            "another type",
+                            "Consume or remove");
         }
     }
 

@@ -1,7 +1,5 @@
 package org.gridspace.local.guides;
 
-import org.gridspace.client.RemovedFields;
-import org.gridspace.client.FormerName;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +10,9 @@ import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.FormerName;
 import org.gridspace.client.Query;
+import org.gridspace.client.RemovedFields;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.client.UnreadEntry;
 import org.gridspace.client.Write;

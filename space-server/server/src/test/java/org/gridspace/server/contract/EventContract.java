@@ -336,7 +336,8 @@ public abstract class EventContract extends Contract {
         }
         await().atMost(20, SECONDS).until(() -> numbers.size() == count);
         long first = registration.getSequenceNumber() + 1;
-        assertThat(numbers.toArray()).isEqualTo(LongStream.range(first, first + count).boxed().toArray());
+        assertThat(numbers.toArray())
+                .isEqualTo(LongStream.range(first, first + count).boxed().toArray());
     }
 
     @Test

@@ -80,7 +80,8 @@ public class FieldHash {
         if (Numbers.isNumber(fields, start, end)) {
             return mix(mix(seed ^ Numbers.hash(fields, start), K1) ^ seed, K0);
         }
-        long fingerprint = ValueTest.isComposite(fields, start, end) ? ValueFingerprint.hash(fields, start, end, seed) : 0;
+        long fingerprint =
+                ValueTest.isComposite(fields, start, end) ? ValueFingerprint.hash(fields, start, end, seed) : 0;
         if (fingerprint != 0) {
             return mix(seed ^ fingerprint, K1);
         }
