@@ -99,7 +99,9 @@ public final class ValueFingerprint {
 
     private ValueFingerprint compute() {
         try {
-            value = next();
+            long hash = next();
+            isUncertain |= in.hasRemaining();
+            value = in.hasRemaining() ? 0 : hash;
         } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException malformed) {
             isUncertain = true;
         }
