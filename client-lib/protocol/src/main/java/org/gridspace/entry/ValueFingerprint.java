@@ -51,7 +51,7 @@ public final class ValueFingerprint {
     private boolean isUncertain;
     private long value;
 
-    /** What the wanted value of a condition shows of its classes. Fields and classes are identified by their hashes. */
+    /** The classes and fields in the wanted value of a condition. Fields and classes are identified by their hashes. */
     private static final class Shape {
         private final Set<Long> known = new HashSet<>();
         private final Set<Long> zeros = new HashSet<>();
