@@ -33,6 +33,9 @@ class DamagedDirectoryTest {
     private static final long SEED = Long.getLong("gridspace.damages.seed", 1);
     private static final int REPLICATED = 15;
 
+    /** The other files have copies or can be rebuilt, so only damage to the log is sure to test a refusal. */
+    private static final int LOG_CASE_INTERVAL = 5;
+
     @TempDir
     private Path folder;
 
@@ -149,9 +152,14 @@ class DamagedDirectoryTest {
                 .orElseThrow();
     }
 
-    /** Damages one file and returns a description of the damage. */
-    private static String damage(Path host, Path before, Random random) throws IOException {
-        List<Path> files = files(host);
+    private static List<Path> logFiles(Path directory) throws IOException {
+        return files(directory).stream()
+                .filter(file -> file.getFileName().toString().startsWith("log_"))
+                .toList();
+    }
+
+    /** Damages one of the host's given files and returns a description of the damage. */
+    private static String damage(Path host, List<Path> files, Path before, Random random) throws IOException {
         Path file = files.get(random.nextInt(files.size()));
         Damage damage = Damage.values()[random.nextInt(Damage.values().length)];
         Path old = before.resolve(host.relativize(file).toString());
@@ -200,8 +208,9 @@ class DamagedDirectoryTest {
             Age age = Age.values()[random.nextInt(Age.values().length)];
             Kept space = kept.get(age);
             Path host = copy(space.hosts().get(0), folder.resolve("case"));
+            List<Path> files = i % LOG_CASE_INTERVAL == 0 ? logFiles(host) : files(host);
             String done = "case " + i + ", " + age + ": "
-                    + damage(host, space.before().get(0), random);
+                    + damage(host, files, space.before().get(0), random);
             try (Place place = start(host, space.space(), age::config)) {
                 awaitLeading(place, done);
                 assertThat(place.journal().numbers()).as(done).isEqualTo(Place.upTo(space.count()));
@@ -253,8 +262,8 @@ class DamagedDirectoryTest {
                     copy(space.hosts().get(0), folder.resolve("case0")),
                     copy(space.before().get(1), folder.resolve("case1")),
                     copy(space.hosts().get(2), folder.resolve("case2")));
-            String done =
-                    "case " + i + ": " + damage(hosts.get(0), space.before().get(0), random);
+            String done = "case " + i + ": "
+                    + damage(hosts.get(0), files(hosts.get(0)), space.before().get(0), random);
             List<Place> places = new ArrayList<>();
             try {
                 for (Path host : hosts) {
