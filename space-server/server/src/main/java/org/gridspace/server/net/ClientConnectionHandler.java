@@ -411,7 +411,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
 
     @Override
     public void send(Reply reply) {
-        if (ended) {
+        if (ended || !greeted) { // the client would read an earlier frame as the preface
             return;
         }
         try {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import java.io.EOFException;
 import java.net.BindException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -184,6 +185,19 @@ class SpaceServerTest {
         }
         try (var client = new RawClient(server.address()).greet()) {
             assertThat(client.version()).isEqualTo(WireLimits.OLDEST_VERSION);
+        }
+    }
+
+    /** A farewell in place of the preface would make the host look like a server of another kind, and its space dead. */
+    @Test
+    void connection_thatEndsBeforeItsPreface_getsNoFrame() throws Exception {
+        SpaceServer server = start(ConnectionLimits.standard());
+        try (var early = new RawClient(server.address());
+                var greeted = new RawClient(server.address()).greet()) {
+            server.announceDestruction(server.address().spaceId());
+
+            assertThat(greeted.next()).isInstanceOf(Reply.Farewell.class);
+            assertThatThrownBy(early::readPreface).isInstanceOf(EOFException.class);
         }
     }
 
