@@ -66,6 +66,13 @@ public final class EnumRanks {
         return constants;
     }
 
+    /** Returns the constants that the other list has too. */
+    public EnumRanks alsoIn(EnumRanks other) {
+        return new EnumRanks(constants.stream()
+                .filter(each -> other.contains(each, 0, each.length))
+                .toList());
+    }
+
     /** Returns whether the list has the constant from {@code start} to {@code end}. */
     public boolean contains(byte[] bytes, int start, int end) {
         return ranks.containsKey(nameOf(bytes, start, end));

@@ -17,12 +17,12 @@ public record SortKey(@Nullable EnumRanks constants) {
             return new SortKey(null);
         }
         EnumRanks constants = null;
-        for (Condition each : conditions) { // a range lists fewer constants than an order
-            if (each.field() == field
-                    && each.comparison() != Comparison.NOT_EQUAL
-                    && (constants == null || !each.isOrder())) {
-                constants = EnumRanks.decode(each.value());
-                if (constants == null && !each.isOrder()) {
+        for (Condition each : conditions) {
+            if (each.field() == field && each.comparison() != Comparison.NOT_EQUAL) {
+                EnumRanks listed = EnumRanks.decode(each.value());
+                if (listed != null) {
+                    constants = constants == null ? listed : constants.alsoIn(listed);
+                } else if (!each.isOrder()) {
                     return null;
                 }
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
+import java.time.DayOfWeek;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
+import org.gridspace.vocabulary.SortKey;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.Test;
@@ -230,5 +232,21 @@ class QueryTest {
         ORDERS.where("customer").is("ada");
         assertThat(ORDERS.template()).isEqualTo(Query.of(Order.class).template());
         assertThat(ORDERS.where("customer").is("ada").toString()).doesNotContain("ada");
+    }
+
+    record Shift(DayOfWeek day) {}
+
+    /** An index finds its first match at once only if the constants outside the range sort after all others. */
+    @Test
+    void between_ofAnEnum_sortsOnlyItsOwnConstantsFirst() {
+        Query<Shift> midweek = Query.of(Shift.class).where("day").between(DayOfWeek.WEDNESDAY, DayOfWeek.THURSDAY);
+
+        for (Query<Shift> query : List.of(midweek, midweek.orderBy("day"))) {
+            SortKey key =
+                    SortKey.of(DayOfWeek.class.getName(), 0, query.template().conditions());
+
+            assertThat(key.constants().constants())
+                    .containsExactly(Query.CODEC.encode(DayOfWeek.WEDNESDAY), Query.CODEC.encode(DayOfWeek.THURSDAY));
+        }
     }
 }
