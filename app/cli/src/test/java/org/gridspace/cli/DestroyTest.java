@@ -224,6 +224,17 @@ class DestroyTest {
         await().atMost(PATIENCE).until(elm::isStopping);
     }
 
+    @Test
+    void restore_intoTheDirectoryOfARefusedStart_succeeds() throws Exception {
+        spaceOf(start(config("shop", "shop", 1))).write(new Order(1), TypedSpace.FOREVER);
+        assertThat(run("backup", "shop", folder.resolve("backup").toString()).exitCode())
+                .isZero();
+        assertThatThrownBy(() -> start(config("shop", "second", 1))).isInstanceOf(SpaceNameTakenException.class);
+        assertThat(run("destroy", "shop", "--yes").exitCode()).isZero();
+
+        assertThat(spaceOf(restore("second")).contents(ORDERS)).containsExactly(new Order(1));
+    }
+
     /** Destroys the space while the host that has created it is down, and returns the ID. */
     private UUID destroyWithoutItsCreator() throws Exception {
         start(config("elm", "elm", 1));

@@ -199,12 +199,14 @@ final class KeptSpaces {
      * Starts restoring the host's own space. The space becomes valid when {@link #restored} is called.
      *
      * @param destroyed tests whether the space with a given ID has been destroyed
-     * @throws IOException if the host already has its own space
+     * @param isNew whether the directory contains no space data
+     * @throws IOException if the host already has its own space, and has served it
      */
-    synchronized OwnSpace begin(String name, Predicate<UUID> destroyed) throws IOException {
+    synchronized OwnSpace begin(String name, Predicate<UUID> destroyed, boolean isNew) throws IOException {
         requireSupportedLevels();
         String id = known.getProperty(OWN_ID);
-        if (id != null && !known.containsKey(RESTORE_IN_PROGRESS) && !destroyed.test(id(id))) {
+        boolean wasServed = !isNew || known.containsKey(OWN_PORT) || known.containsKey(PROGRAM_PORT);
+        if (id != null && wasServed && !known.containsKey(RESTORE_IN_PROGRESS) && !destroyed.test(id(id))) {
             throw new FileSystemException(
                     directory.toString(),
                     null,

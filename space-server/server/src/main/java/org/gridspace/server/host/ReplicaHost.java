@@ -132,7 +132,7 @@ final class ReplicaHost implements AutoCloseable {
     /** Starts restoring the host's own space. Its log must be created with {@link #restoredLog}. */
     KeptSpaces.OwnSpace begin(String name) throws IOException {
         askIfOwnSpaceIsDestroyed();
-        return kept.begin(name, raft::isDestroyed);
+        return kept.begin(name, raft::isDestroyed, raft.spaces().isEmpty());
     }
 
     /** Deletes the replica of the host's own space if that space was destroyed while the host was down. */
