@@ -69,9 +69,8 @@ public final class PrivateFiles {
     public static Path createDirectory(Path directory, String marker) throws IOException {
         try {
             return Files.createDirectory(directory, Os.mode(directory, "rwx------"));
-        } catch (
-                NoSuchFileException
-                        e) { // not checked first, because a security policy may grant nothing above the directory
+        } catch (NoSuchFileException e) {
+            // Not checked first, because a security policy may grant nothing above the directory.
             Files.createDirectories(directory.toAbsolutePath().resolveSibling(""));
             return Files.createDirectories(directory, Os.mode(directory, "rwx------"));
         } catch (FileAlreadyExistsException e) {

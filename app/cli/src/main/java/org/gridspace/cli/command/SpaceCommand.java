@@ -3,7 +3,6 @@ package org.gridspace.cli.command;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -173,7 +172,7 @@ public final class SpaceCommand extends BaseCommand {
         if (keeping != null
                 && !keeping.isDefault()
                 && restore == null
-                && !Files.isDirectory(keeping.directory().resolve("groups"))
+                && !DataFolders.isOfHost(keeping.directory())
                 && DataFolders.holdsData(usual)) {
             throw UsageErrors.of("the space " + name + " has its data in " + usual + "; pass that directory to --data."
                     + " To start with an empty space, rename or delete it");

@@ -14,7 +14,7 @@ final class StorageOptions {
             names = "--data",
             paramLabel = "DIR",
             description = {
-                "Directory in which to store the space." + " Replicas of other hosts' spaces are also stored there.",
+                "Directory in which to store the space. Replicas of other hosts' spaces are also stored there.",
                 "Default: ~/.gridspace/spaces/NAME, or ~/.gridspace/space for a node, without replicas."
             })
     private @Nullable Path data;

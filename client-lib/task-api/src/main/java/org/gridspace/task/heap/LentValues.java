@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects lost changes to the collections and other mutable values that the program has read from shared fields. When
- * another process changes such a value, this process gets a new copy, and a thread that still holds the old one changes it
- * in vain. Thread-safe; guarded by the heap lock.
+ * another process changes such a value, this process gets a new copy, and a thread that still holds the old one loses its
+ * changes. Thread-safe; guarded by the heap lock.
  */
 final class LentValues implements Cell.EndAction {
     private final LocalHeap heap;

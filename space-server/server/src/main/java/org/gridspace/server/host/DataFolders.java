@@ -55,6 +55,11 @@ public final class DataFolders {
                 + "; name a folder on a local disk with --data, or pass --durability memory");
     }
 
+    /** Returns whether a host has ever opened the folder. */
+    public static boolean isOfHost(Path folder) {
+        return Files.isDirectory(folder.resolve("met")) && Files.isDirectory(folder.resolve("groups"));
+    }
+
     /** Returns whether a folder has a replicated space, a space with more than jobs in it, or one that cannot be read. */
     public static boolean holdsData(Path folder) {
         if (!Files.isDirectory(folder)) {

@@ -33,7 +33,7 @@ final class ProgramDataFolder {
         }
         OwnFolders.requireBase(folder);
         Path lock = folder.resolve("lock");
-        if (Files.isSymbolicLink(lock) || !isOfHost(folder) && hasOtherFiles(folder)) {
+        if (Files.isSymbolicLink(lock) || !DataFolders.isOfHost(folder) && hasOtherFiles(folder)) {
             throw refusal(folder, "the folder has other files, and no space; name a new or empty folder");
         } else if (ExclusiveFileLock.isLocked(lock)) {
             throw new DirectoryInUseException(
@@ -65,10 +65,6 @@ final class ProgramDataFolder {
                             + " class path; add that dependency in the version of gridspace-local",
                     e);
         }
-    }
-
-    private static boolean isOfHost(Path folder) {
-        return Files.isDirectory(folder.resolve("met")) && Files.isDirectory(folder.resolve("groups"));
     }
 
     /** Returns whether the folder still has the given space, which it does not if its volume is gone. */
