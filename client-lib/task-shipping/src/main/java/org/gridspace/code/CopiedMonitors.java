@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,10 +15,14 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.BasicInterpreter;
+import org.objectweb.asm.tree.analysis.BasicValue;
 
 /**
- * Finds the {@code synchronized} methods and {@code volatile} flags of ordinary classes with which tasks try to coordinate. Each
- * process has its own copy of these. Immutable.
+ * Finds the monitors and {@code volatile} flags with which tasks try to coordinate, although each process has its own copy of
+ * them. Only those of shared objects span processes. Immutable.
  */
 final class CopiedMonitors {
     private static final String SHARED_OBJECT = Type.getInternalName(SharedObject.class);
@@ -29,20 +32,78 @@ final class CopiedMonitors {
     private final List<ReachableCode.Method> methods;
     private final Map<String, ParsedClass> classes = new HashMap<>();
     private final Set<String> sent;
+    private final @Nullable String problem;
+
+    /** The types of {@code synchronized} blocks that a synchronizer of the grid may have, each with a method that has one. */
+    private final Map<String, String> lockedTypes = new HashMap<>();
 
     /** @param sent the classes whose instances the tasks carry */
     CopiedMonitors(FieldReachability code, Set<Class<?>> sent) {
         this.methods = code.neededMethods();
         this.sent = sent.stream().map(Type::getInternalName).collect(Collectors.toSet());
         code.classes().forEach(each -> classes.put(each.name(), each));
-    }
-
-    /** Returns why the tasks would not behave like threads, or empty if nothing shows that. */
-    Optional<String> problem() {
-        return methods.stream()
+        this.problem = methods.stream()
                 .flatMap(method -> Stream.of(guardOf(method), flagOf(method)))
                 .filter(Objects::nonNull)
-                .findFirst();
+                .findFirst()
+                .orElse(null);
+        methods.forEach(this::addLockedTypes);
+    }
+
+    /**
+     * Returns why a task would not behave like a thread, or null if nothing shows that.
+     *
+     * @param carried the classes of all objects in the task
+     */
+    @Nullable
+    String problem(Set<Class<?>> carried) {
+        if (problem != null || lockedTypes.isEmpty()) {
+            return problem;
+        }
+        return carried.stream()
+                .filter(type -> Type.getInternalName(type).startsWith(SYNCHRONIZERS))
+                .flatMap(type -> Stream.ofNullable(methodThatLocks(type))
+                        .map(method -> method + " synchronizes on a " + type.getSimpleName()
+                                + ", which locks only within one process. Use its atomic methods, such as compute, or a"
+                                + " GridReadWriteLock" + OPTION))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private @Nullable String methodThatLocks(Class<?> type) {
+        return Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
+                .map(this::methodThatLocks)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(lockedTypes.get(Type.getInternalName(type)));
+    }
+
+    private void addLockedTypes(ReachableCode.Method method) {
+        if (instructions(method).noneMatch(each -> each.getOpcode() == Opcodes.MONITORENTER)) {
+            return;
+        }
+        var types = new BasicInterpreter(Opcodes.ASM9) {
+            @Override
+            public BasicValue newValue(@Nullable Type type) {
+                return type != null && type.getSort() == Type.OBJECT ? new BasicValue(type) : super.newValue(type);
+            }
+
+            @Override
+            public BasicValue unaryOperation(AbstractInsnNode instruction, BasicValue value) throws AnalyzerException {
+                if (instruction.getOpcode() == Opcodes.MONITORENTER && value.isReference()) {
+                    String type = value.getType().getInternalName();
+                    if (type.startsWith("java/util/") || type.startsWith(SYNCHRONIZERS)) {
+                        lockedTypes.putIfAbsent(type, nameOf(method.owner().name(), method.node().name));
+                    }
+                }
+                return super.unaryOperation(instruction, value);
+            }
+        };
+        try {
+            new Analyzer<>(types).analyze(method.owner().name(), method.node());
+        } catch (AnalyzerException e) {
+            // The JVM will refuse this method too.
+        }
     }
 
     /** A single access to shared state is atomic without the monitor. */

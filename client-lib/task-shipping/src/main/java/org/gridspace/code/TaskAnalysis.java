@@ -57,7 +57,7 @@ final class TaskAnalysis {
     private final TaskEnvironment environment;
     private final TaskCodeClasses named;
     private final int java;
-    private final @Nullable String copiedMonitor;
+    private final @Nullable CopiedMonitors monitors;
     private final Map<List<Object>, String[]> labels = new ConcurrentHashMap<>();
     private final UnsentFieldWarnings unsentFields = new UnsentFieldWarnings(this);
     private final Map<Class<?>, Boolean> waits = new ConcurrentHashMap<>();
@@ -98,9 +98,7 @@ final class TaskAnalysis {
         this.usedFields = usedFields;
         this.fields = fields;
         this.java = javaOf(classes);
-        this.copiedMonitor = reachability == null
-                ? null
-                : new CopiedMonitors(reachability, classes.needed()).problem().orElse(null);
+        this.monitors = reachability == null ? null : new CopiedMonitors(reachability, classes.needed());
     }
 
     /**
@@ -183,10 +181,10 @@ final class TaskAnalysis {
                                 .anyMatch(method -> CopiedWaits.polls(type, method.node())));
     }
 
-    /** See {@link CopiedMonitors#problem}; null if there is none. */
+    /** See {@link CopiedMonitors#problem}. */
     @Nullable
-    String copiedMonitor() {
-        return copiedMonitor;
+    String copiedMonitor(Set<Class<?>> carried) {
+        return monitors == null ? null : monitors.problem(carried);
     }
 
     /** Returns the methods that the tasks' own code calls, or to which it has method references. */

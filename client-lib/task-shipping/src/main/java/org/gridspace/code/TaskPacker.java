@@ -215,9 +215,9 @@ public final class TaskPacker {
     private static void checkCopies(
             Object task, TaskAnalysis kind, TaskWriteHooks graph, boolean allowsWaits, BlobStore blobs) {
         boolean sharesObjects = blobs.shared() != null;
-        if (!allowsWaits && kind.copiedMonitor() != null) {
-            throw new IllegalArgumentException(
-                    TaskDescriber.of(task) + " cannot be sent to a worker: " + kind.copiedMonitor());
+        String monitor = allowsWaits ? null : kind.copiedMonitor(graph.instantiated());
+        if (monitor != null) {
+            throw new IllegalArgumentException(TaskDescriber.of(task) + " cannot be sent to a worker: " + monitor);
         }
         graph.processLocalCopies().forEach((type, remedy) -> {
             String problem = "each task gets its own copy of the " + type.getName() + " that it captures: " + remedy;

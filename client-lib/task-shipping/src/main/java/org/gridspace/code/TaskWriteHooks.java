@@ -177,6 +177,11 @@ final class TaskWriteHooks implements WriteHooks {
         return new TaskClasses(objects, others, lambdas, reachedAsThis).and(included);
     }
 
+    /** Returns the classes of all objects in the graph. */
+    Set<Class<?>> instantiated() {
+        return instantiated;
+    }
+
     /** Returns the names of the library classes that had instances in the graph. */
     Set<String> libraryClasses() {
         return libraryClasses;

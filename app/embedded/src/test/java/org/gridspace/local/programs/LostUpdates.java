@@ -1,5 +1,6 @@
 package org.gridspace.local.programs;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -9,6 +10,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.gridspace.task.SharedObject;
+import org.gridspace.task.sync.GridAtomicLong;
+import org.gridspace.task.sync.GridMap;
 
 /** Programs that are right on threads, but whose updates would be lost between processes. */
 public abstract class LostUpdates implements Function<ExecutorService, String> {
@@ -89,6 +92,48 @@ public abstract class LostUpdates implements Function<ExecutorService, String> {
         Callable<Integer> task() {
             var counter = new Counter();
             return () -> increment(counter);
+        }
+    }
+
+    /** Guards two operations of a map with its monitor. */
+    public static final class InTheMonitorOfAMap extends LostUpdates {
+        @Override
+        Callable<Integer> task() {
+            Map<String, Integer> hits = new GridMap<>();
+            return () -> {
+                synchronized (hits) {
+                    return hits.put("/", hits.getOrDefault("/", 0) + 1);
+                }
+            };
+        }
+    }
+
+    /** Like {@link InTheMonitorOfAMap}, with a counter in a field. */
+    public static final class InTheMonitorOfACounter extends LostUpdates {
+        private final GridAtomicLong hits = new GridAtomicLong();
+
+        @Override
+        Callable<Integer> task() {
+            return () -> {
+                synchronized (hits) {
+                    return (int) hits.getAndSet(hits.get() + 1);
+                }
+            };
+        }
+    }
+
+    /** Locks only a map of its own, which is harmless. */
+    public static final class WithAnOwnMap extends LostUpdates {
+        @Override
+        Callable<Integer> task() {
+            Map<String, Integer> hits = new GridMap<>();
+            return () -> {
+                Map<String, Integer> own = new HashMap<>();
+                synchronized (own) {
+                    own.put("/", 2);
+                }
+                return hits.merge("/", own.get("/"), Integer::sum);
+            };
         }
     }
 

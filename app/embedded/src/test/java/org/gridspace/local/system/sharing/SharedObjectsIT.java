@@ -99,6 +99,19 @@ class SharedObjectsIT {
                 .hasMessageContainingAll(way + "." + member, "SharedObject");
     }
 
+    @ParameterizedTest
+    @CsvSource({"InTheMonitorOfAMap, GridMap", "InTheMonitorOfACounter, GridAtomicLong"})
+    void monitor_ofASynchronizer_isRefused(String way, String type) {
+        assertThatThrownBy(() -> asTasks("LostUpdates$" + way, Grid::inProcess))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll(way, "synchronizes on a " + type, "GridReadWriteLock");
+    }
+
+    @Test
+    void monitor_ofATasksOwnMap_isAccepted() throws ReflectiveOperationException {
+        assertThat(asTasks("LostUpdates$WithAnOwnMap", Grid::inProcess)).isEqualTo("counted 2");
+    }
+
     @Test
     void volatileSetting_thatEndsNoLoop_isAccepted() throws ReflectiveOperationException {
         assertThat(asTasks("LostUpdates$WithASetting", Grid::inProcess)).isEqualTo("counted 3");
