@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Flow;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -405,15 +404,10 @@ final class RemoteTypedSpace implements TypedSpace {
                 result.completeExceptionally(TypedExceptionTranslator.translate(problem));
             } else if (found.isEmpty()) {
                 result.completeWithNoMatch(nothing);
+            } else if (result.reserve()) {
+                unpacking.apply(match, found.get()).whenComplete(result::deliver);
             } else {
-                unpacking.apply(match, found.get()).whenComplete((value, failure) -> {
-                    if (failure == null) {
-                        result.complete(value);
-                    } else {
-                        result.completeExceptionally(
-                                failure instanceof CompletionException ? failure.getCause() : failure);
-                    }
-                });
+                TakenEntries.decline(match, transaction);
             }
         });
         return result;

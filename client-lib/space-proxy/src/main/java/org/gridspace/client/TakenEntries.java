@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -62,6 +63,18 @@ final class TakenEntries {
         return taken.reply == null
                 ? CompletableFuture.failedFuture(problem)
                 : taken.giveBack(taken.reply, problem, usable);
+    }
+
+    /** Gives back all entries of a take whose caller has stopped waiting. */
+    static void decline(PendingMatch<?> match, long transaction) {
+        var taken = new TakenEntries(match, transaction);
+        if (taken.reply != null) {
+            int count = taken.reply instanceof Reply.FoundBatch batch
+                    ? batch.entries().size()
+                    : 1;
+            IntStream.range(0, count).forEach(position -> taken.add(position, READY));
+            var unused = taken.giveBack(taken.reply, new CancellationException(), List.of());
+        }
     }
 
     /** Like {@link #receive}, but waits for the result. */

@@ -211,6 +211,24 @@ class TypedSpaceTest {
     }
 
     @Test
+    void timeout_justAsTheEntriesArrive_losesAndDoublesNone() throws Exception {
+        for (int round = 0; round < 200; round++) {
+            space.writeAll(List.of(open(round), open(round)), MINUTE);
+            CompletableFuture<?> take = round % 2 == 0
+                    ? space.takeAllAsync(OPEN, 2, TypedSpace.FOREVER)
+                    : space.takeAsync(OPEN, TypedSpace.FOREVER);
+
+            boolean hasTimedOut = take.completeExceptionally(new TimeoutException());
+
+            int received = hasTimedOut ? 0 : take.get(20, SECONDS) instanceof List<?> list ? list.size() : 1;
+            for (; received < 2; received++) {
+                assertThat(space.take(OPEN, Duration.ofSeconds(20))).contains(open(round));
+            }
+            assertThat(space.take(OPEN, NOW)).isEmpty();
+        }
+    }
+
+    @Test
     void contents_manyEntries_streamsAllAndCanBeLeft() {
         space.writeAll(IntStream.range(0, 1_000).mapToObj(TypedSpaceTest::open).toList(), MINUTE);
         try (Stream<Order> all = space.contents(ORDERS)) {
