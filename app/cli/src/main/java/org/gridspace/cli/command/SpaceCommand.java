@@ -112,7 +112,9 @@ public final class SpaceCommand extends BaseCommand {
         FatalErrorHandler.install("space " + name);
         Path usual = UserFolder.gridspaceDirectory().resolve("spaces").resolve(folderName(name));
         StorageConfig keeping = storage.storage(usual);
-        requireNothingLeftBehind(usual, keeping);
+        if (keeping != null && restore == null) {
+            requireNothingLeftBehind(name, usual, keeping);
+        }
         MetricsSettings scraping = metrics.settings();
         HostPort via = relay == null
                 ? null
@@ -168,12 +170,8 @@ public final class SpaceCommand extends BaseCommand {
     }
 
     /** Refuses a new directory while the default one has the entries of a space of this name. */
-    private void requireNothingLeftBehind(Path usual, @Nullable StorageConfig keeping) {
-        if (keeping != null
-                && !keeping.isDefault()
-                && restore == null
-                && !DataFolders.isOfHost(keeping.directory())
-                && DataFolders.holdsData(usual)) {
+    static void requireNothingLeftBehind(String name, Path usual, StorageConfig keeping) {
+        if (!keeping.isDefault() && !DataFolders.isOfHost(keeping.directory()) && DataFolders.holdsData(usual)) {
             throw UsageErrors.of("the space " + name + " has its data in " + usual + "; pass that directory to --data."
                     + " To start with an empty space, rename or delete it");
         }
