@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.StringTokenizer;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -21,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
@@ -323,5 +326,24 @@ public abstract class LostChangesContract {
 
         assertThat(grid.typedSpace().take(Query.of(Receipt.class), Duration.ofMinutes(1)))
                 .contains(new Receipt(1));
+    }
+
+    @Test
+    void submit_secondTaskAdvancesTheSameIterator_fails() {
+        Iterator<Integer> numbers = new ArrayList<>(List.of(1, 2, 3)).iterator();
+        var words = new StringTokenizer("a b");
+
+        assertThat(pool.submit(() -> numbers.next() + words.nextToken()).join()).isEqualTo("1a");
+        assertThat(pool.submit(() -> numbers.hasNext()).join()).isTrue();
+        assertThatThrownBy(pool.submit(() -> numbers.next())::join)
+                .hasMessageContainingAll("Elements repeat", "GridQueue");
+        assertThatThrownBy(pool.submit(() -> words.nextToken())::join).hasMessageContaining("StringTokenizer");
+    }
+
+    @Test
+    void map_elementsWithIteratorsOfTheirOwn_advancesThem() {
+        var iterators = Stream.of(1, 2, 3, 4).map(n -> new ArrayList<>(List.of(n)).iterator());
+
+        assertThat(pool.map(iterators, each -> each.next()).toList()).containsExactly(1, 2, 3, 4);
     }
 }

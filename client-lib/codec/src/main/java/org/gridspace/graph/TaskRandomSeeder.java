@@ -1,13 +1,19 @@
 package org.gridspace.graph;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
 import java.lang.invoke.MethodType;
 import java.security.SecureRandom;
+import java.util.Enumeration;
+import java.util.Iterator;
 import java.util.Random;
 import java.util.Set;
+import java.util.Spliterator;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Recognizes random number generators, and reseeds their copies. Tasks that share a generator would otherwise draw the
@@ -36,7 +42,16 @@ public final class TaskRandomSeeder {
                 && !has(type, "hasNext", boolean.class);
     });
 
+    private static final ClassValue<Boolean> IS_SEQUENCE = new ClassCache<>(type -> isGenerator(type)
+            || Stream.of(Iterator.class, Enumeration.class, Spliterator.class, Reader.class, InputStream.class)
+                    .anyMatch(cursor -> cursor.isAssignableFrom(type)));
+
     private TaskRandomSeeder() {}
+
+    /** Returns whether copies of an object of the class would yield the same values: a generator, an iterator or a reader. */
+    public static boolean isSequence(Class<?> type) {
+        return IS_SEQUENCE.get(type);
+    }
 
     /**
      * Returns whether copies of an object of the class would yield the same random numbers. Libraries have no common

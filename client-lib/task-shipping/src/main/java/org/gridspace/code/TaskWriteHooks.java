@@ -244,7 +244,7 @@ final class TaskWriteHooks implements WriteHooks {
         if (object instanceof FileContent file && file.local() != null) {
             return replaceFile(file);
         }
-        if (TaskRandomSeeder.isGenerator(object.getClass())) {
+        if (TaskRandomSeeder.isSequence(object.getClass())) {
             generators.add(object);
         }
         if (AttachedStateCollector.mayHaveState(object)) {

@@ -17,25 +17,32 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the random number generators of a task or a stored value while it is deserialized. It reseeds those that
- * tasks share, and detects draws from those that cannot be reseeded. Confined to one thread until it has been set up.
+ * tasks share, and detects draws from those that cannot be reseeded. An iterator or a reader counts as such a generator. Confined to one thread until it has been set up.
  */
 public final class GeneratorCopies implements ReadHooks {
     private static final String REMEDY = ", and all copies yield the same numbers. Create the generator inside the"
             + " task, with its own seed for each element or task (docs/guides/map.md#draw-random-numbers). If the"
             + " numbers may repeat, set the job option allowLocalChanges()";
 
+    private static final String ITERATOR_REMEDY =
+            ", so each of them would read all elements. Use map, give each task its own"
+                    + " part, or put the elements into a GridQueue. If they may repeat, set the job option allowLocalChanges()";
+
     private final List<Object> copies = new ArrayList<>(0);
     private final List<Watched> watched = new ArrayList<>(0);
 
     /** The state of a generator before any task has drawn from it. */
     private static final class Watched implements GraphSnapshot.Scope {
-        private final String what;
+        private final String failure;
         private final Set<Object> reseeded;
         private final GraphSnapshot snapshot;
         private boolean wrapsReseeded;
 
         Watched(Object generator, String where, Set<Object> reseeded) {
-            this.what = generator.getClass().getName() + where;
+            Class<?> type = generator.getClass();
+            this.failure = TaskRandomSeeder.isGenerator(type)
+                    ? "Random samples repeat: tasks draw from copies of one " + type.getName() + where + REMEDY
+                    : "Elements repeat: tasks advance copies of one " + type.getName() + ITERATOR_REMEDY;
             this.reseeded = reseeded;
             this.snapshot = GraphSnapshot.of(generator, this);
         }
@@ -59,7 +66,7 @@ public final class GeneratorCopies implements ReadHooks {
 
     @Override
     public Object resolve(Object read) {
-        if (TaskRandomSeeder.isGenerator(read.getClass())) {
+        if (TaskRandomSeeder.isSequence(read.getClass())) {
             copies.add(read);
         }
         return read;
@@ -134,7 +141,7 @@ public final class GeneratorCopies implements ReadHooks {
     String repeatedDraws() {
         for (Watched each : watched) {
             if (each.hasRepeated()) {
-                return "Random samples repeat: tasks draw from copies of one " + each.what + REMEDY;
+                return each.failure;
             }
         }
         return null;
