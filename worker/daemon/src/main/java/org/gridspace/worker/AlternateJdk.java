@@ -54,7 +54,7 @@ final class AlternateJdk implements TaskJdk, AutoCloseable {
     /**
      * Selects the installed JDKs to use in addition to the default one: the newest JDK that has a security manager, and
      * the newest that has none. A JDK is selected only if the worker is allowed to run tasks at the sandbox level that
-     * this JDK can reach.
+     * this JDK can reach, and if it can enforce a policy that the user has named.
      *
      * @param onProblem called when a selected JDK turns out to be unusable
      */
@@ -67,7 +67,11 @@ final class AlternateJdk implements TaskJdk, AutoCloseable {
                     .reduce((one, later) -> later);
             SandboxLevel level = guarded ? usual.level() : usual.levelWithoutManager();
             boolean allowed = config.sandbox() == null || config.sandbox() == level;
-            if (latest.isPresent() && latest.get().feature() > after && allowed) {
+            if (latest.isPresent()
+                    && latest.get().feature() > after
+                    && allowed
+                    && config.excess(usual.profile(), level, latest.get().feature())
+                            .isEmpty()) {
                 chosen.add(new AlternateJdk(latest.get(), after, usual, level, config, onProblem));
                 after = latest.get().feature();
             }

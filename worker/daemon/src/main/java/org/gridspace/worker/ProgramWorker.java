@@ -10,7 +10,6 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.disk.Os;
-import org.gridspace.policy.Confinement;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.worker.peer.ChunkExchange;
 import org.gridspace.worker.sandbox.SandboxLevel;
@@ -54,13 +53,8 @@ public final class ProgramWorker {
         if (missingFile != null) {
             node.onMissingFile(() -> notice(missingFile));
         }
-        if (node.sandboxLevel() == SandboxLevel.OS && config.rights() != null) {
-            notice(
-                    "With the option network, tasks can connect to every TCP address and port that this machine can reach,"
-                            + " although only the named hosts can be looked up by name. Files and programs stay closed");
-        } else if (Os.isLinux()
-                && node.sandboxLevel() != SandboxLevel.FULL
-                && config.confinement() != Confinement.NONE) {
+        boolean hasHosts = node.sandboxLevel() == SandboxLevel.OS && config.rights() != null;
+        if (Os.isLinux() && node.sandboxLevel() != SandboxLevel.FULL && config.sandbox() == null && !hasHosts) {
             notice("Tasks run at sandbox level " + node.sandboxLevel() + " instead of full"
                     + (node.sandboxLevel().isolated() ? "" : ", so they are not isolated from this machine") + ": "
                     + String.join("; ", node.missing()));

@@ -3,6 +3,7 @@ package org.gridspace.worker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.disk.ControlGroup;
@@ -11,12 +12,14 @@ import org.gridspace.keys.Identity;
 import org.gridspace.policy.Confinement;
 import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.PolicyFile;
+import org.gridspace.policy.PolicyLocator;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.job.TaskAdmissionPolicy;
 import org.gridspace.worker.job.WorkerLimits;
 import org.gridspace.worker.lease.TaskLeasePolicy;
 import org.gridspace.worker.sandbox.MachineMemory;
+import org.gridspace.worker.sandbox.Sandbox;
 import org.gridspace.worker.sandbox.SandboxLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param memory the maximum memory of all sandbox processes together, in bytes. If it is too small for all slots, the
  *     number of slots is reduced and a warning is logged at startup.
  * @param rights the text of a policy to use instead of the file, or null to use the file
+ * @param isPolicyNamed whether the user has named the policy or a grant. Unless {@code sandbox} is set, the worker then
+ *     starts only if it can enforce the policy.
  * @param programSecret the secret of the program that started the worker to serve only that program, or null for any
  *     other worker. It replaces the file.
  * @param lending the terms on which the machine is made available
@@ -51,12 +56,16 @@ public record WorkerConfig(
         boolean isHoldFixed,
         long memory,
         @Nullable String rights,
+        boolean isPolicyNamed,
         @Nullable OwnerSecret programSecret,
         MachineSharingSettings lending,
         Confinement confinement)
         implements TaskAdmissionPolicy.Settings {
     /** Maximum number of slots of one worker. */
     public static final int MAX_SLOTS = WorkerLimits.MAX_SLOTS;
+
+    /** The system property with which a program selects the sandbox level of the workers that it starts. */
+    public static final String LEVEL_PROPERTY = "gridspace.sandbox.level";
 
     private static final Duration DEFAULT_TASK_LEASE = Duration.ofSeconds(10);
 
@@ -102,6 +111,7 @@ public record WorkerConfig(
                 false,
                 MachineMemory.threeQuarters(),
                 null,
+                !policy.equals(PolicyLocator.standard()),
                 null,
                 MachineSharingSettings.STANDARD,
                 Confinement.SANDBOX);
@@ -148,14 +158,21 @@ public record WorkerConfig(
         return withMemory(memory * slots);
     }
 
-    /** Returns a copy for a worker that serves only the program that starts it. */
+    /** Returns a copy for a worker that serves only the program that starts it, at the level in {@link #LEVEL_PROPERTY} if that is set. */
     public WorkerConfig forOneProgram(OwnerSecret ownSecret) {
-        return with(copy -> copy.programSecret = ownSecret);
+        String level = System.getProperty(LEVEL_PROPERTY);
+        return with(copy -> {
+            copy.programSecret = ownSecret;
+            copy.sandbox = level == null ? sandbox : SandboxLevel.parse(level);
+        });
     }
 
     /** Returns a copy that uses the given policy text instead of a policy file. */
-    public WorkerConfig withRights(String text) {
-        return with(copy -> copy.rights = text);
+    public WorkerConfig withRights(String text, boolean isNamed) {
+        return with(copy -> {
+            copy.rights = text;
+            copy.isPolicyNamed = isNamed;
+        });
     }
 
     /** Returns a copy with the given confinement, for a worker that {@linkplain #forOneProgram serves one program}. */
@@ -184,6 +201,7 @@ public record WorkerConfig(
                 copy.isHoldFixed,
                 copy.memory,
                 copy.rights,
+                copy.isPolicyNamed,
                 copy.programSecret,
                 copy.lending,
                 copy.confinement);
@@ -205,6 +223,8 @@ public record WorkerConfig(
 
         @Nullable
         String rights = rights();
+
+        boolean isPolicyNamed = isPolicyNamed();
 
         @Nullable
         OwnerSecret programSecret = programSecret();
@@ -249,5 +269,23 @@ public record WorkerConfig(
                 ? SandboxProfile.read(policy)
                 : SandboxProfile.compile(PolicyFile.parse("the program's policy", rights));
         return profile.with(confinement);
+    }
+
+    /** Returns what tasks could do beyond a policy that must be enforced as written. */
+    Optional<String> excess(SandboxProfile profile, SandboxLevel level, int java) {
+        return isPolicyNamed && sandbox == null ? level.excess(profile, java) : Optional.empty();
+    }
+
+    /** Throws unless a sandbox enforces a policy that must be enforced as written. */
+    void requireEnforced(SandboxProfile profile, Sandbox opened) throws PolicyProblem {
+        Optional<String> excess = excess(profile, opened.level(), opened.java());
+        if (excess.isPresent()) {
+            throw new PolicyProblem(
+                    profile.source(),
+                    "cannot be enforced on this machine: tasks could " + excess.get()
+                            + (opened.level().isolated() ? "" : " (" + String.join("; ", opened.missing()) + ")")
+                            + ". To accept that, pass "
+                            + (alone() ? "-D" + LEVEL_PROPERTY + "=" : "--sandbox ") + opened.level());
+        }
     }
 }

@@ -233,9 +233,10 @@ public final class WorkerNode implements AutoCloseable {
                         keys == null || !keys.member().isLender()));
         WorkerNode node;
         try {
+            config.requireEnforced(profile, sandbox);
             node = new WorkerNode(
                     limitSlotsToMemory(config, sandbox), profile, new SandboxRuntime(sandbox, peers), watch, join);
-        } catch (RuntimeException e) {
+        } catch (PolicyProblem | RuntimeException e) {
             sandbox.close();
             throw e;
         }

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code --tracker HOST:PORT}, which may be repeated
  *   <li>{@code --policy FILE}: a policy file or its URI, which may point into a jar; the default is the policy that
  *       ships with Gridspace
+ *   <li>{@code --named-grants}: the user has named grants in the text of the policy, which must therefore be enforced
  *   <li>{@code --rights TEXT}: the text of a policy, instead of a file; {@code --encoded-rights} takes it form-encoded,
  *       because Windows garbles quotes and line breaks
  *   <li>{@code --slots N}, {@code --sandbox auto|LEVEL}, {@code --memory SIZE}, {@code --host ADDRESS} and
@@ -146,11 +147,13 @@ public final class WorkerProcess {
             boolean untilEof = false;
             boolean insecure = false;
             boolean alone = false;
+            boolean hasGrants = false;
             Confinement confinement = Confinement.SANDBOX;
             for (int i = 0; i < args.length; i++) {
                 switch (args[i]) {
                     case "--until-eof" -> untilEof = true;
                     case "--alone" -> alone = true;
+                    case "--named-grants" -> hasGrants = true;
                     case "--insecure-network" -> insecure = true;
                     case "--tracker" -> trackers.add(TrackerAddress.parse(value(args, ++i)));
                     case "--policy" -> policy = PolicyLocator.path(value(args, ++i));
@@ -160,7 +163,7 @@ public final class WorkerProcess {
                     case "--confinement" -> confinement = Confinement.valueOf(value(args, ++i));
                     case "--host" -> host = value(args, ++i);
                     case "--slots" -> slots = Integer.valueOf(value(args, ++i));
-                    case "--sandbox" -> sandbox = level(value(args, ++i));
+                    case "--sandbox" -> sandbox = SandboxLevel.parse(value(args, ++i));
                     case "--memory" -> memory = ByteSizes.parse(value(args, ++i));
                     case "--hold" -> hold = DurationParser.parse(value(args, ++i), ChronoUnit.SECONDS);
                     default -> throw new IllegalArgumentException("unknown argument " + args[i]);
@@ -178,7 +181,7 @@ public final class WorkerProcess {
             } else if (alone) {
                 config = config.withMemoryForAllSlots();
             }
-            config = rights == null ? config : config.withRights(rights);
+            config = rights == null ? config : config.withRights(rights, hasGrants);
             config = alone ? config.forOneProgram(readSecret(in)) : config;
             return new Arguments(config.withConfinement(confinement), untilEof, notice);
         }
@@ -194,18 +197,6 @@ public final class WorkerProcess {
                 throw new IllegalArgumentException(args[i - 1] + " requires a value");
             }
             return args[i];
-        }
-
-        private static @Nullable SandboxLevel level(String text) {
-            if (text.equals("auto")) {
-                return null;
-            }
-            for (SandboxLevel level : SandboxLevel.values()) {
-                if (level.toString().equals(text)) {
-                    return level;
-                }
-            }
-            throw new IllegalArgumentException("--sandbox must be auto, full, os, jvm or process, not " + text);
         }
     }
 }

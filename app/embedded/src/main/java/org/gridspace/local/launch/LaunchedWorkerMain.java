@@ -149,7 +149,9 @@ public final class LaunchedWorkerMain {
         long memory = given.number(Key.MEMORY, allocation.memoryBytes() / 4 * 3);
         config = config.withSlots((int) given.number(Key.SLOTS, cores));
         config = (memory > 0 ? config.withMemory(memory) : config.withMemoryForAllSlots())
-                .withRights(given.text(Key.POLICY).orElseGet(access::policy))
+                .withRights(
+                        given.text(Key.POLICY).orElseGet(access::policy),
+                        given.text(Key.POLICY).isPresent() || access.hasGrants())
                 .withLending(
                         new MachineSharingSettings(Map.of(), Set.copyOf(given.list(Key.LABELS)), RunConditions.ALWAYS))
                 .forOneProgram(OwnerSecret.decode(given.text(Key.SECRET).orElseThrow()))

@@ -21,6 +21,7 @@ import org.gridspace.local.worker.GridWorkers;
 import org.gridspace.local.worker.WorkerCommandLine;
 import org.gridspace.server.demand.DemandMonitor;
 import org.gridspace.server.net.SpaceServer;
+import org.gridspace.worker.WorkerConfig;
 
 /** The workers of {@code Grid.launch}. One thread supervises all their groups. Thread-safe. */
 public final class LaunchedWorkers implements GridWorkers {
@@ -45,7 +46,8 @@ public final class LaunchedWorkers implements GridWorkers {
                         : CompletableFuture.supplyAsync(
                                 LaunchedWorkers::newCredentials,
                                 task -> DaemonThreads.start("gridspace-launch-keys", task));
-        List<String> properties = WorkerCommandLine.properties(List.of("gridspace.log.level"));
+        List<String> properties =
+                WorkerCommandLine.properties(List.of("gridspace.log.level", WorkerConfig.LEVEL_PROPERTY));
         launch = new Launch(
                 new WorkerInstaller(),
                 space,

@@ -65,6 +65,14 @@ public final class LocalTaskPolicy {
                 : Confinement.SANDBOX;
     }
 
+    /** Returns whether the options name files, hosts or programs, to which tasks must then be confined. */
+    public boolean hasGrants() {
+        return options.programs()
+                || !options.read().isEmpty()
+                || !options.write().isEmpty()
+                || !options.network().isEmpty();
+    }
+
     /** Returns a warning if tasks run as root although the program has not asked for anything that needs it. */
     public Optional<String> rootNotice() {
         return isBoundToRoot && !options.unconfined()

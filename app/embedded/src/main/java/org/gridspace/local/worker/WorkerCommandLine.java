@@ -25,6 +25,7 @@ public final class WorkerCommandLine {
     private static final List<String> INHERITED_PROPERTIES = List.of(
             "gridspace.sandbox.image",
             "gridspace.sandbox.jvm-options",
+            WorkerConfig.LEVEL_PROPERTY,
             "gridspace.home",
             ProcessCredentials.PROPERTY,
             ConnectOptions.INSECURE_NETWORK,
@@ -86,6 +87,9 @@ public final class WorkerCommandLine {
                     Long.toString(slots * rights.slotMemoryBytes()),
                     "--encoded-rights",
                     URLEncoder.encode(rights.policy(), UTF_8)));
+            if (rights.hasGrants()) {
+                command.add("--named-grants");
+            }
             rights.missingFileNotice()
                     .ifPresent(
                             text -> command.addAll(List.of("--missing-file-notice", URLEncoder.encode(text, UTF_8))));

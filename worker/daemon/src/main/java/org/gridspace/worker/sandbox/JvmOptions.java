@@ -87,7 +87,10 @@ final class JvmOptions {
             options.addAll(classArchive(image, level));
         }
         options.addAll(network.jvmOptions(level));
-        options.addAll(guard(level.guard(profile), java));
+        if (level.checksHosts(profile, java)) {
+            options.add("-D" + SandboxProcessSettings.CHECKS_HOSTS + "=true");
+        }
+        options.addAll(guard(level.checksHosts(profile, java) ? SecurityMode.OUTWARD : level.guard(profile), java));
         if (profile.directory() != null && isAtHome) {
             options.add("-D" + SandboxProcessSettings.DIRECTORY + "=" + profile.directory());
         }

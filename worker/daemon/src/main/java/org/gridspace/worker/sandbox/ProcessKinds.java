@@ -74,14 +74,6 @@ final class ProcessKinds {
                                 ? SandboxLevel.OS
                                 : level);
         ownersLevel = ofOwner.plan().level();
-        if (ownersLevel != level) {
-            System.getLogger(ProcessKinds.class.getName())
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "The tasks of this worker's owner run at the sandbox level " + ownersLevel
-                                    + " and can connect to every address,"
-                                    + " because the policy grants them hosts together with everythingInside");
-        }
         SandboxProcess unused = (expectsOwner ? ofAll : ofOwner).probed();
         if (unused != null) {
             unused.close();

@@ -229,6 +229,11 @@ public final class Sandbox implements AutoCloseable {
         return new Sandbox(kinds, resources, sizing, times);
     }
 
+    /** Returns the policy of the processes. */
+    public SandboxProfile profile() {
+        return profile;
+    }
+
     /** Returns the sandbox level at which the processes run. */
     public SandboxLevel level() {
         return level;

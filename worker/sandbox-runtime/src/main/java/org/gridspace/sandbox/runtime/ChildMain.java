@@ -85,7 +85,9 @@ public final class ChildMain {
         ThreadGroup group = new JobThreadGroup(exitHandler, signs);
         CodeSource own = ChildMain.class.getProtectionDomain().getCodeSource();
         WorkingDirectory.enter();
-        if (settings.guard() != SecurityMode.NONE) {
+        boolean isGuarded =
+                settings.guard() != SecurityMode.NONE || Boolean.getBoolean(SandboxProcessSettings.CHECKS_HOSTS);
+        if (isGuarded) {
             Preloader.preload(own);
         }
         TaskHost.install(spaceProvider);
@@ -96,13 +98,13 @@ public final class ChildMain {
         System.setIn(new ByteArrayInputStream(new byte[0]));
         System.setOut(captured);
         System.setErr(captured);
-        if (settings.guard() != SecurityMode.NONE) {
+        if (isGuarded) {
             Permissions granted = JobPermissions.of(settings);
             Policy.setPolicy(new RuntimePolicy(own, granted));
             System.setSecurityManager(
                     settings.guard() == SecurityMode.ALL
                             ? new JobSecurityManager(group, settings.threads(), settings.files())
-                            : new OutboundSecurityManager(group, granted));
+                            : new OutboundSecurityManager(group, granted, settings.guard() == SecurityMode.OUTWARD));
         }
         error.write((SandboxProcessSettings.OUTPUT_BEGINS + "\n").getBytes(StandardCharsets.UTF_8));
         return job;

@@ -93,7 +93,7 @@ final class IsolationProbe {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getByAddress(address), port), CONNECT_MILLIS);
             return true;
-        } catch (IOException e) {
+        } catch (IOException | SecurityException e) {
             return false;
         }
     }

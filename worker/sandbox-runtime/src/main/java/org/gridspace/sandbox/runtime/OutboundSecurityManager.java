@@ -10,12 +10,13 @@ import java.util.concurrent.Semaphore;
 
 /**
  * A security manager that checks only actions with effects outside the process: modifying files, starting programs and
- * using the network beyond the process's own ports. It is used when the job may do anything inside the process but there is no OS isolation. Code that
+ * using the network beyond the process's own ports. It is used when the job may do anything inside the process but the operating system does not confine it, or not to the granted hosts. Code that
  * circumvents Java's checks can bypass it, so it protects only against mistakes in the user's own tasks. Thread-safe.
  */
 final class OutboundSecurityManager extends SecurityManager {
     private final ThreadGroup job;
     private final Permissions granted;
+    private final boolean checksFiles;
 
     /** Counts the connections to the process's own ports, because a client may close its socket before the server accepts. */
     private final Semaphore unaccepted = new Semaphore(0);
@@ -26,8 +27,10 @@ final class OutboundSecurityManager extends SecurityManager {
     /**
      * @param job the group for threads that are created without one
      * @param granted applies to all threads, although the JDK gives those of fork/join pools no permissions
+     * @param checksFiles false if the operating system confines the use of files and programs
      */
-    OutboundSecurityManager(ThreadGroup job, Permissions granted) {
+    OutboundSecurityManager(ThreadGroup job, Permissions granted, boolean checksFiles) {
+        this.checksFiles = checksFiles;
         this.job = job;
         this.granted = granted;
     }
@@ -49,9 +52,10 @@ final class OutboundSecurityManager extends SecurityManager {
         checkPermission(permission);
     }
 
-    private static boolean hasExternalEffect(Permission permission) {
+    private boolean hasExternalEffect(Permission permission) {
         return permission instanceof FilePermission
-                ? !permission.getActions().equals("read")
+                ? checksFiles
+                        && !permission.getActions().equals("read")
                         && !permission.getActions().equals("readlink")
                 : permission instanceof SocketPermission || permission.getName().equals("setSecurityManager");
     }

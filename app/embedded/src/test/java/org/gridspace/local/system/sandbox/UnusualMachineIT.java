@@ -11,21 +11,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
 import org.gridspace.disk.Os;
-import org.gridspace.grid.LocalOptions;
-import org.gridspace.local.EmbeddedGrid;
 import org.gridspace.local.programs.ClosedFolder;
 import org.gridspace.local.programs.Everyday;
 import org.gridspace.local.programs.Isolation;
 import org.gridspace.local.system.JavaProgram;
-import org.gridspace.local.worker.SupervisedWorker;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,28 +102,6 @@ class UnusualMachineIT {
         program.environment().put("XDG_CACHE_HOME", home.resolve(".cache").toString());
 
         assertThat(JavaProgram.run(program, root).lines()).containsExactly("isolated true", "isolated false");
-    }
-
-    @Test
-    void start_withTheOptionNetwork_saysOnceWhatThatOpens() throws Exception {
-        List<String> warnings = new CopyOnWriteArrayList<>();
-        Logger logger = Logger.getLogger(SupervisedWorker.class.getName());
-        var handler = new StreamHandler() {
-            @Override
-            public synchronized void publish(LogRecord record) {
-                if (record.getLevel() == Level.WARNING) {
-                    warnings.add(record.getMessage());
-                }
-            }
-        };
-        logger.addHandler(handler);
-        try (EmbeddedGrid grid = EmbeddedGrid.start(
-                LocalOptions.builder().workers(2).network("127.0.0.1:9").build())) {
-            grid.ready().get(2, TimeUnit.MINUTES);
-        } finally {
-            logger.removeHandler(handler);
-        }
-        assertThat(warnings).singleElement().asString().contains("option network", "every TCP address");
     }
 
     /** Each command changes the machine, inside a mount namespace of its own, and ends where the program's command begins. */

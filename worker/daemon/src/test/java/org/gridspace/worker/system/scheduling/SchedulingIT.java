@@ -67,8 +67,10 @@ class SchedulingIT {
         return TestGrid.config(servers.network())
                 .withHold(Duration.ofMinutes(1))
                 .withSandbox(null)
-                .withRights(Files.readString(SourceCheckout.file("policy/worker.policy"))
-                        .replace("\"256m\"", "\"" + heap + "\""))
+                .withRights(
+                        Files.readString(SourceCheckout.file("policy/worker.policy"))
+                                .replace("\"256m\"", "\"" + heap + "\""),
+                        false)
                 .withLending(new MachineSharingSettings(Map.of(), Set.of(labels), conditions));
     }
 

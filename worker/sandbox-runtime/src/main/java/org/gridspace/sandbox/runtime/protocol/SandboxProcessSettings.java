@@ -92,6 +92,9 @@ public record SandboxProcessSettings(
     public static final List<String> OF_PROGRAMS =
             List.of("/proc/self/status can be read", "/proc/1/cmdline can be read", "/dev/shm can be written");
 
+    /** The system property that is set if a process in the mode {@link SecurityMode#NONE} must check its connections. */
+    public static final String CHECKS_HOSTS = "gridspace.sandbox.checks-hosts";
+
     /** The system property that is set if the process runs under bubblewrap. */
     public static final String ISOLATED = "gridspace.sandbox.isolated";
 
