@@ -19,6 +19,7 @@ import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.PrivateFiles;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.CredentialsDirectory;
+import org.gridspace.keys.LocalUsers;
 import org.gridspace.keys.ProcessCredentials;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +116,7 @@ public record NodeCard(
     /**
      * Returns the descriptor of the first running node that this process can use. The node must have the same
      * credentials as this process, or both must have none. The user's own node also qualifies if its network is
-     * declared insecure. The machine-wide node must serve other users.
+     * declared insecure. The machine-wide node must serve other users, and admit this one.
      */
     public static Optional<NodeCard> find() {
         String own = Boolean.getBoolean("gridspace.insecure-network")
@@ -128,7 +129,9 @@ public record NodeCard(
                 .flatMap(home -> await(home)
                         .filter(card -> home.equals(UserFolder.gridspaceDirectory())
                                 ? card.keys.equals(own) || card.insecureNetwork
-                                : card.keys.equals(own) && card.servesOthers)
+                                : card.keys.equals(own)
+                                        && card.servesOthers
+                                        && (!own.isEmpty() || card.insecureNetwork || LocalUsers.mayUseSystemNode()))
                         .stream())
                 .findFirst();
     }

@@ -132,7 +132,7 @@ final class TrackerCandidate {
             warnedOfUser = true;
             LOG.log(
                     Level.WARNING,
-                    "Ignoring the tracker at {0}, which belongs to another user of this machine. To join that grid, whose users can then read your tasks, give its address: --tracker {0} or jini://{0}",
+                    "Ignoring the tracker at {0}, which belongs to another user of this machine. If that grid admits you, and its users may read your tasks, give its address: --tracker {0} or jini://{0}",
                     address);
         }
     }

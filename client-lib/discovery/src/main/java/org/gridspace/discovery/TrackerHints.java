@@ -75,11 +75,14 @@ final class TrackerHints {
      * it unasked. Declaring the network insecure counts as asking.
      */
     static boolean isOfAnotherUser(String host, int port, GridNetwork network) {
-        return !network.identity().isMember()
-                && !network.insecureNetwork()
-                && SocketOwners.ofListener(new InetSocketAddress(host, port))
-                        .filter(user -> !SocketOwners.isThisUser(user))
-                        .isPresent();
+        return !network.identity().isMember() && !network.insecureNetwork() && isOfAnotherUser(host, port);
+    }
+
+    /** Returns whether another Unix user listens at an address. */
+    static boolean isOfAnotherUser(String host, int port) {
+        return SocketOwners.ofListener(new InetSocketAddress(host, port))
+                .filter(user -> !SocketOwners.isThisUser(user))
+                .isPresent();
     }
 
     /** Returns whether the user has named a tracker or a member, and so has chosen the grid that it belongs to. */

@@ -11,6 +11,7 @@ import javax.net.ssl.SSLException;
 import org.gridspace.common.Backoff;
 import org.gridspace.discovery.UnicastDiscovery.DiscoveredTracker;
 import org.gridspace.keys.Identity;
+import org.gridspace.keys.LocalUsers;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.Sockets;
@@ -281,6 +282,11 @@ public final class TrackerProbe {
         } catch (IOException | RuntimeException e) {
             if (version == UnicastDiscovery.VERSION_2 && !identity.isMember()) {
                 return discover(before, UnicastDiscovery.VERSION_1, connected); // a Reggie may be restricted to it
+            } else if (!identity.isMember() && TrackerHints.isOfAnotherUser(address.host(), address.port())) {
+                var refusal = new NotAdmitted("the tracker at " + address
+                        + " belongs to another user of this machine, and has closed the connection: "
+                        + LocalUsers.REFUSAL);
+                return new Result(null, TrackerStatus.DENIED, refusal, String.valueOf(refusal.getMessage()));
             }
             return new Result(null, TrackerStatus.THERE, before.refusal, String.valueOf(e.getMessage()));
         }

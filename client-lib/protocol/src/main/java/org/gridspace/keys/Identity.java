@@ -1,12 +1,12 @@
 package org.gridspace.keys;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.time.Clock;
 import java.util.Objects;
-import java.util.Optional;
 import org.gridspace.failure.PolicyDenied;
 import org.jspecify.annotations.Nullable;
 
@@ -16,18 +16,26 @@ import org.jspecify.annotations.Nullable;
  * same key in the same directory, and both or neither are private. Immutable.
  */
 public final class Identity {
-    /** The identity in a grid without credentials. Its connections are not encrypted. */
-    public static final Identity ANONYMOUS = new Identity(null, false);
+    /**
+     * The identity in a grid without credentials. Its connections are not encrypted, and on the loopback interface its
+     * servers admit only the {@link LocalUsers}.
+     */
+    public static final Identity ANONYMOUS = new Identity(null, false, false);
+
+    /** The identity on a network that is declared insecure. It equals {@link #ANONYMOUS}, but its servers admit anyone. */
+    public static final Identity INSECURE = new Identity(null, false, true);
 
     private final @Nullable MemberCredentials credentials;
     private final @Nullable Key key;
     private final boolean isPrivate;
+    private final boolean admitsAllUsers;
     private final int hash;
 
     private record Key(Path directory, PublicKey memberKey, PublicKey authorityKey) {}
 
-    private Identity(@Nullable MemberCredentials credentials, boolean isPrivate) {
+    private Identity(@Nullable MemberCredentials credentials, boolean isPrivate, boolean admitsAllUsers) {
         this.isPrivate = isPrivate;
+        this.admitsAllUsers = admitsAllUsers;
         this.credentials = credentials;
         this.key = credentials == null
                 ? null
@@ -40,7 +48,7 @@ public final class Identity {
 
     /** Returns the identity of the member that has the given credentials. */
     public static Identity of(MemberCredentials credentials) {
-        return new Identity(Objects.requireNonNull(credentials), false);
+        return new Identity(Objects.requireNonNull(credentials), false, true);
     }
 
     /**
@@ -73,7 +81,7 @@ public final class Identity {
 
     /** Returns this identity for servers that admit only the Unix user of this process, whatever credentials others have. */
     public Identity asPrivate() {
-        return new Identity(credentials, true);
+        return new Identity(credentials, true, false);
     }
 
     /** Returns whether servers with this identity admit only the Unix user of this process. */
@@ -83,14 +91,20 @@ public final class Identity {
 
     /**
      * Returns whether a server must close a connection that it has accepted, without reading from it. That is so if
-     * this identity is private and the client is not known to be this user, on a system that knows who owns a socket.
+     * the client is not known to be a user whom this identity admits, on a system that knows who owns a socket.
      */
     public boolean excludes(@Nullable SocketAddress local, @Nullable SocketAddress remote) {
-        if (!isPrivate) {
-            return false;
-        }
-        Optional<String> user = SocketOwners.ofClient(local, remote);
-        return user.isPresent() ? !SocketOwners.isThisUser(user.get()) : SocketOwners.areKnown();
+        return checksUsersAt(local)
+                && SocketOwners.ofClient(local, remote)
+                        .map(user -> isPrivate ? !SocketOwners.isThisUser(user) : !LocalUsers.includes(user))
+                        .orElseGet(SocketOwners::areKnown);
+    }
+
+    /** Returns whether the Unix user of a client matters to a server at the given address. */
+    public boolean checksUsersAt(@Nullable SocketAddress local) {
+        boolean isOnNetwork = local instanceof InetSocketAddress address
+                && !address.getAddress().isLoopbackAddress();
+        return isPrivate || !admitsAllUsers && !isOnNetwork;
     }
 
     @Override

@@ -72,7 +72,7 @@ public final class ProcessCredentials {
     }
 
     /**
-     * Returns the identity for an entry point that was given no credentials: {@link Identity#ANONYMOUS} on a network
+     * Returns the identity for an entry point that was given no credentials: {@link Identity#INSECURE} on a network
      * that is declared insecure, and otherwise the member in {@link #folder}, if there is one.
      *
      * @throws PolicyDenied if credentials exist but cannot be used
@@ -80,7 +80,7 @@ public final class ProcessCredentials {
     public static synchronized Identity forNetwork(boolean isInsecure) {
         if (isInsecure) {
             hasInsecureNetwork = true;
-            return Identity.ANONYMOUS;
+            return Identity.INSECURE;
         }
         Identity present = loaded;
         if (present == null) {
@@ -109,9 +109,10 @@ public final class ProcessCredentials {
     private static Identity load() {
         CredentialsDirectory folder;
         try {
-            folder = Boolean.getBoolean("gridspace.insecure-network")
-                    ? null
-                    : folder().filter(CredentialsDirectory::hasCredentials).orElse(null);
+            if (Boolean.getBoolean("gridspace.insecure-network")) {
+                return Identity.INSECURE;
+            }
+            folder = folder().filter(CredentialsDirectory::hasCredentials).orElse(null);
         } catch (SecurityException e) {
             return Identity.ANONYMOUS; // a downloaded proxy that is not permitted to read them
         }

@@ -51,6 +51,9 @@ class SocketOwnersTest {
                         .isTrue();
                 assertThat(Identity.ANONYMOUS.excludes(
                                 accepted.getLocalSocketAddress(), accepted.getRemoteSocketAddress()))
+                        .isTrue();
+                assertThat(Identity.INSECURE.excludes(
+                                accepted.getLocalSocketAddress(), accepted.getRemoteSocketAddress()))
                         .isFalse();
             }
         }

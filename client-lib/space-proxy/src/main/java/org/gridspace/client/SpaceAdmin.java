@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * lists its contents and destroys it. Two instances are equal if they administer the same space. Thread-safe.
  *
  * <p><b>Access control.</b> In a grid without credentials, anyone who can reach the space can administer it, just as
- * they can write and take entries. Without {@code --insecure-network}, that means every user of this machine. Changes
+ * they can write and take entries. Without {@code --insecure-network}, that means only its own Unix user and root. Changes
  * last until the space's process exits.
  *
  * <p>The methods of {@code JoinAdmin} and {@code DestroyAdmin} call a host over JERI: first the host whose address is

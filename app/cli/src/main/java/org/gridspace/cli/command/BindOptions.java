@@ -4,7 +4,6 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.keys.Identity;
 import picocli.CommandLine.Option;
 
 /** Declares the options that select the bind address and the discovery groups. */
@@ -36,21 +35,6 @@ class BindOptions {
     /** Warns the operator of a service if {@code --insecure-network} is set. */
     final void warnIfInsecure(PrintWriter err) {
         warnIf(insecureNetwork, err);
-    }
-
-    /** Says who can reach a tracker or a space that has started on the loopback interface without credentials. */
-    final void warnIfOpen(String service, Identity identity, PrintWriter err) {
-        if (!insecureNetwork && !identity.isMember()) {
-            warnOfLocalUsers(service, err);
-        }
-    }
-
-    /** Says who can reach a service that listens on the loopback interface without credentials. */
-    static void warnOfLocalUsers(String service, PrintWriter err) {
-        err.println(
-                "gridspace: this " + service
-                        + " has no credentials, so every user of this machine has full access to it; to secure the grid, run `gridspace keys init`");
-        err.flush();
     }
 
     /** Prints the same warning for a service that does not use these options. */

@@ -18,8 +18,6 @@ import org.gridspace.cli.process.FatalErrorHandler;
 import org.gridspace.common.DaemonThreads;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.UserFolder;
-import org.gridspace.keys.CredentialsDirectory;
-import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,12 +100,6 @@ public final class NodeCommand extends BaseCommand {
                 closeOnEof(node);
             }
             node.get().reconcile();
-            if (!isInsecure
-                    && ProcessCredentials.folder()
-                            .filter(CredentialsDirectory::hasCredentials)
-                            .isEmpty()) {
-                BindOptions.warnOfLocalUsers("node", err());
-            }
             if (!exitOnEof) {
                 ServiceLifecycle.notifySystemd();
             }

@@ -145,7 +145,7 @@ public final class SpaceCommand extends BaseCommand {
         SpaceHost host = start(config, restoring(keeping));
         ServedSpace served = CloseOnShutdown.of(new ServedSpace(config, host)).get();
         ServiceLifecycle.logVersion("space " + name);
-        network.warnIfOpen("space", grid.identity(), err());
+
         if (via != null) {
             var own = new HostPort(host.address().host(), host.address().port());
             CloseOnShutdown.of(RelayClient.open(grid.identity(), own, true, () -> List.of(via), served::reachedAt));

@@ -99,7 +99,7 @@ public final class TrackerCommand extends BaseCommand {
         TrackerServer tracker = start(config, authority);
         CloseOnShutdown.of(tracker);
         ServiceLifecycle.logVersion("tracker");
-        network.warnIfOpen("tracker", config.identity(), err());
+
         if (authority != null) {
             authority.setTracker(tracker.address());
         }

@@ -20,6 +20,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.statemachine.StateMachine;
 import org.gridspace.keys.Member;
+import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.disk.DirectorySync;
 import org.gridspace.server.replication.disk.DuplicateHostException;
@@ -68,7 +69,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
     private final PeerEventHandler peerEvents;
     private final HostIdentityCheck identityCheck;
     private final PeerHostCoordinator peerHosts;
-    private final HostEventLoops loops = new HostEventLoops();
+    private final HostEventLoops loops;
     private volatile @Nullable HostPeer self;
     private volatile boolean closing;
     private volatile ReplicaInvitationHandler invitations = ReplicaInvitationHandler.NONE;
@@ -80,7 +81,9 @@ public final class RaftHost implements AutoCloseable, HostServices {
         this.discarder = new ReplicaDiscarder(directory);
         this.preloader = new StoragePreloader(directory, reader, threads);
         this.port = config.port() != 0 ? config.port() : ports.port(config.address(), directory.port());
-        this.tls = config.keys() == null ? null : new HostTls(config.keys());
+        MemberCredentials keys = config.identity().credentials();
+        this.tls = keys == null ? null : new HostTls(keys);
+        this.loops = new HostEventLoops(config.identity());
         this.peerEvents = new PeerEventHandler(this, directory);
         var hosts = new HostRpc(tls);
         this.identityCheck = new HostIdentityCheck(directory, hosts);

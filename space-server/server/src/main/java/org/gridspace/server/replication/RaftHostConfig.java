@@ -3,11 +3,9 @@ package org.gridspace.server.replication;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.gridspace.keys.Identity;
-import org.gridspace.keys.MemberCredentials;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.replication.disk.DirectoryPathResolver;
 import org.gridspace.server.values.ValueLimits;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Configures a host's Raft server.
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param pipeline the maximum number of batches in flight per space, 1 to 8
  * @param level the highest feature level that the host supports
  * @param acceptsLoss whether to start a space even if data is missing and no other host has it
- * @param keys the host's credentials, or null in an unsecured grid
+ * @param identity the identity with which the host accepts and opens connections
  * @param values the sizes by which large values are stored
  */
 public record RaftHostConfig(
@@ -36,7 +34,7 @@ public record RaftHostConfig(
         int pipeline,
         int level,
         boolean acceptsLoss,
-        @Nullable MemberCredentials keys,
+        Identity identity,
         ValueLimits values) {
     /** Resolves the directory to its real path and validates the values. */
     public RaftHostConfig {
@@ -70,7 +68,7 @@ public record RaftHostConfig(
                 1,
                 FeatureLevel.NEWEST,
                 false,
-                identity.credentials(),
+                identity,
                 ValueLimits.standard());
     }
 
@@ -86,7 +84,7 @@ public record RaftHostConfig(
                 pipeline,
                 level,
                 acceptsLoss,
-                keys,
+                identity,
                 values);
     }
 
@@ -102,14 +100,14 @@ public record RaftHostConfig(
                 pipeline,
                 level,
                 acceptsLoss,
-                keys,
+                identity,
                 values);
     }
 
     /** Returns a copy with another snapshot threshold. */
     public RaftHostConfig snapshotLogBytes(long bytes) {
         return new RaftHostConfig(
-                directory, address, port, durability, election, bytes, pipeline, level, acceptsLoss, keys, values);
+                directory, address, port, durability, election, bytes, pipeline, level, acceptsLoss, identity, values);
     }
 
     /** Returns a copy with another maximum number of batches in flight. */
@@ -124,7 +122,7 @@ public record RaftHostConfig(
                 batches,
                 level,
                 acceptsLoss,
-                keys,
+                identity,
                 values);
     }
 
@@ -140,14 +138,24 @@ public record RaftHostConfig(
                 pipeline,
                 newest,
                 acceptsLoss,
-                keys,
+                identity,
                 values);
     }
 
     /** Returns a copy that starts a space even if data is missing and no other host has it. */
     public RaftHostConfig acceptingLoss() {
         return new RaftHostConfig(
-                directory, address, port, durability, election, snapshotLogBytes, pipeline, level, true, keys, values);
+                directory,
+                address,
+                port,
+                durability,
+                election,
+                snapshotLogBytes,
+                pipeline,
+                level,
+                true,
+                identity,
+                values);
     }
 
     /** Returns a copy with other sizes for large values. */
@@ -162,7 +170,7 @@ public record RaftHostConfig(
                 pipeline,
                 level,
                 acceptsLoss,
-                keys,
+                identity,
                 limits);
     }
 }

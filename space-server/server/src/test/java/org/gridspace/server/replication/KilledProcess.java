@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.values.ValueLimits;
 
@@ -36,7 +37,7 @@ public final class KilledProcess {
                 2,
                 FeatureLevel.NEWEST,
                 false,
-                null,
+                Identity.ANONYMOUS,
                 ValueLimits.standard());
         boolean kept = Files.exists(directory.resolve("groups/" + space));
         Place place = kept

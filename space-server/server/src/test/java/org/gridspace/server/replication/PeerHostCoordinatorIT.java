@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.keys.Identity;
 import org.gridspace.server.replication.disk.AtomicPropertiesFile;
 import org.gridspace.server.replication.disk.RaftMembersFileBackup;
 import org.gridspace.server.replication.peers.HostPeer;
@@ -45,7 +46,7 @@ class PeerHostCoordinatorIT {
                 config.pipeline(),
                 config.level(),
                 false,
-                null,
+                Identity.ANONYMOUS,
                 ValueLimits.standard());
     }
 

@@ -25,7 +25,7 @@ import org.gridspace.keys.NotAdmitted;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Authenticates requests to the console. In a grid without credentials, anyone who can reach the console may read,
+ * Authenticates requests to the console. In a grid without credentials, the users whom the grid admits may read,
  * unless the console is private. To make changes, or to read in any other case, a browser must log in with the key that the console printed or with a
  * member's {@link ConsoleLoginLink}. Pages of other sites may neither read nor make changes, because the Host and
  * Origin headers must both name this console. The check of the Host header prevents DNS rebinding. Thread-safe.
@@ -116,7 +116,11 @@ final class ConsoleAuthenticator {
 
     /** Checks that a request may read. Returns its login, or null if reading requires no login. */
     @Nullable
-    BrowserLogin authorizeRead(HttpRequest request) {
+    BrowserLogin authorizeRead(HttpRequest request, boolean isOfStranger) {
+        if (isOfStranger && login(request) == null) {
+            throw forbidden("This console belongs to another user of this machine. Open the full address that it"
+                    + " printed, including the part after the #.");
+        }
         return members == null && !isPrivate ? login(request) : requireLogin(request);
     }
 

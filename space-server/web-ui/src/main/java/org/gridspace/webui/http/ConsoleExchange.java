@@ -84,6 +84,11 @@ record ConsoleExchange(ChannelHandlerContext context, FullHttpRequest request, R
         return handler == null ? null : handler.engine().getSession();
     }
 
+    /** Returns whether the client is a Unix user whom a grid without credentials does not admit. */
+    boolean isOfStranger() {
+        return Boolean.TRUE.equals(context.channel().attr(HttpListener.STRANGER).get());
+    }
+
     /** Responds to a successful login and sets the cookie. */
     void unlock(String cookie) {
         json(HttpResponseStatus.OK, Map.of("unlocked", true), cookie);

@@ -85,7 +85,7 @@ final class ConsoleHandler extends HttpRequestHandler {
         }
         authenticator.check(request, exchange.tls() != null);
         if (path.equals(LIVE)) {
-            watch(exchange, address, authenticator.authorizeRead(request));
+            watch(exchange, address, authenticator.authorizeRead(request, exchange.isOfStranger()));
         } else if (path.startsWith(API)) {
             handleApi(exchange, request, path);
         } else if (request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD)) {
@@ -132,7 +132,7 @@ final class ConsoleHandler extends HttpRequestHandler {
         Optional<ApiRoute> found = api.find(request.method(), path);
         BrowserLogin who = found.filter(ApiRoute::changes).isPresent()
                 ? authenticator.requireLogin(request)
-                : authenticator.authorizeRead(request);
+                : authenticator.authorizeRead(request, exchange.isOfStranger());
         ApiRoute route = found.orElseThrow(ConsoleApi::notFound);
         Map<String, String> segments = route.match(path).orElseThrow();
         runAsync(exchange, () -> api.answer(route, new ApiRequest(segments, query.get(), body, who)));

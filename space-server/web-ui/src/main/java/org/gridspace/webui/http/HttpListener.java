@@ -14,6 +14,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.flow.FlowControlHandler;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.BindException;
@@ -29,19 +30,23 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.Identity;
+import org.gridspace.keys.LocalUsers;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.SocketOwners;
 import org.jspecify.annotations.Nullable;
 
 /** Listens on an HTTP port, and owns its connections and their thread. Thread-safe. */
 final class HttpListener implements AutoCloseable {
+    /** Marks a connection of a Unix user whom a grid without credentials does not admit, and who needs a key. */
+    static final AttributeKey<Boolean> STRANGER = AttributeKey.valueOf(HttpListener.class, "stranger");
+
     private static final int LOW_WATER = 64 << 10;
     private static final int HIGH_WATER = 1 << 20;
     private static final long CLOSE_MILLIS = 1_000;
 
     private final CompletableFuture<Consumer<Channel>> setUp = new CompletableFuture<>();
     private final boolean requiresTls;
-    private final boolean isPrivate;
+    private final Identity identity;
     private final HttpConnectionLimiter limiter;
     private final EventLoopGroup group;
     private final ChannelGroup connections;
@@ -59,7 +64,7 @@ final class HttpListener implements AutoCloseable {
     @SuppressWarnings("deprecation") // Netty 4.1, which Spring Boot 3 applications use, has no replacement
     HttpListener(String threadName, String host, int port, Identity identity) throws IOException {
         MemberCredentials keys = identity.credentials();
-        isPrivate = identity.isPrivate();
+        this.identity = identity;
         InetAddress address = InetAddress.getByName(host);
         requiresTls = keys != null && !address.isLoopbackAddress();
         limiter = new HttpConnectionLimiter(keys, requiresTls);
@@ -97,10 +102,12 @@ final class HttpListener implements AutoCloseable {
      */
     void accept(Function<HttpMessage, @Nullable BrowserLogin> logins, Supplier<HttpRequestHandler> handlers) {
         setUp.complete(channel -> {
-            if (isPrivate && isOfAnotherUser(channel)) {
+            boolean isStranger = isOfAnotherUser(channel);
+            if (isStranger && identity.isPrivate()) {
                 channel.close();
                 return;
             }
+            channel.attr(STRANGER).set(isStranger);
             connections.add(channel);
             limiter.receive(channel, logins);
             channel.pipeline().addLast(new FlowControlHandler()).addLast(handlers.get());
@@ -108,11 +115,12 @@ final class HttpListener implements AutoCloseable {
         group.next().execute(() -> listening.config().setAutoRead(true));
     }
 
-    /** Returns false for root and for unknown peers, such as the port forwarder of WSL, which still need the key. */
-    private static boolean isOfAnotherUser(Channel channel) {
-        return SocketOwners.ofClient(channel.localAddress(), channel.remoteAddress())
-                .filter(user -> !SocketOwners.isThisUser(user) && !user.equals(SocketOwners.ROOT))
-                .isPresent();
+    /** Returns false for unknown peers, such as the port forwarder of WSL. A peer that has closed reads nothing. */
+    private boolean isOfAnotherUser(Channel channel) {
+        return identity.checksUsersAt(channel.localAddress())
+                && SocketOwners.ofClient(channel.localAddress(), channel.remoteAddress())
+                        .filter(user -> !LocalUsers.includes(user))
+                        .isPresent();
     }
 
     /** Returns whether clients must use TLS, which is the case with credentials on any address but loopback. */

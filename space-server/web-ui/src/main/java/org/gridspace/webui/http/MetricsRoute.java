@@ -34,7 +34,8 @@ record MetricsRoute(ScrapeAuthenticator authenticator, Source source) {
             throw new HttpStatusException(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and HEAD are allowed.");
         }
         var from = (InetSocketAddress) exchange.context().channel().remoteAddress();
-        BrowserLogin who = authenticator.authorize(exchange.request(), from.getAddress(), exchange.tls(), browser);
+        boolean isLocalUser = from.getAddress().isLoopbackAddress() && !exchange.isOfStranger();
+        BrowserLogin who = authenticator.authorize(exchange.request(), isLocalUser, exchange.tls(), browser);
         return () -> {
             var scrape = new Scrape();
             source.report(scrape, who);

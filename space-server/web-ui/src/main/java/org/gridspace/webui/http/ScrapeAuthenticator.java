@@ -6,7 +6,6 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.NetUtil;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.net.InetAddress;
 import java.util.Locale;
 import javax.net.ssl.SSLSession;
 import org.gridspace.keys.Member;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Authenticates requests for {@code /metrics}. A scraper presents a member certificate or the {@link MetricsToken}, and
- * may then use any host name. It needs neither only on loopback, in a grid without credentials, and if no token is set.
+ * may then use any host name. It needs neither only as a local user whom a grid without credentials admits, if no token is set.
  * The Host header is then checked to prevent DNS rebinding. Thread-safe.
  */
 final class ScrapeAuthenticator {
@@ -54,13 +53,14 @@ final class ScrapeAuthenticator {
     /**
      * Returns the login whose rights apply to a request, or null if the request may see all that this process sees.
      *
+     * @param isLocalUser whether the scraper is on this machine, and a user whom a grid without credentials admits
      * @param tls the TLS session, or null if the connection is not encrypted
      * @param browser the login that the request's cookie identifies, if any
      * @throws HttpStatusException if the request is refused
      */
     @Nullable
     BrowserLogin authorize(
-            HttpRequest request, InetAddress from, @Nullable SSLSession tls, @Nullable BrowserLogin browser) {
+            HttpRequest request, boolean isLocalUser, @Nullable SSLSession tls, @Nullable BrowserLogin browser) {
         if (requiresTls && tls == null) {
             throw forbidden("The metrics require HTTPS.");
         }
@@ -73,7 +73,7 @@ final class ScrapeAuthenticator {
             return browser;
         } else if (keys != null) {
             return member(keys, tls);
-        } else if (token != null || !from.isLoopbackAddress()) {
+        } else if (token != null || !isLocalUser) {
             throw forbidden("The metrics require the bearer token that is set with --metrics-token.");
         } else if (!isLocalName(request.headers().get(HttpHeaderNames.HOST, ""))) {
             throw forbidden("Use an IP address or localhost as the host name, or set a token with --metrics-token.");

@@ -9,7 +9,6 @@ import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
@@ -225,10 +224,9 @@ class MetricsTest {
     void authorize_otherMachineWithoutAToken_isRefused() throws Exception {
         var request = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/metrics");
         request.headers().set("Host", "localhost");
-        InetAddress other = InetAddress.getByAddress(new byte[] {(byte) 192, 0, 2, 1});
 
         assertThatThrownBy(() ->
-                        new ScrapeAuthenticator(null, null, "0.0.0.0", false).authorize(request, other, null, null))
+                        new ScrapeAuthenticator(null, null, "0.0.0.0", false).authorize(request, false, null, null))
                 .hasMessageContaining("--metrics-token");
     }
 
@@ -238,8 +236,8 @@ class MetricsTest {
         request.headers().set("Authorization", "Bearer " + TOKEN);
         MetricsToken token = MetricsToken.in(Files.writeString(folder.resolve("token"), TOKEN));
 
-        assertThatThrownBy(() -> new ScrapeAuthenticator(null, token, "0.0.0.0", true)
-                        .authorize(request, InetAddress.getLoopbackAddress(), null, null))
+        assertThatThrownBy(() ->
+                        new ScrapeAuthenticator(null, token, "0.0.0.0", true).authorize(request, true, null, null))
                 .hasMessageContaining("HTTPS");
     }
 

@@ -158,6 +158,13 @@ class SharedMachineIT {
         return rows;
     }
 
+    private List<Integer> listeningPorts() throws IOException {
+        return sockets("tcp", "tcp6").stream()
+                .filter(row -> row[3].equals("0A"))
+                .map(row -> Integer.parseInt(row[1].substring(row[1].indexOf(':') + 1), 16))
+                .toList();
+    }
+
     /** Returns how many of the greetings a port answers for a user. */
     private int answers(int user, int port, List<String> greetings) throws InterruptedException {
         var script = new StringBuilder();
@@ -184,10 +191,7 @@ class SharedMachineIT {
                         GREETINGS.stream(), Stream.of(program.out().get(0).substring("greeting ".length())))
                 .toList();
 
-        List<Integer> ports = sockets("tcp", "tcp6").stream()
-                .filter(row -> row[3].equals("0A"))
-                .map(row -> Integer.parseInt(row[1].substring(row[1].indexOf(':') + 1), 16))
-                .toList();
+        List<Integer> ports = listeningPorts();
 
         assertThat(ports).hasSizeGreaterThanOrEqualTo(words.endsWith("local") ? 2 : 3);
         for (int port : ports) {
@@ -229,9 +233,38 @@ class SharedMachineIT {
     }
 
     @Test
-    void run_trackerOfAnotherUser_isJoinedOnlyByItsAddress() throws Exception {
-        Launched tracker = as(NEIGHBOUR, "exec gridspace tracker");
-        Launched worker = as(NEIGHBOUR, "exec gridspace worker --slots 1");
+    void standingGrid_withoutCredentials_givesAnotherUserNothing() throws Exception {
+        String tracker = " --tracker 127.0.0.1:4160";
+        for (String service :
+                List.of("tracker", "space s --replicas 1 --console 8470" + tracker, "worker --slots 1" + tracker)) {
+            as(OWNER, "exec gridspace " + service).awaitReady();
+        }
+        outputOf(as(OWNER, "exec gridspace write s Salary cents=long:990" + tracker));
+        String fetch =
+                "bash -c 'exec 3<> /dev/tcp/127.0.0.1/8470; printf \"GET %s HTTP/1.0\\r\\nHost: 127.0.0.1:8470\\r\\n\\r\\n\" >&3; head -1 <&3'";
+
+        Launched read = as(NEIGHBOUR, "exec gridspace read s Salary" + tracker);
+
+        assertThat(read.awaitExit(Launched.LONGEST)).isEqualTo(6);
+        assertThat(String.join("\n", read.err())).contains("another user", "keys init", "--insecure-network");
+        for (String path : List.of("/api/spaces/s", "/metrics")) {
+            assertThat(outputOf(as(NEIGHBOUR, fetch.formatted(path))).get(0)).contains(" 403 ");
+            assertThat(outputOf(as(OWNER, fetch.formatted(path))).get(0)).contains(" 200 ");
+        }
+        assertThat(listeningPorts()).hasSizeGreaterThan(4);
+        for (int port : listeningPorts()) {
+            if (port != 8470) {
+                assertThat(outputOf(as(NEIGHBOUR, AWAIT_CLOSE.formatted(port))))
+                        .as("port %d", port)
+                        .isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void run_insecureTrackerOfAnotherUser_isJoinedOnlyByItsAddress() throws Exception {
+        Launched tracker = as(NEIGHBOUR, "exec gridspace tracker --insecure-network");
+        Launched worker = as(NEIGHBOUR, "exec gridspace worker --slots 1 --insecure-network");
         tracker.awaitReady();
         worker.awaitReady();
 
@@ -245,15 +278,14 @@ class SharedMachineIT {
                 .contains("Starting a temporary grid");
         assertThat(outputOf(asked)).anyMatch(line -> line.contains(" idle "));
         assertThat(outputOf(own)).anyMatch(line -> line.contains(" idle "));
-        assertThat(String.join("\n", tracker.err())).containsOnlyOnce("every user of this machine has full access");
     }
 
     @Test
-    void storedFiles_withTheUsualUmask_areClosedToOthersOrCauseAWarning() throws Exception {
+    void storedFiles_withTheUsualUmask_areClosedToOthers() throws Exception {
         outputOf(as(OWNER, "gridspace run --detach ../Sum.java local"));
         Launched tracker = as(OWNER, "exec gridspace tracker --data registrations");
         Launched space = as(OWNER, "exec gridspace space s --tracker 127.0.0.1 --data data");
-        Launched open = as(NEIGHBOUR, "mkdir open; exec gridspace space t --tracker 127.0.0.1 --data open");
+        Launched open = as(OWNER, "mkdir open; exec gridspace space t --tracker 127.0.0.1 --data open");
         tracker.awaitReady();
         space.awaitReady();
         open.awaitReady();
@@ -261,9 +293,7 @@ class SharedMachineIT {
 
         assertThat(outputOf(as(NEIGHBOUR, "find ../home" + OWNER + " -type f -readable ! -path '*/.cache/*' || true")))
                 .isEmpty();
-        assertThat(String.join("\n", space.err()))
-                .containsOnlyOnce("every user of this machine has full access")
-                .doesNotContain("chmod");
-        assertThat(outputOf(as(NEIGHBOUR, "stat -c %a open"))).containsExactly("700");
+        assertThat(String.join("\n", space.err())).doesNotContain("chmod");
+        assertThat(outputOf(as(OWNER, "stat -c %a open"))).containsExactly("700");
     }
 }
