@@ -19,6 +19,9 @@ public record Cell(int length, byte @Nullable [] shown) {
      */
     public static final Cell LARGE = new Cell(1 << 10, new byte[] {-1});
 
+    /** Stands for a value of another owner's job, which the member may not read. No value starts with its byte either. */
+    public static final Cell HIDDEN = new Cell(2, new byte[] {-2});
+
     /** Returns the cell with the given start of a value, or {@link #LARGE} if the value is its placeholder. */
     public static Cell of(int length, byte[] shown) {
         return length == 1 && Arrays.equals(shown, LARGE.shown) ? LARGE : new Cell(length, shown);
@@ -27,6 +30,11 @@ public record Cell(int length, byte @Nullable [] shown) {
     /** Returns whether this cell stands for a value on disk, of which it knows nothing. */
     public boolean isLarge() {
         return length == LARGE.length && Arrays.equals(shown, LARGE.shown);
+    }
+
+    /** Returns whether this cell stands for a value that the member may not read. */
+    public boolean isHidden() {
+        return length == HIDDEN.length && Arrays.equals(shown, HIDDEN.shown);
     }
 
     /** Returns whether this cell contains the complete encoded value. */

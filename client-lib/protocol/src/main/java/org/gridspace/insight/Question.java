@@ -5,6 +5,21 @@ public sealed interface Question {
     /** Maximum number of rows in one result. */
     int MOST_LINES = 256;
 
+    /** A query whose result can show the values of job entries. */
+    sealed interface OfValues extends Question {}
+
+    /**
+     * Asks a query as a member who may read only the jobs of one owner. The contents of other jobs are
+     * {@linkplain Cell#HIDDEN hidden}, and match no condition. A space does the same for each member without the right
+     * {@code read-jobs}.
+     *
+     * @param owner the name of the owner, or empty for none
+     */
+    record AsOwner(String owner, OfValues question) implements Question {
+        /** The first protocol version in which a client may send this query. */
+        public static final int SINCE_VERSION = 9;
+    }
+
     /** Requests size and activity statistics. Result: {@link Answer.Figures}. */
     record Figures() implements Question {}
 
@@ -16,10 +31,10 @@ public sealed interface Question {
      * @param newestFirst whether to return the newest entries first
      * @param count the maximum number of entries, from 1 to {@value #MOST_LINES}
      */
-    record Browse(Filter filter, long beyond, boolean newestFirst, int count) implements Question {}
+    record Browse(Filter filter, long beyond, boolean newestFirst, int count) implements OfValues {}
 
     /** Requests one entry with up to 64 KiB of each field. Result: an {@link Answer.Page} with at most one row. */
-    record Inspect(long entry) implements Question {}
+    record Inspect(long entry) implements OfValues {}
 
     /**
      * Requests the bytes of one field, starting at an offset. Result: {@link Answer.FieldChunk}.
@@ -28,7 +43,7 @@ public sealed interface Question {
      * @param field the index of the field in the entry's type
      * @param from the number of bytes to skip
      */
-    record ReadField(long entry, int field, int from) implements Question {}
+    record ReadField(long entry, int field, int from) implements OfValues {}
 
     /** Lists the blocked requests that follow the given one. Result: {@link Answer.Waiting}. */
     record Waits(long after) implements Question {}
@@ -36,10 +51,10 @@ public sealed interface Question {
     /**
      * Asks why a request is blocked. Result: {@link Answer.Explanation}, or {@link Answer.Gone} if it is not blocked.
      */
-    record Explain(long request) implements Question {}
+    record Explain(long request) implements OfValues {}
 
     /** Asks why a hypothetical take or read would block. Result: {@link Answer.Explanation}. */
-    record Foresee(Filter filter, boolean takes) implements Question {}
+    record Foresee(Filter filter, boolean takes) implements OfValues {}
 
     /** Asks which entries on disk a hypothetical take or read would move into the heap. Result: {@link Answer.Load}. */
     record Load(Filter filter, boolean takes) implements Question {

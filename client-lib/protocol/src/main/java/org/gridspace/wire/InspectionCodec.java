@@ -114,6 +114,10 @@ final class InspectionCodec {
             flag(load.takes(), out);
         } else if (question instanceof Question.Room) {
             out.u8(16);
+        } else if (question instanceof Question.AsOwner restricted) {
+            out.u8(17);
+            out.string(restricted.owner());
+            write(restricted.question(), out);
         } else {
             QueueCodec.write(question, out);
         }
@@ -121,6 +125,17 @@ final class InspectionCodec {
 
     static Question readQuestion(WireReader in) throws WireFormatException {
         int kind = in.u8();
+        if (kind != 17) {
+            return readQuestion(kind, in);
+        }
+        String owner = in.string(NAME_CHARS, "owner");
+        if (readQuestion(in.u8(), in) instanceof Question.OfValues question) {
+            return new Question.AsOwner(owner, question);
+        }
+        throw new WireFormatException("malformed request to inspect the space: the query cannot name an owner");
+    }
+
+    private static Question readQuestion(int kind, WireReader in) throws WireFormatException {
         return switch (kind) {
             case 1 -> new Question.Figures();
             case 2 -> new Question.Browse(filter(in), in.number(), flag(in), in.number(Question.MOST_LINES, "entries"));

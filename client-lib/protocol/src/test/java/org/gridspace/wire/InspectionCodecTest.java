@@ -62,6 +62,7 @@ class InspectionCodecTest {
                 new Question.Deaths(2, 77),
                 new Question.Time(),
                 new Question.Room(),
+                new Question.AsOwner("ada", new Question.Inspect(7)),
                 new Question.TimeOfDay());
     }
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
                     + " spaces to which they apply (* for all). Anything that no line allows is denied."
                     + " The rules are enforced only by hosts that have credentials.",
             "Rights: read, write, take, notify, transactions, replicate,"
-                    + " submit-jobs, run-jobs, administer, or everything.",
+                    + " submit-jobs, run-jobs, read-jobs, administer, or everything.",
             "Limits: connections, requests, blocked, registrations, entries, bytes, rate. Write"
                     + " them next to the rights, as in `role user entries=100k bytes=256m *`. To limit"
                     + " all members together, use `in all`, as in `in all rate=50k *`."

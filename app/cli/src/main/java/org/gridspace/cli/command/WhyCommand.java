@@ -12,6 +12,7 @@ import org.gridspace.common.Texts;
 import org.gridspace.insight.Filter;
 import org.gridspace.webui.diagnosis.WaitDiagnosis;
 import org.gridspace.webui.model.BlockedRequestSummary;
+import org.gridspace.webui.model.ConsolePermissions;
 import org.gridspace.webui.model.EntryBrowser;
 import org.gridspace.webui.model.QueueSummary;
 import org.gridspace.webui.model.SpacePoller;
@@ -58,7 +59,7 @@ public final class WhyCommand extends EntriesCommand {
                 printWaits(waits);
             } else {
                 Filter filter = filter(poller, className);
-                printVerdict(FutureAwaiter.await(poller.diagnose(filter, !read)));
+                printVerdict(FutureAwaiter.await(poller.diagnose(filter, !read, ConsolePermissions.AS_THIS_PROCESS)));
             }
             if (!output.json() && !read) {
                 poller.seen().queues().stream()

@@ -209,6 +209,12 @@ public record AccessRules(String text, List<Rule> rules) {
         return rules.stream().anyMatch(rule -> rule.who.equals("role " + Role.LENDER));
     }
 
+    /** Returns whether a line names {@link Right#READ_JOBS}, which hosts of the level 8 release cannot parse. */
+    public boolean namesReadJobs() {
+        return rules.stream()
+                .anyMatch(rule -> rule.rights.contains(Right.READ_JOBS) && rule.rights.size() < Right.values().length);
+    }
+
     /** Returns warnings about likely mistakes in these rules when they are applied to the given space. */
     public List<String> warnings(String space) {
         List<String> warnings = new ArrayList<>();

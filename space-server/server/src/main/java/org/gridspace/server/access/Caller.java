@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import net.jini.core.entry.Entry;
+import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobIds;
@@ -14,6 +15,7 @@ import org.gridspace.keys.ServiceIds;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.DefinedType;
 import org.gridspace.server.engine.SessionView.StoredEntry;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
@@ -209,6 +211,13 @@ final class Caller {
         List<DefinedType> types = view.typesSelectedBy(kind, id);
         return !types.isEmpty()
                 && types.stream().allMatch(type -> classifier.classify(type).kind() == EntryKind.JOB);
+    }
+
+    /** Below the required feature level, a host of the level 3 release may lead the space and allow the same request. */
+    Template withoutJobEntries(Template template) {
+        return view.level() >= FeatureLevel.JOB_PROTECTION
+                ? new Template(template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions())
+                : template;
     }
 
     AccessRefusedException lacks(Right right) {

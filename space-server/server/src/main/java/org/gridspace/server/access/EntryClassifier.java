@@ -60,14 +60,19 @@ final class EntryClassifier {
         return CODEC.pack(entry);
     }
 
+    /** Classifies a type without the cache. */
+    static ClassifiedType of(EntryType type) {
+        return GRID_TYPES.getOrDefault(
+                type, other(type, type.isJobEntry() ? EntryKind.IMITATION : EntryKind.APPLICATION));
+    }
+
     ClassifiedType classify(DefinedType node) {
         while (known.size() <= node.id()) {
             known.add(null);
         }
         ClassifiedType classified = known.get(node.id());
         if (classified == null) {
-            classified = GRID_TYPES.getOrDefault(
-                    node.type(), other(node.type(), node.isJobEntry() ? EntryKind.IMITATION : EntryKind.APPLICATION));
+            classified = of(node.type());
             known.set(node.id(), classified);
         }
         return classified;

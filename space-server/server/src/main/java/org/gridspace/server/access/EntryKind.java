@@ -74,6 +74,14 @@ enum EntryKind {
         this.classes = List.of(classes);
     }
 
+    /** Returns whether entries of this kind can hold a job's data, and do not only name it or count its tasks. */
+    boolean hasContents() {
+        return switch (this) {
+            case APPLICATION, SUPERTYPE, JOB, STATUS, ELEMENT_COUNTS, ATTEMPT, THANKS -> false;
+            default -> true;
+        };
+    }
+
     List<Class<?>> classes() {
         return classes;
     }

@@ -3,7 +3,9 @@ package org.gridspace.server.access;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
+import org.gridspace.entry.EntryType;
 import org.gridspace.job.JobEntry;
+import org.gridspace.job.JobIds;
 import org.gridspace.keys.Member;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
@@ -23,6 +25,13 @@ public record JobView(SpaceEngine engine) {
             }
         }
         return jobs;
+    }
+
+    /** Returns whether an entry has contents of a job that does not belong to the given owner. No job belongs to an empty name. */
+    public static boolean isOfOtherJob(String owner, EntryType type, byte[] fields) {
+        var entry = new EntryFields(EntryClassifier.of(type), fields);
+        UUID job = entry.job();
+        return entry.kind().hasContents() && (job == null || owner.isEmpty() || !JobIds.belongsTo(job, owner));
     }
 
     /** Returns whether a job has its entry in the space. */

@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import net.jini.core.entry.Entry;
-import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.ElementCountEntry;
@@ -24,7 +23,6 @@ import org.gridspace.job.TimingEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
@@ -52,6 +50,7 @@ final class MemberEntryRules implements EntryRules {
             new History(TimingEntry::new, TimingEntry.MAX_PER_SPACE));
 
     private final Caller caller;
+    private final JobPrivacy privacy;
     private final WorkerMessageLimiter limiter;
     private final TimingLimiter timings;
     private final ChunkHolderRules holders;
@@ -61,6 +60,7 @@ final class MemberEntryRules implements EntryRules {
 
     MemberEntryRules(Caller caller, WorkerMessageLimiter limiter, TimingLimiter timings, ChunkHolderRules holders) {
         this.caller = caller;
+        this.privacy = new JobPrivacy(caller);
         this.limiter = limiter;
         this.timings = timings;
         this.holders = holders;
@@ -79,6 +79,7 @@ final class MemberEntryRules implements EntryRules {
             caller.require(Right.WRITE);
         } else if (isRequestForStacks(entry, written)) {
             caller.require(Right.READ); // as for the output in which the stacks arrive
+            privacy.requireReadable(entry);
             caller.require(Right.WRITE);
         } else if (kind == EntryKind.WORKER_MESSAGE && caller.has(Right.RUN_JOBS)) {
             if (entry.isOf(OfferEntry.class)) {
@@ -251,8 +252,8 @@ final class MemberEntryRules implements EntryRules {
 
     @Override
     public Template checkTemplate(Template template, Use use) throws AccessRefusedException {
-        if (use == Use.READ && caller.has(Right.READ)) {
-            return template;
+        if (use == Use.READ && caller.has(Right.READ) && !privacy.forbids(template)) {
+            return privacy.narrowed(template);
         }
         EntryFields fields = caller.fieldsOf(template);
         return switch (use) {
@@ -270,7 +271,7 @@ final class MemberEntryRules implements EntryRules {
                 || kind == EntryKind.KEY && fields.has("job") && fields.has("workerKey")
                 || kind == EntryKind.TASK_INPUT && fields.has("job");
         if (!isNeeded || !caller.has(Right.RUN_JOBS)) {
-            throw caller.lacks(Right.READ);
+            throw caller.has(Right.READ) ? privacy.refusal(fields) : caller.lacks(Right.READ);
         } else if (kind == EntryKind.TASK_INPUT
                 && caller.heldTasksOfSameJob(fields).isEmpty()) {
             // Not logged as a denial, because an honest worker's read can arrive just after its lease has ended.
@@ -319,11 +320,13 @@ final class MemberEntryRules implements EntryRules {
         return withoutJobEntries(template, fields);
     }
 
-    /** Below the required feature level, a host of the level 3 release may lead the space and allow the same take. */
     private Template withoutJobEntries(Template template, EntryFields fields) {
-        return fields.kind() == EntryKind.SUPERTYPE && caller.view().level() >= FeatureLevel.JOB_PROTECTION
-                ? new Template(template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions())
-                : template;
+        return fields.kind() == EntryKind.SUPERTYPE ? caller.withoutJobEntries(template) : template;
+    }
+
+    /** Returns whether entries of a kind outlive their jobs, so that any master may remove the oldest. */
+    static boolean isHistory(EntryKind kind) {
+        return HISTORIES.containsKey(kind);
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.gridspace.server.access.EntryRules.Use;
 import org.gridspace.server.engine.SessionView;
 import org.gridspace.server.engine.SessionView.StoredEntry;
 import org.gridspace.server.engine.command.Completions;
+import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.vocabulary.Refusal;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.wire.ClaimRequest;
@@ -34,6 +35,7 @@ public final class RequestAuthorizer {
     private final WorkerLockLimiter locks;
     private final LenderStateRules state;
     private final LenderRequestFilter filter;
+    private final JobPrivacy privacy;
 
     /** Creates the authorizers of one leader term, which share its caches and counters. */
     public static final class Factory {
@@ -76,6 +78,7 @@ public final class RequestAuthorizer {
         this.caller = caller;
         this.entries = entries;
         this.filter = new LenderRequestFilter(caller);
+        this.privacy = new JobPrivacy(caller);
     }
 
     /** Returns whether a request is of the same kind as the blocked one with its sequence number. */
@@ -131,8 +134,14 @@ public final class RequestAuthorizer {
 
     /** Returns whether the member may receive an event of one of its registrations. */
     public boolean mayReceive(Completions.Event event) {
-        return caller.has(Right.NOTIFY) && (event.entry() == null || caller.has(Right.READ))
+        return caller.has(Right.NOTIFY)
+                        && (event.entry() == null || caller.has(Right.READ) && !privacy.hides(event.entry()))
                 || isWorkersJobList(LeaseKind.REGISTRATION, event.registration());
+    }
+
+    /** Returns the outcome to send for a request that was allowed. */
+    public Outcome visible(Outcome outcome) {
+        return privacy.withoutHistories(outcome);
     }
 
     private Request check(Request request) throws AccessRefusedException {
@@ -265,25 +274,47 @@ public final class RequestAuthorizer {
                     ask.sequence(), new Question.History(history.filter(), history.first(), history.last(), false));
         } else if (!isNeededByWorker(request)) {
             caller.requireRightsFor(request);
+            return narrowed(request);
         } else if (request instanceof Request.AcquireLock && !caller.has(Right.WRITE)) {
             locks.admit(caller, request.sequence());
         }
         return request;
     }
 
-    private Request checkListing(Request.OpenContents open) throws AccessRefusedException {
-        if (open.transaction() == 0) {
-            if (!caller.has(Right.READ) && !isJobList(open.templates()) && !ChunkHolderRules.isSample(caller, open)) {
-                throw caller.lacks(Right.READ);
-            }
-            return open;
+    private Request narrowed(Request request) throws AccessRefusedException {
+        if (request instanceof Request.Register register) {
+            return new Request.Register(
+                    register.sequence(),
+                    register.transaction(),
+                    register.kind(),
+                    privacy.narrowed(register.templates()),
+                    register.leaseMillis());
         }
+        return request instanceof Request.Ask ask
+                ? new Request.Ask(ask.sequence(), privacy.narrowed(ask.question()))
+                : request;
+    }
+
+    private Request checkListing(Request.OpenContents open) throws AccessRefusedException {
         List<Template> allowed = new ArrayList<>();
-        for (Template template : open.templates()) {
-            allowed.add(entries.checkTemplate(template, Use.READ_AND_LOCK));
+        if (open.transaction() != 0) {
+            for (Template template : open.templates()) {
+                allowed.add(entries.checkTemplate(template, Use.READ_AND_LOCK));
+            }
+        } else if (isJobList(open.templates()) || isSampleOfHolders(open)) {
+            return open;
+        } else {
+            caller.require(Right.READ);
+            allowed.addAll(privacy.narrowed(open.templates()));
         }
         return new Request.OpenContents(
                 open.sequence(), open.transaction(), allowed, open.leaseMillis(), open.maxEntries(), open.count());
+    }
+
+    private boolean isSampleOfHolders(Request.OpenContents open) throws AccessRefusedException {
+        boolean readsAnyway = open.templates().isEmpty()
+                || caller.has(Right.READ) && !privacy.forbids(open.templates().get(0));
+        return !readsAnyway && ChunkHolderRules.isSample(caller, open);
     }
 
     /** Returns whether the member is a worker and the templates select nothing but the list of jobs. */

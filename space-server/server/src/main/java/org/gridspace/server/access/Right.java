@@ -24,6 +24,9 @@ public enum Right {
     SUBMIT_JOBS,
     /** Allows leasing tasks, reading what they need, and writing their results. Needs no other right. */
     RUN_JOBS,
+    /** Allows reading the tasks, results, output and other contents of other owners' jobs. Also needs {@link #READ}. */
+    READ_JOBS,
+
     /**
      * Allows setting the access rules, ending other clients' blocked requests and transactions, changing the entries of any job,
      * making backups and

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
+import org.gridspace.server.access.JobView;
 import org.gridspace.server.engine.IdCounters;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.InspectionMetadata;
@@ -287,5 +289,10 @@ final class InspectionScheduler implements InspectionMetadata {
     public Answer.Room room() {
         long lasting = memory.keptBytes() - memory.usage().bytesBelowThreshold();
         return new Answer.Room(lasting, log == null ? 0 : log.room().reserve());
+    }
+
+    @Override
+    public boolean isOfOtherJob(String owner, EntryType type, byte[] fields) {
+        return JobView.isOfOtherJob(owner, type, fields);
     }
 }

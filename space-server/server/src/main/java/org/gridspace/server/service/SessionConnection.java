@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
@@ -163,6 +164,10 @@ public final class SessionConnection {
                 AccessRules rules = AccessRules.parseNew(request.text());
                 if (rules.namesLenders() && service.version() < FeatureLevel.JOB_PROTECTION) {
                     refuse(sequence, Refusal.BAD_REQUEST, "upgrade all hosts of the space before you add lenders");
+                    return;
+                }
+                if (rules.namesReadJobs() && service.version() < Question.AsOwner.SINCE_VERSION) {
+                    refuse(sequence, Refusal.BAD_REQUEST, "upgrade all hosts of the space before you grant read-jobs");
                     return;
                 }
                 command = new ServiceCommand.SetAccess(rules.text());
@@ -441,7 +446,7 @@ public final class SessionConnection {
 
     void answer(long sequence, Outcome outcome, long nowMillis) {
         if (!(outcome instanceof Outcome.Blocked) && state != State.OVER) {
-            replies.send(sequence, outcome, nowMillis);
+            replies.send(sequence, authorizer == null ? outcome : authorizer.visible(outcome), nowMillis);
         }
     }
 

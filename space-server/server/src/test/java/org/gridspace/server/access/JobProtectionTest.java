@@ -65,7 +65,7 @@ class JobProtectionTest extends JobScenario {
             assertDenied(writer.write(SubtaskResultEntry.template(job, 0, 9)));
         }
         assertRefused(ada.commit(ada.begin(), result(job, 0)), Refusal.UNKNOWN_TRANSACTION);
-        assertThat(ada.read(new ResultEntry())).isInstanceOf(Reply.NothingFound.class);
+        assertThat(admin.read(new ResultEntry())).isInstanceOf(Reply.NothingFound.class);
     }
 
     @ParameterizedTest
@@ -136,7 +136,6 @@ class JobProtectionTest extends JobScenario {
                 assertDenied(member.match(MatchKind.READ, transaction, template, 0));
                 assertDenied(member.ask(n -> new Request.OpenContents(n, transaction, List.of(template), LONG, 1, 1)));
                 assertThat(member.commit(transaction, entry)).isInstanceOf(Reply.Refused.class);
-                assertAccepted(member.read(entry));
             }
             assertAccepted(ada.renew(id));
             assertAccepted(admin.take(entry));
@@ -173,7 +172,7 @@ class JobProtectionTest extends JobScenario {
             assertThat(worker.match(MatchKind.READ, worker.begin(), template, 0))
                     .isInstanceOf(Reply.NothingFound.class);
             long blocked = worker.send(n -> new Request.TakeBatch(n, 0, List.of(template), LONG, 10));
-            assertAccepted(worker.match(MatchKind.READ, 0, template, 0));
+            assertThat(worker.match(MatchKind.READ, 0, template, 0)).isInstanceOf(Reply.NothingFound.class);
             ada.put(TaskProgress.template(job, 0));
             long later = ada.put(tile(job));
             assertThat(((Reply.FoundBatch) worker.replyTo(blocked)).entries())

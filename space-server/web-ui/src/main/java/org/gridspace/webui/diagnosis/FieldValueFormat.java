@@ -71,6 +71,8 @@ public final class FieldValueFormat {
         byte[] shown = cell.shown();
         if (shown == null) {
             return new DisplayValue("", "null", true, 0);
+        } else if (cell.isHidden()) {
+            return new DisplayValue("hidden: needs the right read-jobs", "hidden", true, 0);
         } else if (cell.isLarge()) {
             return new DisplayValue("large value", "large", false, 0, "large value", List.of());
         }

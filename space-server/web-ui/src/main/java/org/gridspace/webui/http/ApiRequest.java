@@ -1,9 +1,12 @@
 package org.gridspace.webui.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.gridspace.webui.model.ConsolePermissions;
+import org.gridspace.webui.model.SpaceRightsLookup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,5 +33,10 @@ record ApiRequest(
     /** Returns the login, which every request for a change has. */
     BrowserLogin login() {
         return Objects.requireNonNull(who);
+    }
+
+    /** Returns the permissions with which to read. The space itself checks those of anyone but a guest. */
+    ConsolePermissions readerIn(SpaceRightsLookup space) throws IOException {
+        return who != null && who.isGuest() ? who.in(space) : ConsolePermissions.AS_THIS_PROCESS;
     }
 }

@@ -3,6 +3,7 @@ package org.gridspace.webui.http;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,13 +47,19 @@ final class GridApi {
     }
 
     JobSummary job(ApiRequest request) {
-        return monitor.withAdvice(jobIn(withJobs(request), request));
+        GridOverview view = withJobs(request);
+        List<JobSummary> advised = List.of(monitor.withAdvice(jobIn(view, request)));
+        return jobIn(
+                visibleTo(request.who(), new GridOverview(view.now(), List.of(), view.spaces(), advised, List.of())),
+                request);
     }
 
     Object timeline(ApiRequest request, JobTimelineApi.Part part) throws IOException {
         GridOverview view = withJobs(request);
         JobSummary job = monitor.withAdvice(jobIn(view, request));
-        return timelines.get(job, reachable(view, job).proxy(), part, request.query());
+        SpacePoller space = reachable(view, job);
+        request.readerIn(space.rights()).requireToRead(job.job());
+        return timelines.get(job, space.proxy(), part, request.query());
     }
 
     /** A request for stacks is an entry, so it needs a login and the rights of {@code gridspace stack}. */
@@ -69,6 +76,7 @@ final class GridApi {
         ConsolePermissions permissions = who.in(space.rights());
         permissions.require(Right.READ);
         permissions.require(Right.WRITE);
+        permissions.requireToRead(job.job());
         int seconds = JobTimelineApi.number(request.query(), "seconds", Integer::valueOf)
                 .orElse(1);
         return job.isOpen()
@@ -170,13 +178,13 @@ final class GridApi {
         if (who == null || !who.isGuest()) {
             return view;
         }
-        Set<String> readable = new HashSet<>();
+        Map<String, ConsolePermissions> readable = new HashMap<>();
         Set<String> loading = new HashSet<>();
         List<GridOverview.Problem> unknown = new ArrayList<>();
         for (GridOverview.Space space : view.spaces()) {
             try {
-                if (space.entries() != GridOverview.Space.NOT_POLLED && mayRead(who, space)) {
-                    readable.add(space.name());
+                if (space.entries() != GridOverview.Space.NOT_POLLED) {
+                    permissionsToRead(who, space).ifPresent(permissions -> readable.put(space.name(), permissions));
                 }
             } catch (IOException e) {
                 if (space.loading()) { // every member can look its name up
@@ -192,29 +200,37 @@ final class GridApi {
             }
         }
         Stream<GridOverview.Problem> problems =
-                view.problems().stream().filter(each -> each.space().isEmpty() || readable.contains(each.space()));
+                view.problems().stream().filter(each -> each.space().isEmpty() || readable.containsKey(each.space()));
         return new GridOverview(
                 view.now(),
                 Stream.concat(problems, unknown.stream()).toList(),
                 view.spaces().stream()
-                        .filter(each -> readable.contains(each.name()) || loading.contains(each.name()))
-                        .map(each -> readable.contains(each.name())
+                        .filter(each -> readable.containsKey(each.name()) || loading.contains(each.name()))
+                        .map(each -> readable.containsKey(each.name())
                                 ? each
                                 : GridOverview.Space.withoutFigures(each.name(), each.awayMillis(), 0, true))
                         .toList(),
                 view.jobs().stream()
-                        .filter(each -> readable.contains(each.space()))
+                        .flatMap(each ->
+                                Stream.ofNullable(readable.get(each.space())).map(user -> shownTo(user, each)))
                         .toList(),
                 view.workers());
     }
 
-    private boolean mayRead(BrowserLogin guest, GridOverview.Space space) throws IOException {
+    private Optional<ConsolePermissions> permissionsToRead(BrowserLogin guest, GridOverview.Space space)
+            throws IOException {
         var rights = monitor.poller(space.name()).rights();
         try {
-            guest.in(space.awayMillis() > 0 ? rights.lastKnown() : rights).require(Right.READ);
-            return true;
+            ConsolePermissions permissions = guest.in(space.awayMillis() > 0 ? rights.lastKnown() : rights);
+            permissions.require(Right.READ);
+            return Optional.of(permissions);
         } catch (PolicyDenied e) {
-            return false;
+            return Optional.empty();
         }
+    }
+
+    /** Advice about slow tasks names their files and records. */
+    private static JobSummary shownTo(ConsolePermissions user, JobSummary job) {
+        return user.reads(job.job()) ? job : job.withoutEfficiencyAdvice();
     }
 }

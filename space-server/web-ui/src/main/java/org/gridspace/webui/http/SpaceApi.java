@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.client.account.ClaimLimit;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.insight.Answer;
@@ -122,7 +123,7 @@ final class SpaceApi {
     Object diagnoseWait(ApiRequest request) throws IOException {
         SpacePoller poller = reachable(request);
         long wait = request.number("number");
-        return polled(poller).diagnose(wait);
+        return polled(poller).diagnose(wait, request.readerIn(poller.rights()));
     }
 
     Object story(ApiRequest request) throws IOException {
@@ -132,12 +133,22 @@ final class SpaceApi {
     }
 
     Object entry(ApiRequest request) throws IOException {
-        return new EntryBrowser(reachable(request)).inspect(request.number("number"));
+        return browser(request).inspect(request.number("number"));
     }
 
-    Object form(ApiRequest request) {
+    private EntryBrowser browser(ApiRequest request) throws IOException {
         SpacePoller poller = reachable(request);
-        return SpaceEditor.call(() -> EntryForm.of(poller.space(), request.number("number")));
+        return new EntryBrowser(poller, request.readerIn(poller.rights()));
+    }
+
+    Object form(ApiRequest request) throws IOException {
+        SpacePoller poller = reachable(request);
+        long entry = request.number("number");
+        CompletableFuture<Void> readable = browser(request).requireReadable(entry);
+        return SpaceEditor.call(() -> {
+            readable.get();
+            return EntryForm.of(poller.space(), entry);
+        });
     }
 
     Object encodedField(ApiRequest request) throws IOException {
@@ -156,24 +167,25 @@ final class SpaceApi {
         SpacePoller poller = reachable(request);
         long entry = request.number("number");
         int index = (int) Math.min(Integer.MAX_VALUE, request.number("field"));
-        return FullFieldValue.read(poller.space(), entry, index);
+        SpaceClient space = poller.space();
+        return browser(request)
+                .requireReadable(entry)
+                .thenCompose(readable -> FullFieldValue.read(space, entry, index));
     }
 
     Object findEntries(ApiRequest request) throws IOException {
         SpacePoller poller = reachable(request);
         JsonNode body = request.body();
+        EntryBrowser browser = browser(request);
         return filter(poller, body)
-                .thenCompose(wanted -> SpacePoller.startQuery(() -> new EntryBrowser(poller)
-                        .browse(
-                                wanted,
-                                body.path("type").asInt(0),
-                                body.path("beyond").asLong(0),
-                                body.path("newestFirst").asBoolean(false),
-                                Math.max(
-                                        1,
-                                        Math.min(
-                                                Question.MOST_LINES,
-                                                body.path("count").asInt(100))))));
+                .thenCompose(wanted -> SpacePoller.startQuery(() -> browser.browse(
+                        wanted,
+                        body.path("type").asInt(0),
+                        body.path("beyond").asLong(0),
+                        body.path("newestFirst").asBoolean(false),
+                        Math.max(
+                                1,
+                                Math.min(Question.MOST_LINES, body.path("count").asInt(100))))));
     }
 
     Object findStories(ApiRequest request) throws IOException {
@@ -187,8 +199,9 @@ final class SpaceApi {
     Object diagnoseQuery(ApiRequest request) throws IOException {
         SpacePoller poller = reachable(request);
         boolean takes = !request.body().path("read").asBoolean(false);
+        ConsolePermissions reader = request.readerIn(poller.rights());
         return filter(poller, request.body())
-                .thenCompose(wanted -> SpacePoller.startQuery(() -> poller.diagnose(wanted, takes)));
+                .thenCompose(wanted -> SpacePoller.startQuery(() -> poller.diagnose(wanted, takes, reader)));
     }
 
     private static CompletableFuture<Filter> filter(SpacePoller poller, JsonNode body) throws IOException {

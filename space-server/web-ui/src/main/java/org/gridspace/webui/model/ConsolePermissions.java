@@ -1,10 +1,17 @@
 package org.gridspace.webui.model;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.gridspace.client.SpaceClient;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.insight.Answer;
+import org.gridspace.insight.Question;
+import org.gridspace.job.JobIds;
 import org.gridspace.keys.Member;
 import org.gridspace.server.access.Right;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +42,37 @@ public record ConsolePermissions(@Nullable Member member, Set<Right> rights, Str
         if (member != null && !rights.contains(right)) {
             throw new PolicyDenied(right.denialMessage(member, space));
         }
+    }
+
+    private boolean readsAllJobs() {
+        return rights.contains(Right.READ_JOBS) || rights.contains(Right.ADMINISTER);
+    }
+
+    /** Returns whether the user may read the contents of a job, given the right to read its space. */
+    public boolean reads(UUID job) {
+        return member == null || readsAllJobs() || JobIds.belongsTo(job, member.owner());
+    }
+
+    /** Checks that the user may read the contents of a job. */
+    public void requireToRead(UUID job) {
+        if (!reads(job)) {
+            require(Right.READ_JOBS);
+        }
+    }
+
+    /** Sends a query whose answer hides the contents of the jobs that the user may not read. */
+    <A extends Answer> CompletableFuture<A> look(SpaceClient client, Question.OfValues question, Class<A> type) {
+        boolean showsAll = member == null || readsAllJobs();
+        if (!showsAll && client.version() < Question.AsOwner.SINCE_VERSION) {
+            require(Right.ADMINISTER); // the hosts cannot hide anything yet
+        }
+        return client.onlooker()
+                .look(
+                        showsAll
+                                ? question
+                                : new Question.AsOwner(
+                                        Objects.requireNonNull(member).owner(), question),
+                        type);
     }
 
     /**

@@ -13,7 +13,9 @@ import org.gridspace.codec.FieldValueTextConverter;
 import org.gridspace.codec.ValueBounds;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.Numbers;
+import org.gridspace.failure.PolicyDenied;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
@@ -25,9 +27,16 @@ public final class EntryBrowser {
     private static final int MAX_PAGES = 64;
 
     private final SpacePoller poller;
+    private final ConsolePermissions user;
 
     /** Creates a browser for the entries of the given space. */
     public EntryBrowser(SpacePoller poller) {
+        this(poller, ConsolePermissions.AS_THIS_PROCESS);
+    }
+
+    /** Creates a browser that shows only what a user may read. */
+    public EntryBrowser(SpacePoller poller, ConsolePermissions user) {
+        this.user = user;
         this.poller = poller;
     }
 
@@ -109,7 +118,7 @@ public final class EntryBrowser {
         SpaceClient space = poller.space();
         var question = new Question.Browse(filter, beyond, newestFirst, count);
         CompletableFuture<Answer.Page> page = version == 0
-                ? space.onlooker().look(question, Answer.Page.class)
+                ? user.look(space, question, Answer.Page.class)
                 : space.onlooker()
                         .typesOf(List.of(version))
                         .thenCompose(types ->
@@ -123,10 +132,9 @@ public final class EntryBrowser {
      * Fetches pages until one contains an entry of the given class version. The space itself filters only by class
      * name.
      */
-    private static CompletableFuture<Answer.Page> ofVersion(
+    private CompletableFuture<Answer.Page> ofVersion(
             SpaceClient space, Question.Browse question, EntryType version, int mostPages) {
-        return space.onlooker()
-                .look(question, Answer.Page.class)
+        return user.look(space, question, Answer.Page.class)
                 .thenCompose(page -> typesOf(space, page).thenCompose(types -> {
                     List<Row> rows = page.rows().stream()
                             .filter(row -> types.getOrDefault(row.type(), EntryType.ANY)
@@ -151,14 +159,26 @@ public final class EntryBrowser {
      */
     public CompletableFuture<Listing> inspect(long entry) throws IOException {
         SpaceClient space = poller.space();
-        return space.onlooker()
-                .look(new Question.Inspect(entry), Answer.Page.class)
+        return user.look(space, new Question.Inspect(entry), Answer.Page.class)
                 .thenCompose(page -> typesOf(space, page)
                         .thenCombine(
                                 holder(space, page),
                                 (types, holder) -> new EntryListingBuilder(
                                                 types, FieldValueFormat::withParts, poller::clientName)
                                         .listing(space, page, holder)));
+    }
+
+    /** Returns a future that fails with {@link PolicyDenied} if the user may not read all values of an entry. */
+    public CompletableFuture<Void> requireReadable(long entry) throws IOException {
+        return user.look(poller.space(), new Question.Inspect(entry), Answer.Page.class)
+                .thenAccept(page -> {
+                    if (page.rows().stream()
+                            .flatMap(row -> row.cells().stream())
+                            .anyMatch(Cell::isHidden)) {
+                        throw new PolicyDenied("Entry #" + entry
+                                + " belongs to a job of another owner. Reading it needs the right read-jobs.");
+                    }
+                });
     }
 
     private CompletableFuture<@Nullable HoldingClient> holder(SpaceClient space, Answer.Page page) {

@@ -116,7 +116,7 @@ public record JobSummary(
     }
 
     /** Returns this job with its first statement that is no advice about efficiency. Such advice is no problem of the grid. */
-    JobSummary withoutEfficiencyAdvice() {
+    public JobSummary withoutEfficiencyAdvice() {
         return Stream.concat(Stream.of(verdict), notes.stream())
                 .filter(each -> !Advice.ABOUT_EFFICIENCY.contains(each.cause()))
                 .findFirst()

@@ -499,10 +499,9 @@ public final class SpacePoller implements AutoCloseable {
     }
 
     /** Explains why a request is blocked, or reports that it no longer is. */
-    public CompletableFuture<WaitDiagnosis> diagnose(long request) throws IOException {
+    public CompletableFuture<WaitDiagnosis> diagnose(long request, ConsolePermissions user) throws IOException {
         SpaceClient space = space();
-        return space.onlooker()
-                .look(new Question.Explain(request), Answer.class)
+        return user.look(space, new Question.Explain(request), Answer.class)
                 .thenCompose(answer -> answer instanceof Answer.Explanation explanation
                         ? verdict(space, explanation, "")
                         : CompletableFuture.completedFuture(new WaitDiagnosis(
@@ -517,10 +516,11 @@ public final class SpacePoller implements AutoCloseable {
     }
 
     /** Explains why a take or read with the given filter would block. */
-    public CompletableFuture<WaitDiagnosis> diagnose(Filter filter, boolean takes) throws IOException {
+    public CompletableFuture<WaitDiagnosis> diagnose(Filter filter, boolean takes, ConsolePermissions user)
+            throws IOException {
         SpaceClient space = space();
-        CompletableFuture<WaitDiagnosis> ifAccepted = space.onlooker()
-                .look(new Question.Foresee(filter, takes), Answer.Explanation.class)
+        CompletableFuture<WaitDiagnosis> ifAccepted = user.look(
+                        space, new Question.Foresee(filter, takes), Answer.Explanation.class)
                 .thenCompose(explanation -> verdict(space, explanation, filter.className()));
         return space.version() < Question.Load.SINCE_VERSION
                 ? ifAccepted

@@ -27,7 +27,9 @@ import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.failure.PolicyDenied;
+import org.gridspace.insight.Filter;
 import org.gridspace.job.JobSpecEntry;
+import org.gridspace.job.LogEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.StatusEntry;
 import org.gridspace.keys.Identity;
@@ -37,6 +39,7 @@ import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
 import org.gridspace.webui.ServedSpace;
+import org.gridspace.webui.model.EntryBrowser;
 import org.gridspace.webui.model.GridMonitor;
 import org.gridspace.webui.model.GridOverview;
 import org.gridspace.webui.model.GridWorker;
@@ -44,11 +47,14 @@ import org.gridspace.webui.model.JobAdvisor;
 import org.gridspace.webui.model.JobSummary;
 import org.gridspace.webui.model.JobVerdict;
 import org.gridspace.webui.model.SpaceDirectory;
+import org.gridspace.webui.model.SpacePoller;
 import org.gridspace.webui.timeline.JobTimelines;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the view of a grid that has one space, one job and no workers. */
 class GridApiTest {
@@ -174,6 +180,40 @@ class GridApiTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(JobTimelineApi.Part.class)
+    void timeline_ofAnotherOwnersJob_needsTheRightReadJobs(JobTimelineApi.Part part) throws Exception {
+        try (var monitor = new GridMonitor(new ServedSpace(space), JobAdvisor.NONE, PATIENCE)) {
+            var api = new GridApi(monitor, new JobTimelineApi(new JobTimelines()));
+
+            assertThatThrownBy(() -> api.timeline(request(job, guest(Role.USER)), part))
+                    .hasMessageContaining("read-jobs");
+            assertThat(api.timeline(request(job, guest(Role.ADMIN)), part)).isNotNull();
+            assertThat(api.job(request(job, guest(Role.USER))).name()).isEqualTo("render");
+        }
+    }
+
+    @Test
+    void entries_ofAnotherOwnersJob_areHiddenFromAGuest() throws Exception {
+        LogEntry log = LogEntry.template(job);
+        log.text = "secret-4711";
+        master.write(log, HOUR).get(30, TimeUnit.SECONDS);
+        try (var poller = new SpacePoller(space.address().name(), new ServedSpace(space))) {
+            var guest = new EntryBrowser(poller, guest(Role.USER).in(poller.rights()));
+            var logs = new Filter(LogEntry.class.getName(), List.of());
+
+            EntryBrowser.Listing listing = guest.browse(logs, 0, 0, false, 9).get();
+
+            assertThat(listing.toString()).contains("read-jobs").doesNotContain(log.text);
+            assertThat(guest.requireReadable(listing.lines().get(0).entry())).failsWithin(PATIENCE);
+            assertThat(new EntryBrowser(poller)
+                            .browse(logs, 0, 0, false, 9)
+                            .get()
+                            .toString())
+                    .contains(log.text);
+        }
+    }
+
     /** An entry of an application. */
     public static class Invoice implements Entry {
         private static final long serialVersionUID = 1L;
@@ -198,7 +238,8 @@ class GridApiTest {
             assertThatThrownBy(() -> api.stacks(request(job, null))).hasMessageContaining("gridspace stack");
             assertThatThrownBy(() -> api.stacks(request(job, guest(Role.LENDER))))
                     .isInstanceOf(HttpStatusException.class);
-            assertThat(api.stacks(request(job, guest(Role.USER)))).isInstanceOf(StackSampler.Stacks.class);
+            assertThatThrownBy(() -> api.stacks(request(job, guest(Role.USER)))).hasMessageContaining("read-jobs");
+            assertThat(api.stacks(request(job, guest(Role.ADMIN)))).isInstanceOf(StackSampler.Stacks.class);
         }
     }
 

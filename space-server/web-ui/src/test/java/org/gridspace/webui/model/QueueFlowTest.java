@@ -208,7 +208,8 @@ class QueueFlowTest {
         write(1, "ada");
         claim(ORDERS).commit(List.of());
 
-        assertThat(sight.diagnose(new Filter(Order.class.getName(), List.of()), true)
+        assertThat(sight.diagnose(
+                                new Filter(Order.class.getName(), List.of()), true, ConsolePermissions.AS_THIS_PROCESS)
                         .get()
                         .level())
                 .isEqualTo("ok");

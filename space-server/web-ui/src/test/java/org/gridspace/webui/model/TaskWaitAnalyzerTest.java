@@ -82,7 +82,8 @@ class TaskWaitAnalyzerTest {
             var entries = new EntryBrowser(sight);
             var job = new EntryBrowser.FieldCondition("job", "is", "uuid", JOB.toString());
             return entries.filter(ResultEntry.class.getName(), List.of(job))
-                    .thenCompose(filter -> SpacePoller.startQuery(() -> sight.diagnose(filter, true)))
+                    .thenCompose(filter -> SpacePoller.startQuery(
+                            () -> sight.diagnose(filter, true, ConsolePermissions.AS_THIS_PROCESS)))
                     .get(30, TimeUnit.SECONDS);
         }
     }

@@ -1,5 +1,6 @@
 package org.gridspace.server.engine.command;
 
+import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
 
 /**
@@ -45,6 +46,11 @@ public interface InspectionMetadata {
 
     /** Returns the address from which the session's client is, or was last, connected. */
     String addressOf(long session);
+
+    /** Returns whether an entry has contents of a job that does not belong to the given owner. */
+    default boolean isOfOtherJob(String owner, EntryType type, byte[] fields) {
+        return false;
+    }
 
     /** Returns the memory and disk capacity for entries. */
     Capacity capacity();

@@ -96,7 +96,7 @@ final class BlockedRequestScan implements InspectionTask {
     }
 
     private void examine(long id) {
-        if (!examined.add(id)) {
+        if (rowFactory.hides(id, query.tests()) || !examined.add(id)) {
             return;
         }
         TypeNode type = store.typeOf(id);

@@ -3,6 +3,7 @@ package org.gridspace.server.engine.insight;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Filter;
 import org.gridspace.insight.Question;
 import org.gridspace.insight.Row;
 import org.gridspace.server.engine.command.InspectionTask;
@@ -21,6 +22,7 @@ final class EntryPageScan implements InspectionTask {
     private final EntryRowFactory rowFactory;
     private final PredicateEvaluator evaluator;
     private final EntryScanner scanner;
+    private final List<Filter.Test> tests;
     private final int count;
     private final List<Row> found = new ArrayList<>();
     private long reached;
@@ -32,6 +34,7 @@ final class EntryPageScan implements InspectionTask {
         QueryPredicates query =
                 QueryPredicates.of(question.filter(), state.types().nodes());
         this.evaluator = query.evaluator();
+        this.tests = question.filter().tests();
         this.count = Math.max(1, Math.min(Question.MOST_LINES, question.count()));
         List<TypeNode> types =
                 state.types().nodes().stream().filter(query::canMatchType).toList();
@@ -49,7 +52,7 @@ final class EntryPageScan implements InspectionTask {
                 end = true;
             } else {
                 reached = id;
-                if (evaluator.accepts(store, id)) {
+                if (evaluator.accepts(store, id) && !rowFactory.hides(id, tests)) {
                     found.add(rowFactory.of(id, EntryRowFactory.LIST_FIELD_BYTES));
                 }
                 if (evaluator.needsDisk(store, id)) {

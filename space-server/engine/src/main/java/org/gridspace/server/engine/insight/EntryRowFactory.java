@@ -4,8 +4,10 @@ import it.unimi.dsi.fastutil.longs.LongList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Cell;
+import org.gridspace.insight.Filter;
 import org.gridspace.insight.Row;
 import org.gridspace.server.engine.command.InspectionMetadata;
 import org.gridspace.server.engine.command.SpaceTime;
@@ -32,14 +34,40 @@ final class EntryRowFactory {
 
     private static final DiagnosedRequest NO_REQUESTER = new DiagnosedRequest(0, true, null);
 
+    /** The fields of job entries that everyone may see, because they only count tasks and state their requirements. */
+    private static final Set<String> OPEN_FIELDS =
+            Set.of("job", "ofJob", "number", "count", "java", "sandbox", "owner");
+
+    private final @Nullable String owner;
     private final EntryStore store;
     private final TransactionTable transactions;
     private final InspectionMetadata metadata;
 
-    EntryRowFactory(SpaceState state, InspectionMetadata metadata) {
+    /** @param owner the only owner whose jobs are shown, or null to show all */
+    EntryRowFactory(SpaceState state, InspectionMetadata metadata, @Nullable String owner) {
+        this.owner = owner;
         this.store = state.store();
         this.transactions = state.transactions();
         this.metadata = metadata;
+    }
+
+    /** Returns whether the value of a field may not be shown. */
+    boolean hides(long id, int field) {
+        return isOfOtherJob(id)
+                && !OPEN_FIELDS.contains(
+                        store.typeOf(id).type().fields().get(field).name());
+    }
+
+    /** Returns whether testing an entry could reveal a value that may not be shown. */
+    boolean hides(long id, List<Filter.Test> tests) {
+        return isOfOtherJob(id) && !tests.stream().allMatch(test -> OPEN_FIELDS.contains(test.field()));
+    }
+
+    private boolean isOfOtherJob(long id) {
+        return owner != null
+                && store.typeOf(id).isJobEntry()
+                && metadata.isOfOtherJob(
+                        owner, store.typeOf(id).type(), store.largeValues().shownFields(id));
     }
 
     Row of(long id, int maxBytes) {
@@ -59,7 +87,7 @@ final class EntryRowFactory {
     private Row of(long id, byte[] fields, int maxBytes, DiagnosedRequest requester) {
         List<Cell> cells = new ArrayList<>();
         for (int at = 0; at < fields.length; at = PackedFields.next(fields, at)) {
-            cells.add(cell(fields, at, maxBytes));
+            cells.add(hides(id, cells.size()) ? Cell.HIDDEN : cell(fields, at, maxBytes));
         }
         return new Row(
                 id,

@@ -153,7 +153,7 @@ final class HistoryScan implements InspectionTask {
     private void startCollecting() {
         isCollecting = true;
         cursor = ring.cursor();
-        var rows = new EntryRowFactory(state, metadata);
+        var rows = new EntryRowFactory(state, metadata, null);
         for (var each : chosen.long2ObjectEntrySet()) {
             long id = each.getLongKey();
             boolean isGone = !store.table().contains(id);

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.insight.Answer;
+import org.gridspace.insight.Cell;
 import org.gridspace.insight.Filter;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.TypeNode;
@@ -150,7 +151,9 @@ final class QueryPredicates {
                         .map(test -> new Answer.Demand(
                                 test.field(),
                                 test.comparison(),
-                                EntryRowFactory.cell(test.value(), EntryRowFactory.LIST_FIELD_BYTES)))
+                                type.isJobEntry() && test.field().equals("queue") // its name admits a worker
+                                        ? Cell.HIDDEN
+                                        : EntryRowFactory.cell(test.value(), EntryRowFactory.LIST_FIELD_BYTES)))
                         .toList());
     }
 }

@@ -44,7 +44,12 @@ public final class SpaceInspector {
 
     /** Starts to answer a question. */
     public InspectionTask begin(Question question, InspectionMetadata metadata) {
-        EntryRowFactory rowFactory = new EntryRowFactory(state, metadata);
+        return question instanceof Question.AsOwner restricted
+                ? begin(restricted.question(), metadata, new EntryRowFactory(state, metadata, restricted.owner()))
+                : begin(question, metadata, new EntryRowFactory(state, metadata, null));
+    }
+
+    private InspectionTask begin(Question question, InspectionMetadata metadata, EntryRowFactory rowFactory) {
         if (question instanceof Question.Browse browse) {
             return new EntryPageScan(browse, state, rowFactory);
         } else if (question instanceof Question.History history) {
@@ -78,7 +83,7 @@ public final class SpaceInspector {
             List<Row> found = there ? List.of(rowFactory.inDetail(inspect.entry())) : List.of();
             return new Answer.Page(found, inspect.entry(), true);
         } else if (question instanceof Question.ReadField read) {
-            return new Answer.FieldChunk(fieldChunk(read));
+            return new Answer.FieldChunk(fieldChunk(read, rowFactory));
         } else if (question instanceof Question.Waits waits) {
             List<BlockedRequest> page = page(state.waits().all(), BlockedRequest::order, waits.after());
             return new Answer.Waiting(
@@ -177,9 +182,10 @@ public final class SpaceInspector {
                 store.dead().count(node));
     }
 
-    private byte[] fieldChunk(Question.ReadField read) {
+    private byte[] fieldChunk(Question.ReadField read, EntryRowFactory rowFactory) {
         if (!store.table().contains(read.entry())
-                || read.field() >= store.typeOf(read.entry()).fieldCount()) {
+                || read.field() >= store.typeOf(read.entry()).fieldCount()
+                || rowFactory.hides(read.entry(), read.field())) {
             return new byte[0];
         }
         byte[] fields = store.largeValues().wholeFields(read.entry());
