@@ -336,7 +336,7 @@ public abstract class LostChangesContract {
         assertThat(pool.submit(() -> numbers.next() + words.nextToken()).join()).isEqualTo("1a");
         assertThat(pool.submit(() -> numbers.hasNext()).join()).isTrue();
         assertThatThrownBy(pool.submit(() -> numbers.next())::join)
-                .hasMessageContainingAll("Elements repeat", "GridQueue");
+                .hasMessageContainingAll("would read all elements", "GridQueue");
         assertThatThrownBy(pool.submit(() -> words.nextToken())::join).hasMessageContaining("StringTokenizer");
     }
 

@@ -276,6 +276,11 @@ public final class GridDiscovery implements AutoCloseable {
         return search.await(limit);
     }
 
+    /** See {@link GridSearch#awaitAllTrackers}. */
+    void awaitFirstChecks(Duration timeout) throws InterruptedException {
+        search.awaitFirstChecks(timeout);
+    }
+
     /** Returns the addresses at which trackers currently answer. */
     List<TrackerAddress> trackers() {
         return List.copyOf(search.answering().keySet());

@@ -67,6 +67,11 @@ public final class GridSearch implements AutoCloseable {
         }
     }
 
+    /** Waits until each specified tracker has answered or failed to. Until then, a list may lack what only one of them knows. */
+    public void awaitAllTrackers() throws InterruptedException {
+        discovery.awaitFirstChecks(limit.silent());
+    }
+
     /** Returns how much longer to wait for the specified members, which get as much time as a tracker in their state. */
     private static Duration leftForPeers(Gossip gossip, WaitLimit limit, long startNanos) {
         if (gossip.replacesTrackers() || gossip.refusal().isPresent()) {

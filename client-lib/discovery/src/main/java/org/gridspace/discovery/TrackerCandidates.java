@@ -119,6 +119,13 @@ final class TrackerCandidates {
                 .toList();
     }
 
+    /** Returns whether the first check of a specified tracker has not ended yet. */
+    boolean hasUnchecked() {
+        return where(candidate -> candidate.given && !candidate.hasAnswered && !candidate.isLost)
+                .findAny()
+                .isPresent();
+    }
+
     List<TrackerAddress> lost() {
         return where(candidate -> candidate.isLost)
                 .map(candidate -> candidate.address)

@@ -1,6 +1,7 @@
 package org.gridspace.discovery;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -383,6 +384,7 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             candidate.report(result.problem());
         }
         publish();
+        notifyAll();
     }
 
     private synchronized void note(TrackerCandidate candidate, TrackerStatus status) {
@@ -427,6 +429,14 @@ final class TrackerDiscovery implements DiscoveryManagement, AutoCloseable {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         return !closed;
+    }
+
+    /** Waits until each specified tracker has answered or failed to, or the time is up. */
+    synchronized void awaitFirstChecks(Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
+        while (candidates.hasUnchecked() && !closed && end - System.nanoTime() > 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        }
     }
 
     /** Returns whether something accepts connections at the address of a tracker. */

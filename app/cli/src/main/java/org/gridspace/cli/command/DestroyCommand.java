@@ -75,6 +75,7 @@ public final class DestroyCommand extends BaseCommand {
 
     /** Two spaces have the same name until one of them yields it, or until the registration of a dead one expires. */
     private void requireNoNamesake(TrackerLookup grid, UUID id) throws InterruptedException {
+        grid.awaitAllTrackers();
         for (FoundSpace each : grid.spaces()) {
             UUID other = each.address().spaceId();
             if (each.address().name().equals(space) && !other.equals(id)) {

@@ -46,6 +46,11 @@ final class TrackerLookup implements GridLookup {
         }
     }
 
+    /** See {@link GridSearch#awaitAllTrackers}. */
+    void awaitAllTrackers() throws InterruptedException {
+        search.awaitAllTrackers();
+    }
+
     /** Returns the lookup timeouts. */
     WaitLimit limit() {
         return limit;

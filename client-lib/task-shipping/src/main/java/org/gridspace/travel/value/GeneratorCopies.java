@@ -42,7 +42,8 @@ public final class GeneratorCopies implements ReadHooks {
             Class<?> type = generator.getClass();
             this.failure = TaskRandomSeeder.isGenerator(type)
                     ? "Random samples repeat: tasks draw from copies of one " + type.getName() + where + REMEDY
-                    : "Elements repeat: tasks advance copies of one " + type.getName() + ITERATOR_REMEDY;
+                    : MutationDetector.CHANGES + "a " + type.getName() + " of which other tasks have copies"
+                            + ITERATOR_REMEDY;
             this.reseeded = reseeded;
             this.snapshot = GraphSnapshot.of(generator, this);
         }

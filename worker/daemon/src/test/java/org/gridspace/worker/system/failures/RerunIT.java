@@ -93,6 +93,16 @@ class RerunIT {
     }
 
     @Test
+    void close_afterAnIgnoredTaskWasLostAfterAChange_throws() throws Exception {
+        GridExecutor pool = grid.executor("ignored");
+        var unused = submitAndLose(pool, LostAttempts.adds(total));
+
+        assertThatThrownBy(pool::close)
+                .isInstanceOf(TaskFailed.class)
+                .hasMessageContainingAll("task 0", "effects are missing");
+    }
+
+    @Test
     void task_thatCatchesTheRefusalOfASharedValue_stillFails() throws Exception {
         try (GridExecutor pool = grid.executor("catches")) {
             assertRefusedRerun(submitAndLose(pool, LostAttempts.addsToSharedValueAndCatches()));
