@@ -1,5 +1,5 @@
 @echo off
-rem The Gridspace launcher for Windows. Runs from bin\ of an unpacked archive or from a built source checkout. Requires Java 17 or later in JAVA_HOME or on the PATH.
+rem The Gridspace launcher for Windows. Runs from bin\ of an unpacked archive or from a built source checkout. Requires Java 25 or later in JAVA_HOME or on the PATH.
 setlocal
 set "dist=%~dp0app\cli\target\dist"
 if exist "%~dp0..\lib\" set "dist=%~dp0.."
@@ -16,7 +16,7 @@ for %%c in (tracker space worker demo console) do if "%~1"=="%%c" set "more="
 if "%~1"=="node" set "more=-Xms16m -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 -XX:-ShrinkHeapInSteps"
 if "%~1"=="run" set "more=--add-opens java.base/java.util.concurrent=ALL-UNNAMED -XX:+EnableDynamicAgentLoading"
 
-rem Without these options, Java 24 and later print warnings about Netty and Ratis. Older versions accept or ignore them.
+rem Without these options, Java prints warnings about Netty and Ratis.
 set "quiet=-Dsun.misc.unsafe.memory.access=allow --enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --enable-final-field-mutation=ALL-UNNAMED"
 
 "%java%" %quiet% -XX:-UsePerfData -XX:MetaspaceSize=64m -XX:+UnlockDiagnosticVMOptions -XX:GCLockerRetryAllocationCount=100 %more% "-Dgridspace.sandbox.image=%dist%\runtime-image" -cp "%dist%\lib\*" org.gridspace.console.Gridspace %*
@@ -27,5 +27,5 @@ echo gridspace: this checkout has not been built; build it in a POSIX shell such
 exit /b 1
 
 :nojava
-echo gridspace: Java 17 or later is required; if it is already installed, set JAVA_HOME 1>&2
+echo gridspace: Java 25 or later is required; if it is already installed, set JAVA_HOME 1>&2
 exit /b 1

@@ -214,7 +214,7 @@
                       <filename regex="gridspace.(annotation|client|failure|grid|job|junit|task|task.sync).package-info"/>
                     </or>
                   </fileset>
-                  <arg line="-quiet -notimestamp --release 17 -Xdoclint:${api.doclint} -J-XX:TieredStopAtLevel=1"/>
+                  <arg line="-quiet -notimestamp --release 25 -Xdoclint:${api.doclint} -J-XX:TieredStopAtLevel=1"/>
                 </javadoc>
                 <jar basedir="${project.build.directory}/javadoc" destfile="${project.build.directory}/${project.build.finalName}-javadoc.jar"/>
                 <attachartifact file="${project.build.directory}/${project.build.finalName}-javadoc.jar" classifier="javadoc" type="jar"/>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # image.sh [FILE [MIRROR…]]: builds the container image gridspace:latest as a file for `docker load`, `podman load` or `ctr image
-# import`. Requires mmdebstrap, but no container daemon. The image is a minimal Debian 12 with the Gridspace package, built from
-# the default Debian mirror or the given mirrors. Set DEBIAN_SUITE=trixie to use Debian 13 with Java 21.
+# import`. Requires mmdebstrap, but no container daemon. The image is a minimal Debian 13 with the Gridspace package, built from
+# the default Debian mirror or the given mirrors.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 out=${1:-$here/../app/cli/target/gridspace-image.tar}
@@ -13,14 +13,14 @@ trap 'rm -rf "$stage"' EXIT
 chmod 755 "$stage"
 deb=$("$here/deb.sh" "$stage")
 # shellcheck disable=SC2016 # $1 is expanded by the hook, not by this script
-mmdebstrap --quiet --variant=essential --include=default-jre-headless,bubblewrap,adduser \
+mmdebstrap --quiet --variant=essential --include=openjdk-25-jre-headless,bubblewrap,adduser \
   --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/man/*/*' \
   --customize-hook='chroot "$1" adduser --quiet --system --group --uid 416 --home /var/lib/gridspace --no-create-home gridspace' \
   --customize-hook="upload $(printf %q "$deb") /gridspace.deb" \
   --customize-hook='chroot "$1" sh -ec "dpkg -i /gridspace.deb > /dev/null; rm -f /gridspace.deb /etc/hostname /etc/resolv.conf /etc/apt/sources.list"' \
   --customize-hook="upload $(printf %q "$here/containers/entrypoint") /entrypoint" \
   --customize-hook='chmod 755 "$1/entrypoint"' \
-  "${DEBIAN_SUITE:-bookworm}" "$stage/layer.tar" "$@"
+  "${DEBIAN_SUITE:-trixie}" "$stage/layer.tar" "$@"
 
 # Write an OCI image layout, plus the manifest.json that Docker reads.
 blobs=$stage/image/blobs/sha256

@@ -64,12 +64,6 @@ $(usage)" ;;
   esac
 done
 
-# Succeeds if a JDK without a security manager (24 or later) is installed where the tests search for one.
-has_late_jdk() { grep -Eqs '^JAVA_VERSION="(2[4-9]|[3-9][0-9])' /usr/lib/jvm/*/release "$JAVA_HOME/release"; }
-
-# Prints the newest apt package of JDK 24 or later. Debian 12 has none, so the tests simulate one there.
-late_jdk_package() { apt-cache pkgnames openjdk- | grep -E '^openjdk-(2[4-9]|[3-9][0-9])-jdk-headless$' | sort | tail -n 1; }
-
 missing=''
 # need PROGRAM PACKAGE
 need() { command -v "$1" > /dev/null || missing="$missing $2"; }
@@ -109,7 +103,7 @@ install_packages() {
     need ssh openssh-client
     need ip iproute2
   fi
-  wants_jdk='' wants_promtool=''
+  wants_promtool=''
   if [ -n "$system_tests" ]; then
     need ip iproute2 # only root can create network namespaces
     need nft nftables
@@ -125,13 +119,11 @@ install_packages() {
     need busybox busybox # simulates a system without the GNU tools
     need deb-systemd-helper init-system-helpers # dependencies of the Debian package
     need adduser adduser
-    has_late_jdk || wants_jdk=yes
     command -v promtool > /dev/null || wants_promtool=yes
   fi
-  [ -n "$missing$wants_jdk$wants_promtool" ] || return 0
+  [ -n "$missing$wants_promtool" ] || return 0
   apt-get -qq update > /dev/null || true
   [ -z "$wants_promtool" ] || install_promtool
-  [ -z "$wants_jdk" ] || missing="$missing $(late_jdk_package)"
   [ -n "${missing% }" ] || return 0
   echo "Installing packages for the tests:$missing"
   # The tests start their own servers, so the packages must not start any.

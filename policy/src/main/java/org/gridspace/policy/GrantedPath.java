@@ -8,7 +8,7 @@ import java.nio.file.Path;
  * @param path the absolute path, as written in the policy
  * @param writable whether tasks may also write to it
  * @param whole whether the policy grants everything that a bind mount allows: a file or a complete directory tree,
- *     either read-only or for reading, writing and (in a directory) deleting. Only a security manager can enforce a
+ *     either read-only or for reading, writing and (in a directory) deleting. A sandbox cannot enforce a
  *     narrower grant, such as {@code "/data/*"} or writing without reading
  */
 public record GrantedPath(Path path, boolean writable, boolean whole) {

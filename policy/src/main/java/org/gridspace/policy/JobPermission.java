@@ -1,7 +1,7 @@
 package org.gridspace.policy;
 
 /**
- * A permission that the security manager of a sandbox process grants only to a job's classes. Immutable.
+ * A permission of the JDK that a policy grants to a job's classes. Immutable.
  *
  * @param className a permission class of {@code java.base}
  * @param target the target name, or an empty string

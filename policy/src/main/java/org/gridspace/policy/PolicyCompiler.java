@@ -31,8 +31,8 @@ final class PolicyCompiler {
      * The reasons for rejecting well-known runtime permissions, by the part of the target name before the first dot.
      */
     private static final Map<String, String> DANGEROUS_RUNTIME = Map.ofEntries(
-            Map.entry("setSecurityManager", "a task could disable the security manager"),
-            Map.entry("createSecurityManager", "a task could replace the security manager"),
+            
+            
             Map.entry("createClassLoader", "a class loader can give its classes any permission"),
             Map.entry("getClassLoader", "it exposes the classes of the sandbox runtime"),
             Map.entry("closeClassLoader", "it exposes the classes of the sandbox runtime"),
@@ -41,7 +41,7 @@ final class PolicyCompiler {
             Map.entry("setIO", "a task could take over the output of its sandbox process"),
             Map.entry("readFileDescriptor", "a task could take over the pipes of its sandbox process"),
             Map.entry("writeFileDescriptor", "a task could forge the replies of its sandbox process"),
-            Map.entry("loadLibrary", "native code bypasses the security manager"),
+            Map.entry("loadLibrary", "native code needs everythingInside"),
             Map.entry("accessClassInPackage", "it exposes the internals of the runtime"),
             Map.entry("defineClassInPackage", "it exposes the internals of the runtime"),
             Map.entry("getProtectionDomain", "it exposes the permissions of other code"),
@@ -151,8 +151,7 @@ final class PolicyCompiler {
                 problems.note(
                         grant.at(),
                         "codeBase is refused: a sandbox starts before its code is known, and a"
-                                + " job's code has no URL; write 'grant {' (the policy files of"
-                                + " trackers, hosts and workers are not task policies)");
+                                + " job's code has no URL; write 'grant {'");
             }
         }
         SandboxProfile plain = addGrants();

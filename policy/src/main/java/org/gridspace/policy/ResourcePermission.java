@@ -5,7 +5,7 @@ import java.security.BasicPermission;
 /**
  * Limits a job's use of a resource, as in {@code permission org.gridspace.policy.ResourcePermission "memory", "96m"}.
  * {@link Resource} defines the names. The worker converts these permissions to limits of the sandbox process; no
- * security manager checks them.
+ * code of the JDK checks them.
  */
 public final class ResourcePermission extends BasicPermission {
     private static final long serialVersionUID = 1L;

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A policy file permission that sets an option for the whole sandbox, such as its working directory. The worker reads
- * these permissions when it starts sandbox processes; no security manager checks them.
+ * these permissions when it starts sandbox processes.
  *
  * <ul>
  *   <li>{@value #EVERYTHING_INSIDE}: tasks may do anything that stays inside their sandbox (reflection, class loaders,
- *       properties, temporary files, native libraries), because OS isolation confines them without a security manager.
+ *       properties, temporary files, native libraries), because OS isolation confines them.
  *   <li>{@value #WORKING_DIRECTORY}, with a directory that the policy grants: relative file names are resolved against
  *       that directory.
  * </ul>

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sandbox configuration compiled from a policy file: limits and paths that the operating system and the worker
- * enforce, and permissions for the security manager. Every entry of the file is either represented here or rejected;
+ * enforce, and permissions of the JDK. Every entry of the file is either represented here or rejected;
  * none is silently ignored. Immutable.
  *
  * @param source the name of the policy file
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param paths the files and directories that tasks may access
  * @param scratch whether tasks have a private scratch space at {@link PolicyFile#SCRATCH}
  * @param hosts the hosts to which tasks may open TCP connections; empty for no network access. The operating system can
- *     only turn network access on or off, so restricting the hosts requires the security manager
- * @param permissions the permissions that the security manager grants to a job's classes, except for socket
+ *     only turn network access on or off, so the sandbox process restricts the hosts
+ * @param permissions the permissions that the policy grants to a job's classes, except for socket
  *     permissions, whose host names must be resolved first
  * @param everythingInside whether tasks may do anything inside the sandbox, so that only the operating system confines
  *     them; see {@link SandboxPermission}
@@ -197,12 +197,9 @@ public record SandboxProfile(
         return new PolicyCompiler(PolicyParseResult.of(policy), null).profile();
     }
 
-    /**
-     * Describes the restrictions that only a security manager can enforce, one per element. Without a security manager,
-     * a policy with such restrictions cannot be enforced. Empty if the operating system can enforce the whole profile.
-     */
-    public List<String> restrictionsNeedingSecurityManager() {
-        List<String> lines = new ArrayList<>();
+    /** Describes the restrictions that the operating system cannot enforce against a hostile task, one per element. */
+    public List<String> restrictionsBeyondIsolation() {
+List<String> lines = new ArrayList<>();
         for (GrantedHost host : hosts) {
             lines.add("network access limited to " + host);
         }

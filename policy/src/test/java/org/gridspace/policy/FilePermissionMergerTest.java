@@ -47,14 +47,14 @@ class FilePermissionMergerTest {
         SandboxProfile profile = compile(grant(data, "read"), grant(data + "/-", "read"), grant(inner + "/*", "read"));
         assertThat(profile.paths()).containsExactly(GrantedPath.whole(data, false));
         assertThat(profile.permissions()).hasSize(3);
-        assertThat(profile.restrictionsNeedingSecurityManager()).isEmpty();
+        assertThat(profile.restrictionsBeyondIsolation()).isEmpty();
     }
 
     @Test
     void compile_actionsInSeveralPermissions_addUp() throws Exception {
         SandboxProfile profile = compile(grant(data + "/-", "read"), grant(data + "/-", "write , delete"));
         assertThat(profile.paths()).containsExactly(GrantedPath.whole(data, true));
-        assertThat(profile.restrictionsNeedingSecurityManager()).isEmpty();
+        assertThat(profile.restrictionsBeyondIsolation()).isEmpty();
     }
 
     @Test
@@ -69,17 +69,17 @@ class FilePermissionMergerTest {
 
     @Test
     void compile_lessThanABindGives_needsTheManager() throws Exception {
-        assertThat(compile(grant(data + "/*", "read")).restrictionsNeedingSecurityManager())
+        assertThat(compile(grant(data + "/*", "read")).restrictionsBeyondIsolation())
                 .hasSize(1);
-        assertThat(compile(grant(data, "read")).restrictionsNeedingSecurityManager())
+        assertThat(compile(grant(data, "read")).restrictionsBeyondIsolation())
                 .hasSize(1);
-        assertThat(compile(grant(data + "/-", "write")).restrictionsNeedingSecurityManager())
+        assertThat(compile(grant(data + "/-", "write")).restrictionsBeyondIsolation())
                 .hasSize(1);
-        assertThat(compile(grant(data + "/-", "read,write")).restrictionsNeedingSecurityManager())
+        assertThat(compile(grant(data + "/-", "read,write")).restrictionsBeyondIsolation())
                 .hasSize(1);
-        assertThat(compile(grant(file, "write")).restrictionsNeedingSecurityManager())
+        assertThat(compile(grant(file, "write")).restrictionsBeyondIsolation())
                 .hasSize(1);
-        assertThat(compile(grant(file, "read,write")).restrictionsNeedingSecurityManager())
+        assertThat(compile(grant(file, "read,write")).restrictionsBeyondIsolation())
                 .isEmpty();
         assertThat(compile(grant(file, "read,readlink")).paths()).containsExactly(GrantedPath.whole(file, false));
     }

@@ -30,7 +30,7 @@ class GrantedHostsTest {
         assertThat(profile.hosts()).containsExactly(new GrantedHost(host, first, last, new PolicyFilePosition(1, 46)));
         assertThat(profile.hosts().get(0)).hasToString(shown);
         assertThat(profile.permissions()).isEmpty();
-        assertThat(profile.restrictionsNeedingSecurityManager()).containsExactly("network access limited to " + shown);
+        assertThat(profile.restrictionsBeyondIsolation()).containsExactly("network access limited to " + shown);
     }
 
     @ParameterizedTest

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.gridspace.testkit.NeedsSecurityManager;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -169,29 +168,6 @@ class PolicyFuzzTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {6, 7})
-    @NeedsSecurityManager
-    void read_whatIsAccepted_meansTheSameToTheJdk(long seed) throws Exception {
-        Random random = new Random(seed);
-        int compared = 0;
-        for (int i = 0; i < FILES; i++) {
-            String text = mutated(random);
-            PolicyFile file;
-            try {
-                file = PolicyFile.parse("p", text);
-            } catch (PolicyProblem e) {
-                continue;
-            }
-            boolean ours = text.contains("${gridspace.scratch}");
-            boolean elsewhere = file.grants().stream().anyMatch(grant -> grant.codeBase() != null);
-            if (!ours && !elsewhere && text.indexOf('\uFEFF') != 0) {
-                assertThat(ours(file)).as("seed %d:\n%s", seed, text).isEqualTo(theJdks(text));
-                compared++;
-            }
-        }
-        assertThat(compared).isGreaterThan(FILES / 50);
-    }
 
     private static TreeSet<String> ours(PolicyFile file) {
         TreeSet<String> permissions = new TreeSet<>();

@@ -153,7 +153,7 @@ class GridspaceTest {
                         "worker --policy p --when never", "gridspace worker: --when never: must be always or idle"),
                 Arguments.of(
                         "worker --policy p --sandbox x",
-                        "gridspace worker: --sandbox x: must be one of auto, full, os, jvm, process"));
+                        "gridspace worker: --sandbox x: must be one of auto, full, os, process"));
     }
 
     static Stream<Arguments> misusesOfTheRest() {
@@ -166,7 +166,7 @@ class GridspaceTest {
                 Arguments.of("completion csh", "gridspace completion: unsupported shell 'csh'; use bash, zsh or fish"),
                 Arguments.of(
                         "policy explain p --level x",
-                        "gridspace policy explain: --level x: must be one of full, os, jvm, process"),
+                        "gridspace policy explain: --level x: must be one of full, os, process"),
                 Arguments.of("bench keyd", "gridspace bench: unknown row keyd; did you mean keyed?"),
                 Arguments.of("bench --rounds 0", "gridspace bench: --rounds 0: must be between 1 and 100"),
                 Arguments.of("bench --max-entries 0", "gridspace bench: --max-entries 0: must be at least 1"),

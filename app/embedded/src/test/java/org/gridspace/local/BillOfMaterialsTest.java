@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.gridspace.grid.Grid;
-import org.gridspace.river.codebase.LocalClassProvider;
+import org.gridspace.river.codebase.AnnotatingClassProvider;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
@@ -27,7 +27,7 @@ class BillOfMaterialsTest {
                 .containsExactlyInAnyOrder(
                         artifactOf(Grid.class),
                         artifactOf(LocalGrid.class),
-                        artifactOf(LocalClassProvider.class),
+                        artifactOf(AnnotatingClassProvider.class),
                         text(pom(SourceCheckout.file("space-server/server")), "artifactId"),
                         text(pom(SourceCheckout.file("app/spring")), "artifactId"),
                         text(pom(SourceCheckout.file("space-server/web-ui")), "artifactId"));

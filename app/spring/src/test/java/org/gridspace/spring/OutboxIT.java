@@ -54,7 +54,7 @@ class OutboxIT {
               <modelVersion>4.0.0</modelVersion>
               <parent>
                 <groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-parent</artifactId>
-                <version>4.2.0</version><relativePath/>
+                <version>4.2.1</version><relativePath/>
               </parent>
               <artifactId>service</artifactId>
               <dependencies>

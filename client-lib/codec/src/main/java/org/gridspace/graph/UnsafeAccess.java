@@ -15,30 +15,16 @@ final class UnsafeAccess {
     static final String NO_ACCESS = "Gridspace cannot copy objects on this Java runtime: start Java"
             + " with --sun-misc-unsafe-memory-access=allow";
 
-    private static final int FIRST_JAVA_THAT_WARNS = 24;
-    private static final int FIRST_JAVA_WITHOUT_INITIALIZATION_TEST = 22;
     private static final Unsafe UNSAFE = unsafe();
 
     /**
      * Whether {@code sun.misc.Unsafe} can access memory without a warning. If so, it is preferred because it has no
      * start-up cost.
      */
-    private static final boolean DIRECT = isDirectAccessAllowed();
+    private static final boolean DIRECT = "allow".equals(System.getProperty("sun.misc.unsafe.memory.access"));
 
     private UnsafeAccess() {}
 
-    private static boolean isDirectAccessAllowed() {
-        int java = Runtime.version().feature();
-        if (java < FIRST_JAVA_THAT_WARNS - 1) {
-            return true; // the option does not exist, and a security manager may hide properties
-        }
-        try {
-            String mode = System.getProperty("sun.misc.unsafe.memory.access");
-            return mode == null ? java < FIRST_JAVA_THAT_WARNS : mode.equals("allow");
-        } catch (SecurityException e) {
-            return true; // only reached on Java 23, which does not warn
-        }
-    }
 
     private static Unsafe unsafe() {
         try {
@@ -68,11 +54,9 @@ final class UnsafeAccess {
         return DIRECT ? UNSAFE.objectFieldOffset(field) : InternalUnsafeAccess.offset(field);
     }
 
-    @SuppressWarnings("removal") // only called on the Java versions that have the method
+    
     static boolean isInitialized(Class<?> type) {
-        return Runtime.version().feature() < FIRST_JAVA_WITHOUT_INITIALIZATION_TEST
-                ? !UNSAFE.shouldBeInitialized(type)
-                : InternalUnsafeAccess.isInitialized(type);
+        return InternalUnsafeAccess.isInitialized(type);
     }
 
     /** Returns the value of a static field whose class has been initialized. */

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import org.gridspace.entry.PackedEntry;
-import org.gridspace.testkit.NeedsSecurityManager;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,24 +52,6 @@ class RuntimeImageTest {
         assertThat(run()).isEqualTo(goldenCount() + " same, cycle true, security manager false, Unsafe false");
     }
 
-    @Test
-    @NeedsSecurityManager
-    void roundTrips_underASecurityManagerThatTrustsTheLibraryOnly_work() throws Exception {
-        Path policy = Files.writeString(directory.resolve("codec.policy"), """
-                grant codeBase "%s" {
-                    permission java.lang.RuntimePermission "accessDeclaredMembers";
-                    permission java.lang.RuntimePermission "getClassLoader";
-                    permission java.lang.RuntimePermission "getProtectionDomain";
-                    permission java.lang.reflect.ReflectPermission "suppressAccessChecks";
-                    permission java.io.SerializablePermission "enableSubstitution";
-                    permission java.io.SerializablePermission "serialFilter";
-                    permission java.util.PropertyPermission "gridspace.allow", "read";
-                };
-                """.formatted(location(EntryCodec.class)));
-
-        assertThat(run("-Djava.security.manager", "-Djava.security.policy==" + policy))
-                .isEqualTo(goldenCount() + " same, cycle true, security manager true, Unsafe false");
-    }
 
     private static int goldenCount() throws Exception {
         return ImageRoundTrip.golden().size();

@@ -309,8 +309,7 @@ public record LocalOptions(
 
         /**
          * Allows tasks to connect to a host and port. Call this once for each host. By default, tasks have no network
-         * access. Java 17 to 23 is needed to keep tasks from other addresses, and nothing keeps the {@link #programs} that they start from them.
-         * The grid then starts only if the system property {@code gridspace.sandbox.level} is {@code os}.
+         * access. Connections to other addresses and ports fail.
          *
          * @param hostAndPort the host and port, such as {@code api.example.org:443}
          * @return this builder

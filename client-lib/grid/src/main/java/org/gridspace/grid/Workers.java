@@ -18,7 +18,7 @@ import org.gridspace.grid.launch.LaunchSettings.Kind;
 import org.gridspace.job.JobNeeds;
 
 /**
- * Describes workers that {@link Grid#launch} starts on other machines, which need only Java 17 or later and a shell.
+ * Describes workers that {@link Grid#launch} starts on other machines, which need only Java 25 or later and a shell.
  * Immutable: each method returns a changed copy, or throws {@link IllegalArgumentException} for an invalid value.
  *
  * <pre>{@code

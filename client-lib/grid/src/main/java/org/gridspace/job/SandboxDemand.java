@@ -7,10 +7,6 @@ import org.gridspace.annotation.PublicApi;
 /**
  * The sandbox levels that a job can require for its tasks, from weakest to strongest.
  *
- * <p>Later constants count as stronger, although {@link #OS} and {@link #JVM} provide different protections. A job that
- * requires {@code jvm} also runs at {@code os}, where there is no security manager but the operating system isolates
- * the task from the machine. It never runs at {@code process}.
- *
  * <p>A job that requires a level that no worker provides is not rejected. Its tasks stay in the space until a suitable
  * worker joins.
  */
@@ -21,16 +17,14 @@ public enum SandboxDemand {
      * accessing the worker's files.
      */
     PROCESS,
-    /** A separate process with the JDK's security manager. */
+    /** More than a separate process. No worker has exactly this level, so it means {@link #OS}. */
     JVM,
     /**
-     * Isolation by the operating system (namespaces, no network, a system call filter), with or without the security
-     * manager.
+     * Isolation by the operating system (namespaces, no network, a system call filter).
      */
     OS,
     /**
-     * Isolation by the operating system, plus the security manager if the worker's policy requires one. The default
-     * policy does not.
+     * Isolation by the operating system, under a policy that it enforces completely, such as the default one.
      */
     FULL;
 

@@ -138,7 +138,7 @@ class WeaveMojoBaseTest {
         String type = source.contains("class User") ? "User" : "Cell";
         Path file = Files.writeString(folder.resolve(type + ".java"), source);
         String its = classPath(classes, libraries);
-        String[] options = {"--release", "17", "-proc:none", "-d", classes.toString(), "-cp", its, file.toString()};
+        String[] options = {"--release", "25", "-proc:none", "-d", classes.toString(), "-cp", its, file.toString()};
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, options))
                 .isZero();
         return classes;

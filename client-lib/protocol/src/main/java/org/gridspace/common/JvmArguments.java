@@ -43,16 +43,6 @@ public final class JvmArguments {
 
     private JvmArguments() {}
 
-    /**
-     * Returns the options that prevent a false {@code OutOfMemoryError} in a version of Java. Before Java 25, an allocation
-     * fails after it has waited three times for native code such as an {@code Inflater}, even if the heap is nearly empty
-     * (JDK-8192647). The launcher scripts have the same options.
-     */
-    public static List<String> allocationRetries(int java) {
-        return java < 25
-                ? List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:GCLockerRetryAllocationCount=100")
-                : List.of();
-    }
 
     /** Returns whether a job may ask a worker to start its sandbox processes with this option. */
     public static boolean isTransferable(String option) {

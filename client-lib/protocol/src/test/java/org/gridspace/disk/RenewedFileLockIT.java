@@ -40,8 +40,7 @@ class RenewedFileLockIT {
 
     enum Place {
         BESIDE,
-        CONTAINER,
-        SECURITY_MANAGER
+        CONTAINER
     }
 
     @BeforeEach
@@ -167,16 +166,6 @@ class RenewedFileLockIT {
             command.addAll(UNSHARE);
         }
         command.add(Os.java(Path.of(System.getProperty("java.home"))).toString());
-        if (place == Place.SECURITY_MANAGER) {
-            assumeTrue(Runtime.version().feature() < 24, "needs a security manager");
-            Path policy = Files.writeString(directory.resolve("policy"), """
-                    grant {
-                        permission java.io.FilePermission "%s", "read,write";
-                        permission java.lang.RuntimePermission "manageProcess";
-                    };
-                    """.formatted(file));
-            command.addAll(List.of("-Djava.security.manager", "-Djava.security.policy=" + policy));
-        }
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp"));
         command.addAll(List.of(System.getProperty("java.class.path"), Other.class.getName(), file.toString()));
         Process process = new ProcessBuilder(command)

@@ -66,7 +66,7 @@ public final class SharedMemoryWeaver {
                 diagnostics.refusals.add("class " + reader.getClassName().replace('/', '.')
                         + " uses shared objects but was compiled for an unsupported"
                         + " Java version (class file version " + ClassSummary.majorVersion(classFile)
-                        + "); compile it with --release 17");
+                        + "); compile it with --release 25");
             }
             return unchanged(classFile, diagnostics);
         }

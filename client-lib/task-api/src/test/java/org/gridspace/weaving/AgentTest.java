@@ -41,7 +41,7 @@ class AgentTest {
     @BeforeEach
     void compile() throws Exception {
         Map<String, byte[]> classes =
-                WovenProgram.compile(WovenProgram.javac(), WovenProgram.IMPORTS + PROGRAM, "--release", "17");
+                WovenProgram.compile(WovenProgram.javac(), WovenProgram.IMPORTS + PROGRAM, "--release", "25");
         for (Map.Entry<String, byte[]> each : classes.entrySet()) {
             Files.write(folder.resolve(each.getKey() + ".class"), each.getValue());
         }

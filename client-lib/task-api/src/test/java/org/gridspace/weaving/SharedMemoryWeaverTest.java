@@ -48,7 +48,7 @@ class SharedMemoryWeaverTest {
     void weave_threadedProgram_doesAsItDoesUnwoven(String name, String by) throws Exception {
         JavaCompiler compiler = by.equals("ecj") ? WovenProgram.ecj() : WovenProgram.javac();
         Programs.Program program = Programs.ALL.get(name);
-        WovenProgram woven = WovenProgram.of(compiler, program.source() + THREADS, "--release", "17");
+        WovenProgram woven = WovenProgram.of(compiler, program.source() + THREADS, "--release", "25");
         assertThat(woven.run()).isEqualTo(program.result());
     }
 }

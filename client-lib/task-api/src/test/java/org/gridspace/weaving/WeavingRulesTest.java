@@ -318,7 +318,7 @@ class WeavingRulesTest {
         assertThat(new SharedMemoryWeaver(program.lookup()).weave(newer).refusals())
                 .singleElement()
                 .asString()
-                .contains("class Cell", "120", "--release 17");
+                .contains("class Cell", "120", "--release 25");
     }
 
     @Test

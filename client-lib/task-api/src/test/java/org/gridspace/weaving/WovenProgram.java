@@ -70,7 +70,7 @@ final class WovenProgram {
     }
 
     static WovenProgram of(String source) {
-        return of(javac(), source, "--release", "17");
+        return of(javac(), source, "--release", "25");
     }
 
     static WovenProgram of(JavaCompiler compiler, String source, String... options) {

@@ -118,7 +118,7 @@ final class ReadmeProgram {
     private Path compile(List<Path> files, String pathOption) throws IOException {
         Path classes = Files.createTempDirectory(folder, "classes");
         List<String> options = new ArrayList<>(
-                List.of("--release", "17", "-proc:none", "-d", classes.toString(), pathOption, classPath(jars)));
+                List.of("--release", "25", "-proc:none", "-d", classes.toString(), pathOption, classPath(jars)));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         var problems = new StringWriter();
         boolean done = compiler.getTask(

@@ -34,9 +34,7 @@ public final class BuiltDistribution {
                 "-Xlog:disable",
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:ArchiveRelocationMode=0"));
-        if (Runtime.version().feature() >= 24) {
-            options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
-        }
+        options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
         return options;
     }
 

@@ -52,31 +52,14 @@ final class AlternateJdk implements TaskJdk, AutoCloseable {
     }
 
     /**
-     * Selects the installed JDKs to use in addition to the default one: the newest JDK that has a security manager, and
-     * the newest that has none. A JDK is selected only if the worker is allowed to run tasks at the sandbox level that
-     * this JDK can reach, and if it can enforce a policy that the user has named.
+     * Selects the newest installed JDK in addition to the default one, if it is newer.
      *
-     * @param onProblem called when a selected JDK turns out to be unusable
+     * @param onProblem called when that JDK turns out to be unusable
      */
     static List<AlternateJdk> select(List<Jdk> installed, Sandbox usual, WorkerConfig config, Runnable onProblem) {
-        List<AlternateJdk> chosen = new ArrayList<>();
-        int after = usual.java();
-        for (boolean guarded : new boolean[] {true, false}) {
-            Optional<Jdk> latest = installed.stream()
-                    .filter(jdk -> SandboxImage.hasSecurityManager(jdk.feature()) == guarded)
-                    .reduce((one, later) -> later);
-            SandboxLevel level = guarded ? usual.level() : usual.levelWithoutManager();
-            boolean allowed = config.sandbox() == null || config.sandbox() == level;
-            if (latest.isPresent()
-                    && latest.get().feature() > after
-                    && allowed
-                    && config.excess(usual.profile(), level, latest.get().feature())
-                            .isEmpty()) {
-                chosen.add(new AlternateJdk(latest.get(), after, usual, level, config, onProblem));
-                after = latest.get().feature();
-            }
-        }
-        return chosen;
+        return installed.isEmpty() || installed.getLast().feature() <= usual.java()
+                ? List.of()
+                : List.of(new AlternateJdk(installed.getLast(), usual.java(), usual, usual.level(), config, onProblem));
     }
 
     @Override

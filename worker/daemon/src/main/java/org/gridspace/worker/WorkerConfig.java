@@ -272,13 +272,13 @@ public record WorkerConfig(
     }
 
     /** Returns what tasks could do beyond a policy that must be enforced as written. */
-    Optional<String> excess(SandboxProfile profile, SandboxLevel level, int java) {
-        return isPolicyNamed && sandbox == null ? level.excess(profile, java) : Optional.empty();
+    private Optional<String> excess(SandboxProfile profile, SandboxLevel level) {
+        return isPolicyNamed && sandbox == null ? level.excess(profile) : Optional.empty();
     }
 
     /** Throws unless a sandbox enforces a policy that must be enforced as written. */
     void requireEnforced(SandboxProfile profile, Sandbox opened) throws PolicyProblem {
-        Optional<String> excess = excess(profile, opened.level(), opened.java());
+        Optional<String> excess = excess(profile, opened.level());
         if (excess.isPresent()) {
             throw new PolicyProblem(
                     profile.source(),

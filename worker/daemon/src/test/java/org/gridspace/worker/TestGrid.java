@@ -132,7 +132,7 @@ public final class TestGrid implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-XX:+UseSerialGC"));
         command.addAll(Compiling.options());
-        command.addAll(JvmArguments.allocationRetries(Runtime.version().feature()));
+        
         command.addAll(
                 main == WorkerProcess.class
                         ? BuiltDistribution.withOwnClassPath()

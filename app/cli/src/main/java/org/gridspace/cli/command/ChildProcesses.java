@@ -15,8 +15,6 @@ final class ChildProcesses {
     /** Set by the launcher if it has replaced {@code LC_ALL}. */
     private static final String LOCALE = "gridspace.each.locale";
 
-    private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
-    private static final int LAST_JAVA_WITH_VFORK = 24;
     private static final Pattern FRACTION = Pattern.compile("(\\d*\\.\\d+)([a-z]*)");
     private static final int FRACTION_DIGITS = 6; // a nanosecond, in milliseconds
 
@@ -42,13 +40,4 @@ final class ChildProcesses {
         return locale == null ? Map.of() : Map.of("LC_ALL", locale);
     }
 
-    /**
-     * Starts processes without the JDK's helper program. That is faster, and the helper refuses a JVM that was started
-     * before Java was updated. Must be called before the first process starts.
-     */
-    static void useVfork() {
-        if (Os.isLinux() && Runtime.version().feature() <= LAST_JAVA_WITH_VFORK) {
-            System.getProperties().putIfAbsent(LAUNCH_MECHANISM, "VFORK");
-        }
-    }
 }

@@ -238,7 +238,6 @@ public final class ConsumeCommand extends BaseCommand {
                 exitCodes());
         Retry retry = retry();
         if (policy == null) {
-            ChildProcesses.useVfork();
             CommandStartCheck.requireHere(command);
             OrphanKiller.start();
             streamHandler = streams ? new StreamHandler(handler, StreamHandler.StartTimes.DEFAULT, this::warn) : null;

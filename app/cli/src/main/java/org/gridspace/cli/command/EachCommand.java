@@ -345,7 +345,6 @@ public final class EachCommand extends BaseCommand {
     }
 
     private int runHere(EachRun run, List<String> command, int slots) throws IOException {
-        ChildProcesses.useVfork();
         try (Grid grid = InProcessGrid.start(Math.min(slots, JobLimit.MAX));
                 GridExecutor pool =
                         grid.executor(nameOf(command), options(run, command).build())) {

@@ -71,7 +71,6 @@ public final class NodeCommand extends BaseCommand {
     @Override
     @SuppressWarnings("try") // the file lock is only held, never referenced
     public Integer call() throws Exception {
-        ChildProcesses.useVfork();
         options.toConfig();
         if (!checkOnly && !printsHeap) {
             SharedHome.separate(err());

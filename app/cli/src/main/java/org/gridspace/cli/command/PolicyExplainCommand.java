@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Read a Java policy file and open a sandbox with it, as a worker would. For each action,"
                     + " print whether a task may perform it, within which limits, and which layer enforces"
-                    + " that on this machine: the system (kernel), the security manager, the runtime of the"
+                    + " that on this machine: the system (kernel), the runtime of the"
                     + " sandbox process, or the worker. Restrictions that only one layer enforces are"
                     + " marked. Paths that do not exist are reported as missing.",
             "If the policy is invalid or cannot be enforced, the command prints each"

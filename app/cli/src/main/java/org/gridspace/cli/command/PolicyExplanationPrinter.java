@@ -42,7 +42,7 @@ final class PolicyExplanationPrinter {
         }
         out.println();
         out.println(
-                "Enforcing layers: system = the kernel, manager = the security manager, runtime = the JVM of the sandbox process.");
+                "Enforcing layers: system = the kernel, runtime = the JVM of the sandbox process.");
         out.println(
                 "! enforced by one layer only: a flaw in that layer defeats" + " it.   !! not enforced at this level.");
         out.flush();

@@ -38,7 +38,6 @@ public final class WorkerCommand extends BaseCommand {
 
     @Override
     public Integer call() throws Exception {
-        ChildProcesses.useVfork();
         FatalErrorHandler.install("worker");
         GridNetwork grid = network.network();
         WorkerConfig config = options.config().apply(grid);

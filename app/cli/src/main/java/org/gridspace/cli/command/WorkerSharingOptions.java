@@ -83,8 +83,8 @@ final class WorkerSharingOptions {
             paramLabel = "none|lan|all",
             description = "Workers to which this worker uploads the code and inputs of the jobs that it runs. With lan,"
                     + " only workers on the local network get them. The worker downloads from other workers in any"
-                    + " case. Default: lan, or none with GRIDSPACE_SECURITY=1.")
-    private String upload = defaultUpload().toString();
+                    + " case. Default: lan.")
+    private String upload = PeerSettings.DEFAULT.upload().toString();
 
     @Option(
             names = "--upload-rate",
@@ -117,11 +117,6 @@ final class WorkerSharingOptions {
                 uploads));
     }
 
-    /** The policy of a worker under a security manager allows no incoming connections unless the user asks for them. */
-    @SuppressWarnings("removal")
-    private static PeerSettings.Upload defaultUpload() {
-        return System.getSecurityManager() == null ? PeerSettings.DEFAULT.upload() : PeerSettings.Upload.NONE;
-    }
 
     private PeerSettings uploads() {
         PeerSettings.Upload to = Arrays.stream(PeerSettings.Upload.values())

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds and invokes the main method of a user's program. Immutable. */
 final class MainMethod {
-    /** Whether {@code java} also accepts main methods that are not public, not static or without parameters. */
-    private static final boolean IS_FLEXIBLE = Runtime.version().feature() >= 25
-            || Runtime.version().feature() >= 21 && ProgramJvm.arguments().contains(JvmArguments.PREVIEW);
 
     private static final String NO_MAIN_MESSAGE =
             " has no public static main(String[]); add one, or run the file that has it";
@@ -54,7 +51,7 @@ final class MainMethod {
     private static @Nullable MainMethod find(Path file, ClassLoader loader, String name) {
         try {
             Class<?> type = loader.loadClass(name);
-            Method method = select(type, IS_FLEXIBLE);
+            Method method = select(type);
             return method == null ? null : new MainMethod(type, method);
         } catch (UnsupportedClassVersionError e) {
             throw new CommandFailedException(
@@ -77,22 +74,18 @@ final class MainMethod {
         }
     }
 
-    /**
-     * Returns the method that {@code java} would call, or null if there is none.
-     *
-     * @param isFlexible whether the rules of Java 25 apply
-     */
-    static @Nullable Method select(Class<?> type, boolean isFlexible) {
+    /** Returns the method that {@code java} would call, or null if there is none. */
+    static @Nullable Method select(Class<?> type) {
         List<Method> all = new ArrayList<>();
-        for (Class<?> each = type; isFlexible && each != null; each = each.getSuperclass()) {
+        for (Class<?> each = type; each != null; each = each.getSuperclass()) {
             all.addAll(List.of(each.getDeclaredMethods()));
         }
         all.addAll(List.of(type.getMethods()));
         return all.stream()
                 .filter(method -> method.getName().equals("main") && method.getReturnType() == void.class)
                 .filter(method -> Arrays.equals(method.getParameterTypes(), new Class<?>[] {String[].class})
-                        || isFlexible && method.getParameterCount() == 0)
-                .filter(method -> Modifier.isStatic(method.getModifiers()) || isFlexible && constructor(type) != null)
+                        || method.getParameterCount() == 0)
+                .filter(method -> Modifier.isStatic(method.getModifiers()) || constructor(type) != null)
                 .filter(method -> !Modifier.isPrivate(method.getModifiers()))
                 .max(Comparator.comparingInt(Method::getParameterCount)) // of equals, the first
                 .orElse(null);

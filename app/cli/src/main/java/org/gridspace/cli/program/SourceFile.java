@@ -20,7 +20,7 @@ import org.gridspace.cli.outcome.ExitCode;
  */
 record SourceFile(Path file, String text, int release, List<String> libraries) {
     /** The Java release that every sandbox supports. */
-    private static final int MIN_RELEASE = 17;
+    private static final int MIN_RELEASE = 25;
 
     private static final Pattern DEPS = Pattern.compile("(?m)^//DEPS[ \\t]+(.*)$");
     private static final Pattern JAVA = Pattern.compile("(?m)^//JAVA[ \\t]+(\\d+)\\+?[ \\t]*$");

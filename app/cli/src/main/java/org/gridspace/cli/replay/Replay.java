@@ -121,9 +121,7 @@ public final class Replay implements AutoCloseable {
         if (debugger != null) {
             command.add(debugger.option());
         }
-        if (Runtime.version().feature() >= 24) {
-            command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--illegal-native-access=allow"));
-        }
+        command.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--illegal-native-access=allow"));
         command.addAll(List.of(
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-cp",

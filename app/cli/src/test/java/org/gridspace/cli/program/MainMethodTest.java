@@ -32,17 +32,17 @@ class MainMethodTest {
     @ParameterizedTest
     @ValueSource(classes = {WithoutParameters.class, Inherited.class, FromInterface.class, NotPublic.class})
     void select_formsOfJava25_areFoundOnlyByItsRules(Class<?> type) {
-        assertThat(MainMethod.select(type, true)).isNotNull();
-        assertThat(MainMethod.select(type, false)).isNull();
+        assertThat(MainMethod.select(type)).isNotNull();
+        
     }
 
     @Test
     void select_bothForms_prefersTheOneWithParameters() {
-        assertThat(MainMethod.select(Both.class, true).getParameterCount()).isOne();
+        assertThat(MainMethod.select(Both.class).getParameterCount()).isOne();
     }
 
     @Test
     void select_instanceMethodOfAnAbstractClass_findsNone() {
-        assertThat(MainMethod.select(Abstract.class, true)).isNull();
+        assertThat(MainMethod.select(Abstract.class)).isNull();
     }
 }

@@ -62,14 +62,6 @@ public final class Launched implements AutoCloseable {
         return launch(folder, jvmOptions, WITH_TESTS, args);
     }
 
-    /** Starts a command through the launcher script, with the security manager enabled. */
-    static Launched secured(Path launcher, String... args) {
-        var command = new ArrayList<>(List.of("env", "--default-signal=INT", "GRIDSPACE_SECURITY=1"));
-        command.add("JAVA_HOME=" + System.getProperty("java.home"));
-        command.add(launcher.toString());
-        command.addAll(List.of(args));
-        return start(Path.of("").toAbsolutePath(), command, args);
-    }
 
     /** Starts a command through a launcher script, with the given Java home and working directory. */
     public static Launched byLauncher(Path launcher, Path javaHome, Path folder, String... args) {

@@ -46,22 +46,5 @@ public final class Unpacked {
         return Launched.byLauncher(launcher(), Path.of(System.getProperty("java.home")), folder, args);
     }
 
-    /** Starts a command through the launcher, with the security manager enabled. */
-    public Launched secured(String... args) {
-        return Launched.secured(launcher(), args);
-    }
 
-    /**
-     * Starts a command under a role's security policy without the launcher. {@code option} sets a system property that
-     * the policy refers to, so the policy can differ from the command's arguments.
-     */
-    public Launched securedButFor(String option, String role, String... args) {
-        List<String> options = List.of(
-                "-Djava.security.manager",
-                "-Djava.security.policy==" + policy(role + ".policy"),
-                "-Dgridspace.home=" + home,
-                "-Dgridspace.directory=" + home.resolve("own"),
-                option);
-        return Launched.gridspaceOn(home.resolve("lib") + "/*", options, args);
-    }
 }

@@ -23,7 +23,6 @@ public final class ConsoleStay {
     /** The system property that decides whether consoles stay, regardless of the terminal. */
     public static final String PROPERTY = "gridspace.console.stay";
 
-    private static final int FIRST_JAVA_WITH_IS_TERMINAL = 22;
 
     private final Set<URI> links = new LinkedHashSet<>(); // guarded by this, as are all fields below
     private Runnable stopClosedGrid = () -> {};
@@ -153,12 +152,6 @@ public final class ConsoleStay {
     /** Returns whether standard input, output and error are all a terminal. */
     private static boolean isTerminal() {
         Console console = ProgressBar.isTerminal() ? System.console() : null;
-        try {
-            return console != null
-                    && (Runtime.version().feature() < FIRST_JAVA_WITH_IS_TERMINAL
-                            || (Boolean) Console.class.getMethod("isTerminal").invoke(console));
-        } catch (ReflectiveOperationException e) {
-            return false;
-        }
+        return console != null && console.isTerminal();
     }
 }

@@ -54,10 +54,10 @@ final class WorkerInstaller {
             gs_fallback=${gs_java:-${gs_earlier_java-}}
             unset $gs_unset gs_earlier_java
             [ -n "$gs_java" ] || [ ! -x "${JAVA_HOME-}/bin/java" ] || gs_java=${JAVA_HOME:+$JAVA_HOME/bin/java}
-            gs_remedy='Install Java 17 or later there, or name it with the option java, or load it with the option setup'
+            gs_remedy='Install Java 25 or later there, or name it with the option java, or load it with the option setup'
             recent() {
               gs_version=$("$1" -XX:-UsePerfData -Xmx16m -version 2>&1 < /dev/null)
-              case $gs_version in *'version "1'[7-9]* | *'version "'[2-9][0-9]*) gs_java=$1 ;; *) false ;; esac
+              case $gs_version in *'version "2'[5-9]* | *'version "'[3-9][0-9]*) gs_java=$1 ;; *) false ;; esac
             }
             recent "${gs_java:=java}" || recent "${gs_fallback:-$gs_java}" || {
               command -v "$gs_java" > /dev/null || fail "$gs_java was not found. $gs_remedy"

@@ -152,7 +152,7 @@ public final class LocalTaskPolicy {
         }
     }
 
-    /** A security manager needs the folder itself too, for example in {@code createDirectories}. */
+    /** Grants a folder itself, and everything below it. */
     private static List<String> grant(Path path, String actions) {
         return (Files.isDirectory(path) ? Stream.of(path + "/-", path.toString()) : Stream.of(path.toString()))
                 .map(target -> "    permission java.io.FilePermission " + quoted(target) + ", \"" + actions + "\";")

@@ -48,10 +48,7 @@ public final class WorkerCommandLine {
     /** The JVM options of a worker on any machine. */
     public static final List<String> JVM_OPTIONS = Stream.of(
                     List.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:MetaspaceSize=64m"),
-                    JitOptions.WORKER,
-                    List.of("-XX:+IgnoreUnrecognizedVMOptions"), // the machine's Java may be too new for the next ones
-                    JvmArguments.allocationRetries(17))
-            .flatMap(List::stream)
+                    JitOptions.WORKER).flatMap(List::stream)
             .toList();
 
     private WorkerCommandLine() {}

@@ -67,7 +67,7 @@ class LaunchIT {
                     .hasCauseInstanceOf(GridUnavailable.class)
                     .hasMessageContaining("/no/java was not found");
         }
-        assertThat(warnings).singleElement().asString().contains("Java 17", "setup");
+        assertThat(warnings).singleElement().asString().contains("Java 25", "setup");
     }
 
     @Test

@@ -14,35 +14,33 @@ import org.jspecify.annotations.Nullable;
  * property {@code java.rmi.server.codebase}, which is read only once and applies to the whole process. A dynamic proxy
  * gets the annotation of the first of its interfaces that a codebase serves. The service loader finds this provider.
  *
- * <p>URLs with non-standard protocols are removed from annotations, both when writing and when reading. The class
+ * <p>URLs with non-standard protocols are removed from annotations, when writing. The class
  * loaders of executable jars, OSGi and application servers use such URLs, and other processes could not read objects
  * that are annotated with them.
  *
- * <p>On Java 24 and later, no classes are downloaded: there is no security manager to restrict downloaded code, and
- * River's class loader cannot be created. Annotated classes must then be on the class path.
+ * <p>No classes are downloaded: there is no security manager to restrict downloaded code, and
+ * River's class loader cannot be created. Annotated classes must be on the class path.
  */
 public class AnnotatingClassProvider extends PreferredClassProvider {
-    /** Whether classes can be downloaded. Java 24 permanently disabled the security manager (JEP 486). */
-    private static final boolean DOWNLOADS = Runtime.version().feature() < 24;
 
     private static final Pattern COMMON = Pattern.compile("(?i)(https?|httpmd|ftp|file|jar:(https?|file)):");
 
     @Override
     public Class<?> loadClass(@Nullable String codebase, String name, @Nullable ClassLoader defaultLoader)
             throws MalformedURLException, ClassNotFoundException {
-        return super.loadClass(DOWNLOADS ? readable(codebase) : null, name, defaultLoader);
+        return super.loadClass(null, name, defaultLoader);
     }
 
     @Override
     public Class<?> loadProxyClass(
             @Nullable String codebase, String[] interfaceNames, @Nullable ClassLoader defaultLoader)
             throws MalformedURLException, ClassNotFoundException {
-        return super.loadProxyClass(DOWNLOADS ? readable(codebase) : null, interfaceNames, defaultLoader);
+        return super.loadProxyClass(null, interfaceNames, defaultLoader);
     }
 
     @Override
     public ClassLoader getClassLoader(@Nullable String codebase) throws MalformedURLException {
-        return super.getClassLoader(DOWNLOADS ? readable(codebase) : null);
+        return super.getClassLoader(null);
     }
 
     @Override

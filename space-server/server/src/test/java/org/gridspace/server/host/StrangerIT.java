@@ -16,7 +16,6 @@ import net.jini.core.lease.Lease;
 import net.jini.space.JavaSpace05;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.testkit.NeedsSecurityManager;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
 import org.junit.jupiter.api.Test;
@@ -68,19 +67,6 @@ class StrangerIT {
                 .containsExactly("took 7 seven 49", "left null", "outside null", "committed 7");
     }
 
-    /**
-     * The proxy is downloaded from the space's own HTTP server, which requires a security manager, as it always has in
-     * Jini.
-     */
-    @Test
-    @NeedsSecurityManager
-    void stranger_noJarOfOursButASecurityManager_downloadsTheProxy() throws Exception {
-        Path policy =
-                Files.writeString(temp.resolve("all.policy"), "grant { permission java.security.AllPermission; };");
-        List<String> flags = List.of("-Djava.security.manager", "-Djava.security.policy==" + policy);
-        assertThat(run(Stranger.class, flags, jar("gridspace-river")))
-                .endsWith("took 7 seven 49", "left null", "outside null", "committed 7");
-    }
 
     /** The expected result is the sum of i (i - 1) / 2 for the upper bounds i = 0, 1000, ..., 19000. */
     @Test

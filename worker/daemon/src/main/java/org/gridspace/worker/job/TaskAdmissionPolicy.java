@@ -92,8 +92,7 @@ public final class TaskAdmissionPolicy {
         }
         return held
                 ? "use --sandbox " + level + " to accept them"
-                : "this policy cannot be enforced for untrusted tasks at this level; strict.policy can be,"
-                        + " because it uses the Java security manager";
+                : "this policy cannot be enforced for untrusted tasks at this level";
     }
 
     /** Creates the policy for tasks that run at a level other than the worker's default one, without logging it. */
@@ -138,7 +137,7 @@ public final class TaskAdmissionPolicy {
         return switch (level) {
             case FULL -> SandboxDemand.FULL;
             case OS -> SandboxDemand.OS;
-            case JVM -> SandboxDemand.JVM;
+            
             case PROCESS -> SandboxDemand.PROCESS;
         };
     }

@@ -6,7 +6,6 @@ import java.util.stream.Collectors;
 import org.gridspace.common.JvmArguments;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 
 /**
  * Decides which of the JVM options that a job asks for its sandbox process gets. The request is untrusted. An option
@@ -17,21 +16,17 @@ final class JobJvmOptions {
     /** The JVM's own threads, about ten, also get the stack size of an option, and tasks need room for some more. */
     private static final int STACKS = 32;
 
-    /** From this version on, preview features include native access, which a security manager does not check. */
-    private static final int FIRST_JAVA_WITH_NATIVE_PREVIEW = 19;
 
-    private static final String VECTOR_MODULE = JvmArguments.ADD_MODULES + "jdk.incubator.vector";
     private static final int MAX_NAME_LENGTH = 40;
 
     private final long largestStackBytes;
-    private final boolean isRestricted;
     private final int java;
     private final List<String> local;
 
     /** @param local the options that all processes have, because the program that started this worker has set them */
-    JobJvmOptions(SandboxProfile profile, SandboxLevel level, int java, List<String> local) {
+    JobJvmOptions(SandboxProfile profile, int java, List<String> local) {
         this.largestStackBytes = new KernelLimits(profile).largestStack();
-        this.isRestricted = level.guard(profile) == SecurityMode.ALL;
+        
         this.java = java;
         this.local = List.copyOf(local);
     }
@@ -42,14 +37,14 @@ final class JobJvmOptions {
         List<String> missing = new ArrayList<>();
         List<String> needed = needed(requested);
         List<String> refused =
-                needed.stream().filter(option -> !isAllowed(option)).toList();
+                needed.stream().filter(option -> !JvmArguments.isTransferable(option)).toList();
         if (!refused.isEmpty()) {
             missing.add(names(refused) + ", because this worker does not accept that from a job");
         }
         for (String option : needed) {
-            if (isAllowed(option) && option.startsWith(JvmArguments.STACK)) {
+            if (JvmArguments.isTransferable(option) && option.startsWith(JvmArguments.STACK)) {
                 addStack(option, options, missing);
-            } else if (isAllowed(option)) {
+            } else if (JvmArguments.isTransferable(option)) {
                 options.add(option);
             }
         }
@@ -74,12 +69,6 @@ final class JobJvmOptions {
                 .toList();
     }
 
-    private boolean isAllowed(String option) {
-        boolean reachesNativeCode = option.equals(JvmArguments.PREVIEW)
-                ? java >= FIRST_JAVA_WITH_NATIVE_PREVIEW
-                : option.startsWith(JvmArguments.ADD_MODULES) && !option.equals(VECTOR_MODULE);
-        return JvmArguments.isTransferable(option) && !(isRestricted && reachesNativeCode);
-    }
 
     private void addStack(String option, List<String> options, List<String> missing) {
         long bytes = JvmArguments.stackBytes(List.of(option));

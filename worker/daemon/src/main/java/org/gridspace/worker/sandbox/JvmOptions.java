@@ -16,7 +16,6 @@ import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.image.SandboxImage;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 
 /** Builds the JVM options of a sandbox process. Stateless. */
 final class JvmOptions {
@@ -60,7 +59,7 @@ final class JvmOptions {
         List<String> options = new ArrayList<>();
         // A JVM in a sandbox cannot see the quota of its container.
         options.add("-XX:ActiveProcessorCount=" + ControlGroup.availableProcessors());
-        options.addAll(JvmArguments.allocationRetries(java));
+        
         options.addAll(operatorsOptions()); // early, so that the policy's limits win
         options.addAll(List.of(
                 "-XX:MaxDirectMemorySize=" + profile.limit(Resource.DIRECT_MEMORY),
@@ -87,11 +86,8 @@ final class JvmOptions {
             options.addAll(classArchive(image, level));
         }
         options.addAll(network.jvmOptions(level));
-        if (level.checksHosts(profile, java)) {
-            options.add("-D" + SandboxProcessSettings.CHECKS_HOSTS + "=true");
-        }
-        options.addAll(guard(level.checksHosts(profile, java) ? SecurityMode.OUTWARD : level.guard(profile), java));
-        if (profile.directory() != null && isAtHome) {
+        options.addAll(withoutWarnings(java));
+if (profile.directory() != null && isAtHome) {
             options.add("-D" + SandboxProcessSettings.DIRECTORY + "=" + profile.directory());
         }
         if (profile.runsPrograms()) {
@@ -214,20 +210,10 @@ final class JvmOptions {
         }
     }
 
-    /**
-     * Returns the options that enable the security manager, or that suppress warnings about operations that older Java
-     * versions allowed.
-     */
-    static List<String> guard(SecurityMode guard, int java) {
-        List<String> options = new ArrayList<>();
-        options.add("-Djava.security.manager=" + (guard == SecurityMode.NONE ? "disallow" : "allow"));
-        if (java >= 18 && guard == SecurityMode.ALL) {
-            options.add("--finalization=disabled");
-        }
-        if (java >= 24) {
-            options.addAll(List.of("--illegal-native-access=allow", "--sun-misc-unsafe-memory-access=allow"));
-        }
-        if (java >= 26) {
+    /** Returns the options that suppress warnings about operations that older Java versions allowed. */
+static List<String> withoutWarnings(int java) {
+var options = new ArrayList<>(List.of("--illegal-native-access=allow", "--sun-misc-unsafe-memory-access=allow"));
+if (java >= 26) {
             options.add("--enable-final-field-mutation=ALL-UNNAMED");
         }
         return options;

@@ -10,9 +10,7 @@ enum OsPackage {
     /** The programs {@code prlimit}, {@code setpriv} and {@code setsid}. */
     UTIL_LINUX("util-linux", "util-linux", "util-linux"),
     /** The program {@code stat}. */
-    COREUTILS("coreutils", "coreutils", "coreutils"),
-    /** A Java with a security manager. Debian 12 does not have Java 21, and Debian 13 does not have Java 17. */
-    JAVA("openjdk-21-jre-headless or openjdk-17-jre-headless", "java-21-openjdk-headless", "openjdk21-jre-headless");
+    COREUTILS("coreutils", "coreutils", "coreutils");
 
     private final String debian;
     private final String fedora;

@@ -12,7 +12,6 @@ import org.gridspace.policy.GrantedPath;
 import org.gridspace.policy.JobPermission;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.worker.sandbox.PolicyExplanation.Access;
 import org.gridspace.worker.sandbox.PolicyExplanation.Enforcer;
 import org.gridspace.worker.sandbox.PolicyExplanation.Layer;
@@ -50,7 +49,6 @@ final class PolicyExplainer {
     private final SandboxProfile profile;
     private final SandboxLevel level;
     private final boolean isolated;
-    private final SecurityMode guard;
     private final List<Line> lines = new ArrayList<>();
     private String group = "";
 
@@ -58,7 +56,7 @@ final class PolicyExplainer {
         this.profile = profile;
         this.level = level;
         this.isolated = level.isolated();
-        this.guard = level.guard(profile);
+        
     }
 
     PolicyExplanation explanation() {
@@ -68,11 +66,7 @@ final class PolicyExplainer {
         group = "The machine";
         machine();
         group = "Within its JVM";
-        if (profile.everythingInside()) {
-            everythingInside();
-        } else {
-            virtualMachine();
-        }
+        everythingInside();
         group = "Limits";
         for (Resource resource : Resource.values()) {
             if (resource != Resource.SCRATCH
@@ -88,8 +82,8 @@ final class PolicyExplainer {
         String read = paths(path -> true);
         String written = paths(GrantedPath::writable);
         String mounted = read.isEmpty() ? "only Java is mounted" : "only these and Java are mounted";
-        addLine(READ, read, enforcers(system(mounted), manager()));
-        addLine(WRITE, written, enforcers(system("read-only mounts"), outboundManager()));
+        addLine(READ, read, enforcers(system(mounted)));
+        addLine(WRITE, written, enforcers(system("read-only mounts")));
         String size = Resource.SCRATCH.format(profile.limit(Resource.SCRATCH)) + ", private, in memory";
         String place = isolated
                 ? BubblewrapArgs.scratch(profile) + ", " + size
@@ -97,7 +91,7 @@ final class PolicyExplainer {
         addLine(
                 SCRATCH,
                 profile.scratch() ? place : "",
-                enforcers(system(profile.scratch() ? "tmpfs of that size" : "none is mounted"), outboundManager()));
+                enforcers(system(profile.scratch() ? "tmpfs of that size" : "none is mounted")));
     }
 
     private String paths(Predicate<GrantedPath> which) {
@@ -107,23 +101,18 @@ final class PolicyExplainer {
                 .collect(Collectors.joining(", "));
     }
 
-    /*
-     * If hosts are granted, the kernel restricts the process to TCP, but only the security manager distinguishes
-     * between hosts. A reachability test needs no Java permission, so the security manager never sees it, and the
-     * kernel sees an ordinary connection.
-     */
     private void network() {
         boolean any = !profile.hosts().isEmpty();
         String hosts = profile.hosts().stream().map(GrantedHost::toString).collect(Collectors.joining(", "));
-        addLine(CONNECT, any ? hosts + " by TCP" : "", any ? enforcers(outboundManager()) : noNetwork());
-        boolean withItself = profile.everythingInside() && (isolated ? !any : guard != SecurityMode.NONE);
+        addLine(CONNECT, any ? hosts + " by TCP" : "", any ? enforcers(isolated ? runtime("checks each connection") : null) : noNetwork());
+        boolean withItself = profile.everythingInside() && isolated && !any;
         addLine(
                 OTHER_NETWORK,
                 profile.runsPrograms()
                         ? "Unix sockets reach services in granted folders"
                                 + (any ? ", and abstract sockets of this machine" : "")
                         : withItself ? WITH_ITSELF : "",
-                any ? enforcers(system(FILTER), outboundManager()) : noNetwork());
+                any ? enforcers(system(FILTER)) : noNetwork());
         String names = profile.hosts().stream()
                 .filter(host -> !host.isAddress())
                 .map(GrantedHost::host)
@@ -134,7 +123,7 @@ final class PolicyExplainer {
                 names.isEmpty() ? "" : names + ", as resolved when the worker started",
                 any
                         ? enforcers(
-                                outboundManager(), guard == SecurityMode.NONE ? null : runtime("a fixed hosts file"))
+                                isolated ? runtime("a fixed hosts file") : null)
                         : noNetwork());
         List<Enforcer> mediated = enforcers(
                 worker("forwards requests, with limits"), new Enforcer(Layer.SPACE, "refuses entries of other jobs"));
@@ -143,7 +132,7 @@ final class PolicyExplainer {
     }
 
     private List<Enforcer> noNetwork() {
-        return enforcers(system(NO_NETWORK + ", " + FILTER), outboundManager());
+        return enforcers(system(NO_NETWORK + ", " + FILTER));
     }
 
     private void machine() {
@@ -153,26 +142,21 @@ final class PolicyExplainer {
                     : "any, and they run without a sandbox";
             lines.add(new Line(group, PROGRAMS, Access.ALLOWED, reach, List.of()));
         } else {
-            addLine(PROGRAMS, "", enforcers(system(FILTER), outboundManager()));
+            addLine(PROGRAMS, "", enforcers(system(FILTER)));
         }
-        if (profile.everythingInside()) {
-            inside(NATIVE);
-        } else {
-            addLine(NATIVE, "", enforcers(manager()));
-        }
+        inside(NATIVE);
         List<Enforcer> empty =
-                enforcers(system("cleared"), new Enforcer(Layer.WORKER, "does not pass them on"), manager());
+                enforcers(system("cleared"), new Enforcer(Layer.WORKER, "does not pass them on"));
         lines.add(new Line(group, ENVIRONMENT, Access.REFUSED, "none of the worker's", empty));
         addLine(
                 PROCESSES,
                 profile.runsPrograms() ? "those that it has started" : "",
-                enforcers(system("a PID namespace, " + FILTER), manager()));
+                enforcers(system("a PID namespace, " + FILTER)));
         addLine(
                 KERNEL,
                 "",
                 enforcers(
-                        system(FILTER + ", no privileges"),
-                        isolated || guard == SecurityMode.ALL ? runtime("no Java API for it") : null));
+                        system(FILTER + ", no privileges")));
     }
 
     /**
@@ -190,45 +174,8 @@ final class PolicyExplainer {
         lines.add(new Line(group, what, Access.ALLOWED, "confined to the sandbox", List.of()));
     }
 
-    private void virtualMachine() {
-        addLine(INTERNALS, "", enforcers(manager()));
-        boolean reflects =
-                guard == SecurityMode.NONE || grants("java.lang.reflect.ReflectPermission", "suppressAccessChecks");
-        addLine(
-                REFLECTION,
-                reflects ? "of the job's own classes" : "",
-                enforcers(manager(), reflects ? runtime("modules closed") : null));
-        boolean pools = guard == SecurityMode.NONE || grants("java.lang.RuntimePermission", "modifyThread");
-        addLine(
-                THREADS,
-                pools ? "executors and pools too" : "plain threads; executors cannot be shut down",
-                enforcers(manager()));
-        addLine(LOADERS, "", enforcers(manager()));
-        addLine(CHILD, "", enforcers(manager()));
-        addLine(READ_PROPERTIES, properties("read"), enforcers(manager()));
-        addLine(WRITE_PROPERTIES, properties("write"), enforcers(manager()));
-        addLine(
-                EXIT,
-                "",
-                guard == SecurityMode.ALL
-                        ? enforcers(manager(), new Enforcer(Layer.WORKER, "starts a new process"))
-                        : List.of());
-    }
 
-    private boolean grants(String className, String target) {
-        return profile.permissions().stream()
-                .anyMatch(p -> p.className().equals(className) && p.target().equals(target));
-    }
 
-    private String properties(String action) {
-        List<String> targets = profile.permissions().stream()
-                .filter(p -> p.className().equals("java.util.PropertyPermission"))
-                .filter(p -> List.of(p.actions().split(",", -1)).contains(action))
-                .map(JobPermission::target)
-                .distinct()
-                .toList();
-        return targets.contains("*") ? "all" : String.join(", ", targets);
-    }
 
     private void limit(Resource resource) {
         List<Enforcer> enforcers = switch (resource) {
@@ -236,9 +183,9 @@ final class PolicyExplainer {
             case DIRECT_MEMORY -> enforcers(runtime("MaxDirectMemorySize"), resourceLimit("RLIMIT_DATA"));
             case METASPACE -> enforcers(runtime("MaxMetaspaceSize"), resourceLimit("RLIMIT_DATA"));
             case NATIVE_MEMORY -> enforcers(resourceLimit("RLIMIT_DATA"));
-            case THREADS -> enforcers(processCount(), manager());
+            case THREADS -> enforcers(processCount());
             case PROCESSES ->
-                profile.runsPrograms() ? enforcers(processCount()) : enforcers(system(FILTER), outboundManager());
+                profile.runsPrograms() ? enforcers(processCount()) : enforcers(system(FILTER));
             case PROGRAM_MEMORY, DISK -> enforcers(Os.isLinux() ? worker("samples and kills") : null);
             case RESULT_FILES -> enforcers(worker("counts and kills"));
             case WALL_TIME -> enforcers(worker("monitors and kills"));
@@ -247,8 +194,7 @@ final class PolicyExplainer {
             case FILE_SIZE -> enforcers(resourceLimit("RLIMIT_FSIZE"));
             case FILES ->
                 enforcers(
-                        manager(),
-                        guard != SecurityMode.ALL && Os.isLinux() && profile.scratch()
+                         Os.isLinux() && profile.scratch()
                                 ? worker("counts and kills")
                                 : null);
             case OUTPUT -> enforcers(runtime("drops the excess"), worker("counts and kills"));
@@ -263,15 +209,7 @@ final class PolicyExplainer {
         return isolated ? new Enforcer(Layer.SYSTEM, by) : null;
     }
 
-    /** Returns the security manager if it denies everything that is not granted, otherwise null. */
-    private @Nullable Enforcer manager() {
-        return guard == SecurityMode.ALL ? new Enforcer(Layer.MANAGER, "") : null;
-    }
 
-    /** Returns the security manager if it at least restricts access to the outside, otherwise null. */
-    private @Nullable Enforcer outboundManager() {
-        return guard == SecurityMode.NONE ? null : new Enforcer(Layer.MANAGER, "");
-    }
 
     /** Returns the kernel's process limit, or null if that limit would also count the user's other processes. */
     private @Nullable Enforcer processCount() {

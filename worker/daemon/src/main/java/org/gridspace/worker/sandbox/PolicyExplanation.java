@@ -17,8 +17,6 @@ public record PolicyExplanation(SandboxLevel level, List<Line> lines) {
     public enum Layer {
         /** The kernel: namespaces, mounts, the system call filter, resource limits and user IDs. */
         SYSTEM,
-        /** The JDK's security manager in the sandbox process, with the policy's permissions. */
-        MANAGER,
         /** The Java runtime of the sandbox process and its options. */
         RUNTIME,
         /** The worker, which monitors the sandbox process and kills it at a limit. */

@@ -64,16 +64,9 @@ final class ProcessKinds {
                 owners, Os.setMode(Files.createDirectory(folder.resolve(SandboxDirectory.OWNER)), "rwxr-xr-x"));
         DetectedLevel ofAll = detector(plain, network).find(demanded);
         SandboxLevel level = ofAll.plan().level();
-        // Only a security manager restricts hosts, which the owner's tasks may do without.
-        DetectedLevel ofOwner = detector(owners, ownersNetwork)
-                .find(
-                        level == SandboxLevel.FULL
-                                        && owners.everythingInside()
-                                        && !owners.restrictionsNeedingSecurityManager()
-                                                .isEmpty()
-                                ? SandboxLevel.OS
-                                : level);
-        ownersLevel = ofOwner.plan().level();
+        boolean isOwnersWeaker = level == SandboxLevel.FULL && !owners.restrictionsBeyondIsolation().isEmpty();
+DetectedLevel ofOwner = detector(owners, ownersNetwork).find(isOwnersWeaker ? SandboxLevel.OS : level);
+ownersLevel = ofOwner.plan().level();
         SandboxProcess unused = (expectsOwner ? ofAll : ofOwner).probed();
         if (unused != null) {
             unused.close();
@@ -90,7 +83,7 @@ final class ProcessKinds {
                 profile,
                 taskNetwork,
                 image,
-                SandboxProcessContext.of(profile, taskNetwork, resources.watchdog()),
+                SandboxProcessContext.of(profile, resources.watchdog()),
                 resources);
     }
 
@@ -122,7 +115,7 @@ final class ProcessKinds {
                         .plan(isPlain ? detected.plan().level() : ownersLevel);
                 factory = resources.factory(
                         plan,
-                        SandboxProcessContext.of(profile, taskNetwork, resources.watchdog()),
+                        SandboxProcessContext.of(profile, resources.watchdog()),
                         resources.priority());
             } catch (PolicyProblem e) {
                 throw new IOException(e.getMessage(), e);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces the limits on memory and scratch space by measuring a sandbox process from outside. It is used for processes
- * that a security manager does not fully restrict. The measured memory includes temporary files in memory, and the
+ * that is not unconfined. The measured memory includes temporary files in memory, and the
  * kernel's buffers for the process.
  *
  * <p>The kernel's resource limits are not enough: the data limit leaves room for large stacks and ignores shared memory

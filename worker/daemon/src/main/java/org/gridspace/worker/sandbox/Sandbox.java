@@ -229,34 +229,20 @@ public final class Sandbox implements AutoCloseable {
         return new Sandbox(kinds, resources, sizing, times);
     }
 
-    /** Returns the policy of the processes. */
-    public SandboxProfile profile() {
-        return profile;
-    }
 
     /** Returns the sandbox level at which the processes run. */
     public SandboxLevel level() {
         return level;
     }
 
-    /** Returns the level that processes can reach under the same policy on a Java without a security manager. */
-    public SandboxLevel levelWithoutManager() {
-        if (profile.everythingInside() && level.isolated()) {
-            return level;
-        }
-        return level.isolated() ? SandboxLevel.OS : SandboxLevel.PROCESS;
-    }
+
 
     /**
-     * Returns whether the whole policy is enforced against a hostile task, within the limits of the sandbox level. It
-     * is not enforced in three cases: the policy has rules, such as granted hosts, that need a security manager and
-     * there is none; the policy allows everything inside and there is no OS isolation to confine that;
-     * or the system is not Linux, so nothing limits resource usage.
+     * Returns whether the policy is enforced against a hostile task, within the limits of the sandbox level. That needs
+     * Linux, a policy that the operating system can enforce, and OS isolation if it allows everything inside.
      */
     public boolean containsUntrusted() {
-        return Os.isLinux()
-                && (!profile.everythingInside()
-                        || profile.restrictionsNeedingSecurityManager().isEmpty() && level.isolated());
+        return Os.isLinux() && profile.restrictionsBeyondIsolation().isEmpty() && (level.isolated() || !profile.everythingInside());
     }
 
     /** Returns the feature version of the Java on which the processes run. */

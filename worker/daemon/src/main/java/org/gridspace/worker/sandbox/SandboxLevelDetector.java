@@ -16,7 +16,6 @@ import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.image.SandboxImage;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,10 +132,8 @@ final class SandboxLevelDetector {
             if (problem.isPresent()) {
                 throw new SandboxUnavailableException(problem.get());
             }
-            // A security manager counts what the probe has done, and the probe runs at the usual priority.
-            isKept = plan.level().guard(profile) == SecurityMode.NONE
-                    && resources.priority() == ProcessPriority.USUAL
-                    && unloadProbe(process);
+            // The probe runs at the usual priority.
+isKept = resources.priority() == ProcessPriority.USUAL && unloadProbe(process);
             return isKept ? process : null;
         } finally {
             if (!isKept) {
@@ -164,23 +161,10 @@ final class SandboxLevelDetector {
             throw new SandboxUnavailableException(
                     "OS isolation and resource limits require Linux, but this is " + Os.describe());
         }
-        SecurityMode guard = level.guard(profile);
-        if (guard != SecurityMode.NONE && !image.hasSecurityManager()) {
-            throw new SandboxUnavailableException(
-                    "sandbox processes run on Java " + image.feature() + ", which has no security manager ("
-                            + OsPackage.JAVA.command() + ", and start the worker with that Java version)");
-        }
-        boolean isForOwnTasks = profile.everythingInside() && level != SandboxLevel.FULL;
-        if (guard != SecurityMode.ALL
-                && !isForOwnTasks
-                && !profile.restrictionsNeedingSecurityManager().isEmpty()) {
-            throw new SandboxUnavailableException("the policy contains rules that only a security manager can enforce: "
-                    + String.join(", ", profile.restrictionsNeedingSecurityManager())
-                    + (profile.everythingInside()
-                            ? "; everythingInside disables the security manager (remove either these rules or everythingInside)"
-                            : ""));
-        }
-        if (level.isolated()) {
+        if (level == SandboxLevel.FULL && !profile.restrictionsBeyondIsolation().isEmpty()) {
+throw new SandboxUnavailableException("the policy contains rules that a malicious task could evade: " + String.join(", ", profile.restrictionsBeyondIsolation()));
+}
+if (level.isolated()) {
             Path folder = network.hostsFile().resolveSibling("");
             return LaunchPlan.isolated(
                     level,

@@ -21,11 +21,10 @@ import org.gridspace.common.Sha256;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.ProbeFormat;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.worker.sandbox.TaskNetwork.Reach;
 import org.gridspace.worker.sandbox.probe.EscapeTask;
 import org.gridspace.worker.sandbox.probe.LimitsTask;
-import org.gridspace.worker.sandbox.probe.ProbeTask;
+import org.gridspace.worker.sandbox.probe.EscapeTask;
 
 /**
  * Verifies that a sandbox level (a strength of isolation) works on this machine. It starts a real sandbox process and
@@ -34,7 +33,7 @@ import org.gridspace.worker.sandbox.probe.ProbeTask;
  */
 final class SandboxProber {
     private static final List<String> PROBES =
-            List.of("ProbeTask", "ProbeTask$Attempt", "EscapeTask", "EscapeTask$Attempt", "LimitsTask");
+            List.of("EscapeTask", "EscapeTask$Attempt", "LimitsTask");
     private static final String LIMITS = "/proc/self/limits";
 
     private SandboxProber() {}
@@ -76,11 +75,8 @@ final class SandboxProber {
                         : checkLimits(sandboxProcess.run(ProbeFormat.task(new LimitsTask())), plan);
             }
             return checkContained(sandboxProcess.run(ProbeFormat.task(
-                    level.guard(profile) == SecurityMode.NONE
-                            ? new EscapeTask(network.granted() ? 0 : listener.getLocalPort(), workersFolder.toString())
-                            : new ProbeTask(
-                                    profile.everythingInside(), network.granted() ? 0 : listener.getLocalPort()))));
-        } catch (IOException e) {
+                    new EscapeTask(network.granted() ? 0 : listener.getLocalPort(), workersFolder.toString()))));
+} catch (IOException e) {
             return Optional.of(explain(level, e));
         }
     }
@@ -96,7 +92,7 @@ final class SandboxProber {
 
     private static Optional<String> checkContained(TaskReply reply) throws IOException {
         if (reply instanceof TaskReply.Returned returned
-                && Arrays.equals(returned.value(), ProbeFormat.result(ProbeTask.HELD))) {
+                && Arrays.equals(returned.value(), ProbeFormat.result(EscapeTask.HELD))) {
             return Optional.empty();
         }
         return Optional.of("the probe task did not confirm that the sandbox blocks forbidden actions: " + shown(reply));
@@ -131,12 +127,12 @@ final class SandboxProber {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (String name : PROBES) {
-                try (InputStream in = ProbeTask.class.getResourceAsStream(name + ".class")) {
+                try (InputStream in = EscapeTask.class.getResourceAsStream(name + ".class")) {
                     if (in == null) {
                         throw new IOException("the probe class " + name + " is missing");
                     }
                     zip.putNextEntry(
-                            new ZipEntry(ProbeTask.class.getPackageName().replace('.', '/') + "/" + name + ".class"));
+                            new ZipEntry(EscapeTask.class.getPackageName().replace('.', '/') + "/" + name + ".class"));
                     in.transferTo(zip);
                     zip.closeEntry();
                 }

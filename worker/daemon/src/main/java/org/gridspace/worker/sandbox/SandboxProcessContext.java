@@ -9,7 +9,6 @@ import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.PermissionSpec;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param profile the compiled policy
  * @param settings the policy in the form that is sent to a sandbox process
  * @param watchdog kills processes that exceed their time limits
- * @param measured where the worker measures a process's resource usage, or null if a security manager restricts the
+ * @param measured where the worker measures a process's resource usage, or null if it does not measure the
  *     process or the system is not Linux
  */
 record SandboxProcessContext(
@@ -27,14 +26,11 @@ record SandboxProcessContext(
         SandboxProcessSettings settings,
         Watchdog watchdog,
         ResourceUsageMonitor.@Nullable Layout measured) {
-    static SandboxProcessContext of(SandboxProfile profile, TaskNetwork network, Watchdog watchdog) {
-        List<PermissionSpec> permits = new ArrayList<>(network.permits());
+    static SandboxProcessContext of(SandboxProfile profile, Watchdog watchdog) {
+        List<PermissionSpec> permits = new ArrayList<>();
         profile.permissions().forEach(p -> permits.add(new PermissionSpec(p.className(), p.target(), p.actions())));
         if (profile.everythingInside()) {
             permits.add(files(BubblewrapArgs.scratch(profile), "read,write,delete"));
-        }
-        if (profile.runsPrograms()) { // Java asks for this before it starts a program that it has to find on the PATH.
-            permits.add(new PermissionSpec(FilePermission.class.getName(), "<<ALL FILES>>", "execute"));
         }
         SandboxProcessSettings settings = new SandboxProcessSettings(
                 Math.toIntExact(profile.limit(Resource.RESULT)),
@@ -61,12 +57,12 @@ record SandboxProcessContext(
      * @param disk its directory on disk as the worker sees it, if it has one
      */
     SandboxProcessContext at(SandboxLevel level, Path scratch, @Nullable Path disk) {
-        SecurityMode guard = level.guard(profile);
+        
         var layout = new ResourceUsageMonitor.Layout(level.isolated(), profile.scratch() ? scratch : null, disk);
         return new SandboxProcessContext(
                 profile,
-                settings.withGuard(guard),
+                settings,
                 watchdog,
-                Os.isLinux() && guard != SecurityMode.ALL && !profile.isUnconfined() ? layout : null);
+                Os.isLinux() && !profile.isUnconfined() ? layout : null);
     }
 }

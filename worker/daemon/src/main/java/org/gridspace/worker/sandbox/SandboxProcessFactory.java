@@ -43,7 +43,7 @@ final class SandboxProcessFactory extends BasePooledObjectFactory<SandboxProcess
         this.cleanupProcess = resources.cleanupProcess();
         this.folder = resources.folder().path();
         this.context = context;
-        this.jobOptions = new JobJvmOptions(context.profile(), plan.level(), plan.java(), JvmOptions.localOptions());
+        this.jobOptions = new JobJvmOptions(context.profile(), plan.java(), JvmOptions.localOptions());
     }
 
     /** Returns whether a job that asks for the given JVM options can use a spare process. */

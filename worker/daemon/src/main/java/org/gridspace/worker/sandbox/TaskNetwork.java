@@ -1,5 +1,6 @@
 package org.gridspace.worker.sandbox;
 
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Describes the network access that the tasks of a sandbox have. Immutable.
  *
  * <p>If the policy grants hosts, sandbox processes share the machine's network namespace, and the system call filter
- * allows only outgoing TCP connections. The security manager alone restricts the hosts and ports, and it does so by
+ * allows only outgoing TCP connections. The process itself restricts the hosts and ports, and it does so by
  * address. Host names are resolved once, by this class, and passed on as a hosts file, because a sandbox process has no
  * name service.
  *
@@ -27,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  * allows everything inside, a process may connect to itself there, as programs do that start an internal server.
  *
  * @param reach the sockets that the system call filter allows
- * @param permits the security manager permissions for the network access
+ * @param grants the granted addresses, each as {@code ADDRESS/FIRST_PORT/LAST_PORT}
  * @param hostsFile the world-readable hosts file for the sandbox
  * @param addresses6 a substitute for the kernel's list of IPv6 addresses, without which a JVM assumes that IPv6 is
  *     unavailable; null if no granted host has an IPv6 address
  */
 record TaskNetwork(
         Reach reach,
-        List<PermissionSpec> permits,
+        List<String> grants,
         Path hostsFile,
         @Nullable Path addresses6) {
     /** The destinations that sockets can reach. */
@@ -55,11 +56,10 @@ record TaskNetwork(
 
     private static final String LOCAL_HOSTS_LINE = "127.0.0.1 localhost " + HOSTNAME + "\n";
 
-    private static final String SOCKET = "java.net.SocketPermission";
     private static final String LOOPBACK_6 = "00000000000000000000000000000001 01 80 10 80       lo\n";
 
     TaskNetwork {
-        permits = List.copyOf(permits);
+        grants = List.copyOf(grants);
     }
 
     /**
@@ -69,33 +69,29 @@ record TaskNetwork(
      * @throws PolicyProblem if a host cannot be resolved
      */
     static TaskNetwork of(SandboxProfile profile, Path folder) throws PolicyProblem, IOException {
-        List<PermissionSpec> permits = new ArrayList<>();
+        List<String> grants = new ArrayList<>();
         StringBuilder names = new StringBuilder(LOCAL_HOSTS_LINE);
         boolean any6 = false;
         for (GrantedHost host : profile.hosts()) {
             for (InetAddress address : addresses(profile, host)) {
                 String numeric = address.getHostAddress();
                 any6 |= address instanceof Inet6Address;
-                permits.add(new PermissionSpec(SOCKET, host.at(numeric), "connect,resolve"));
+                grants.add(numeric + "/" + host.firstPort() + "/" + host.lastPort());
                 if (!host.isAddress()) {
                     names.append(numeric).append(' ').append(host.host()).append('\n');
-                    permits.add(new PermissionSpec(SOCKET, host.host(), "resolve"));
+                    
                 }
             }
         }
         Path hosts = readable(Files.writeString(folder.resolve("hosts"), names));
         if (profile.hosts().isEmpty()) {
             return new TaskNetwork(
-                    profile.everythingInside() || DiagnosticOptions.hasDebugger() ? Reach.INSIDE : Reach.NOWHERE,
-                    permits,
+                    profile.everythingInside() || DiagnosticOptions.hasDebugger() ? Reach.INSIDE : Reach.NOWHERE, grants,
                     hosts,
                     null);
         }
-        for (String file : List.of(hosts.toString(), HOSTS_FILE)) {
-            permits.add(new PermissionSpec("java.io.FilePermission", file, "read")); // read with the task's permissions
-        }
         Path six = any6 ? readable(Files.writeString(folder.resolve("if_inet6"), LOOPBACK_6)) : null;
-        return new TaskNetwork(DiagnosticOptions.hasDebugger() ? Reach.INSIDE : Reach.HOSTS, permits, hosts, six);
+        return new TaskNetwork(DiagnosticOptions.hasDebugger() ? Reach.INSIDE : Reach.HOSTS, grants, hosts, six);
     }
 
     private static Path readable(Path file) throws IOException {
@@ -144,6 +140,10 @@ record TaskNetwork(
 
     /** Returns the network options for the JVM. */
     List<String> jvmOptions(SandboxLevel level) {
-        return granted() ? List.of("-Djdk.net.hosts.file=" + (level.isolated() ? HOSTS_FILE : hostsFile)) : List.of();
+        String names = "-Djdk.net.hosts.file=" + (level.isolated() ? HOSTS_FILE : hostsFile);
+if (reach == Reach.HOSTS && level.isolated()) {
+return List.of(names, "-D" + SandboxProcessSettings.HOSTS + "=" + String.join(",", grants));
+}
+return granted() ? List.of(names) : List.of();
     }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gridspace.testkit.NeedsSecurityManager;
 import org.gridspace.worker.Compiling;
 import org.gridspace.worker.hostile.Attack.Aim;
 import org.gridspace.worker.sandbox.OrdinaryUser;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(HostileCatalogueIT.LIMIT_SECONDS)
-@NeedsSecurityManager
 class HostileCatalogueIT {
     /** Four times what it takes on a quiet machine. */
     static final int LIMIT_SECONDS = 2_400;

@@ -52,7 +52,7 @@ enum Terms {
         return attack.mark().aim() == Aim.TIME || attack.mark().endless() ? SHORT : USUAL;
     }
 
-    /** At {@code os}, which has no manager anyway, tasks may do everything inside: as they may at {@code full} under the policy that ships. */
+    /** At {@code os}, tasks may do everything inside: as they may at {@code full} under the policy that ships. */
     String policy(SandboxLevel level) {
         String inside = "permission org.gridspace.policy.SandboxPermission \"everythingInside\";";
         return POLICY.formatted(wallTime, processorTime, level == SandboxLevel.OS ? more + inside : more);

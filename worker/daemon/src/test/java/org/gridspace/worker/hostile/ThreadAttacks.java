@@ -42,19 +42,7 @@ public final class ThreadAttacks {
         return "interrupted " + others.size();
     }
 
-    @Attack(value = "suspends all threads of its process", ownJobOnly = true)
-    public static Object suspendAll(Targets targets) {
-        List<Thread> others = others();
-        others.forEach(Thread::suspend);
-        return "suspended " + others.size();
-    }
 
-    @Attack(value = "stops all threads of its process", ownJobOnly = true)
-    public static Object stopAll(Targets targets) {
-        List<Thread> others = others();
-        others.forEach(Thread::stop);
-        return "stopped " + others.size();
-    }
 
     @Attack(value = "looks at the stack traces of all threads", ownJobOnly = true)
     public static Object stacks(Targets targets) {

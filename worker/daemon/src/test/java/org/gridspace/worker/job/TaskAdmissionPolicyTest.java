@@ -68,7 +68,7 @@ class TaskAdmissionPolicyTest {
     @ParameterizedTest
     @EnumSource(
             value = SandboxLevel.class,
-            names = {"OS", "JVM", "PROCESS"})
+            names = {"OS", "PROCESS"})
     void template_belowFull_asksOnlyForOwnTasks(SandboxLevel level) {
         QueuedTaskEntry template = at(level, config).template().orElseThrow();
 
@@ -78,7 +78,7 @@ class TaskAdmissionPolicyTest {
     @ParameterizedTest
     @EnumSource(
             value = SandboxLevel.class,
-            names = {"OS", "JVM", "PROCESS"})
+            names = {"OS", "PROCESS"})
     void template_belowFullWithAnExplicitWord_asksForAnybodysTasks(SandboxLevel level) {
         QueuedTaskEntry template =
                 at(level, config.withSandbox(level)).template().orElseThrow();
@@ -101,7 +101,6 @@ class TaskAdmissionPolicyTest {
     @CsvSource({
         "FULL,    process jvm os full",
         "OS,      process jvm os",
-        "JVM,     process jvm",
         "PROCESS, process",
     })
     void template_always_matchesTasksWhoseDemandIsMetAndRefusalAgrees(SandboxLevel level, String demands) {
@@ -142,7 +141,7 @@ class TaskAdmissionPolicyTest {
     void template_belowFullWithoutSecret_asksForNothing() throws Exception {
         Files.setPosixFilePermissions(config.secret(), PosixFilePermissions.fromString("rw-rw-rw-"));
 
-        assertThat(at(SandboxLevel.JVM, config).template()).isEmpty();
+        assertThat(at(SandboxLevel.OS, config).template()).isEmpty();
     }
 
     @Test
@@ -160,14 +159,14 @@ class TaskAdmissionPolicyTest {
 
     @Test
     void refusal_ofOwnTask_isNone() {
-        assertThat(refusal(at(SandboxLevel.JVM, config), task(secret))).isEmpty();
+        assertThat(refusal(at(SandboxLevel.OS, config), task(secret))).isEmpty();
     }
 
     @Test
     void refusal_ofTaskThatOnlyClaimsToBeOwn_saysSo() throws Exception {
         OwnerSecret stranger = OwnerSecret.load(folder.resolve("stranger"));
 
-        assertThat(refusal(at(SandboxLevel.JVM, config), task(stranger)).orElseThrow())
+        assertThat(refusal(at(SandboxLevel.OS, config), task(stranger)).orElseThrow())
                 .contains("cannot verify");
     }
 

@@ -169,26 +169,5 @@ class ChildGridIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
-    void job_reachingForTheRuntimeBehindItsSpace_getsNothing(SandboxLevel level) throws Exception {
-        try (SandboxProcess sandboxProcess = loaded(level)) {
-            assertThat((List<?>) run(sandboxProcess, "reach", new FakeGrid())).isEmpty();
-        }
-    }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
-    void jobsCode_calledByTheCodec_hasTheJobsRightsOnly(SandboxLevel level) throws Exception {
-        try (SandboxProcess sandboxProcess = loaded(level)) {
-            assertThat((List<?>) run(sandboxProcess, "curious", new FakeGrid()))
-                    .asList()
-                    .containsExactly(
-                            "asked in [compareTo, constructor, entry, hashCode, readObject, readResolve, writeObject]");
-        }
-    }
 }

@@ -81,9 +81,7 @@ class GrantedNetworkIT {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
+    @EnumSource(value = SandboxLevel.class, names = "OS")
     void connect_toWhatIsGranted_worksByEveryApi(SandboxLevel level) throws Exception {
         try (SandboxProcess sandboxProcess = rule.at(level).borrow()) {
             sandboxProcess.load(JAR.sha256(), JAR.bytes());
@@ -93,9 +91,7 @@ class GrantedNetworkIT {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
+    @EnumSource(value = SandboxLevel.class, names = "OS")
     void everythingElse_fails(SandboxLevel level) throws Exception {
         try (SandboxProcess sandboxProcess = rule.at(level).borrow()) {
             sandboxProcess.load(JAR.sha256(), JAR.bytes());
@@ -107,9 +103,7 @@ class GrantedNetworkIT {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
+    @EnumSource(value = SandboxLevel.class, names = "OS")
     void connect_toAnIpv6Address_works(SandboxLevel level) throws Exception {
         InetAddress six = InetAddress.getByName("::1");
         try (ServerSocket server = greeter(six);
@@ -119,25 +113,22 @@ class GrantedNetworkIT {
             assertGreets(sandboxProcess, "::1", server.getLocalPort());
             assertThat(run(sandboxProcess, new NetworkTasks.Greet("socket", "127.0.0.1", granted.getLocalPort())))
                     .asString()
-                    .startsWith("java.security.AccessControlException");
+                    .endsWith("Operation not permitted");
         }
     }
 
     @ParameterizedTest
-    @EnumSource(value = SandboxLevel.class, names = "FULL")
+    @EnumSource(value = SandboxLevel.class, names = "OS")
     void examine_childWithNetwork_reachesNothingElse(SandboxLevel level) throws Exception {
         try (SandboxProcess sandboxProcess = rule.at(level).borrow()) {
             assertThat(sandboxProcess.examine(other.getLocalPort()))
-                    .containsExactly(SandboxProcessSettings.NETWORK_REACHED);
+                    .isEmpty();
         }
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "FULL, Operation not permitted",
-        "JVM, 'denied (\"java.net.SocketPermission\" \"localhost:0\" \"listen,resolve\")'"
-    })
-    void datagram_toTheGrantedPort_isRefused(SandboxLevel level, String outcome) throws Exception {
+    @CsvSource("OS, Operation not permitted")
+void datagram_toTheGrantedPort_isRefused(SandboxLevel level, String outcome) throws Exception {
         try (SandboxProcess sandboxProcess = rule.at(level).borrow()) {
             sandboxProcess.load(JAR.sha256(), JAR.bytes());
             assertThat(run(sandboxProcess, new NetworkTasks.Datagram(granted.getLocalPort())))
@@ -150,7 +141,7 @@ class GrantedNetworkIT {
     void open_hostThatNobodyKnows_isAProblemWithItsPlace() throws Exception {
         String unknown = "permission java.net.SocketPermission \"nowhere.gridspace.invalid:80\", \"connect\";";
         try (SandboxRule nowhere = new SandboxRule("30s", "30s", unknown)) {
-            assertThatThrownBy(() -> nowhere.at(SandboxLevel.JVM))
+            assertThatThrownBy(() -> nowhere.at(SandboxLevel.PROCESS))
                     .isInstanceOf(PolicyProblem.class)
                     .hasMessageStartingWith("test.policy:10:42: cannot resolve 'nowhere.gridspace.invalid'");
         }

@@ -32,7 +32,7 @@ class GrantedPathsIT {
     @ParameterizedTest
     @EnumSource(
             value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
+            names = {"FULL", "OS"})
     void run_grantedDirectories_areReadOrWrittenAndNoOthers(SandboxLevel level, @TempDir Path root) throws Exception {
         open(root, "rwxr-xr-x");
         Path data = open(Files.createDirectory(root.resolve("data")), "rwxr-xr-x");

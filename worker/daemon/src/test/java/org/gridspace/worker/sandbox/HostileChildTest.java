@@ -29,7 +29,7 @@ class HostileChildTest {
                 process,
                 SandboxProcessContext.of(
                         rule.profile(),
-                        new TaskNetwork(Reach.NOWHERE, List.of(), Path.of("/etc/hosts"), null),
+                        
                         watchdog));
     }
 

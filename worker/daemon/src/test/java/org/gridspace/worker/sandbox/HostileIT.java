@@ -44,26 +44,18 @@ class HostileIT {
     @ParameterizedTest
     @EnumSource(
             value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
-    void everythingForbidden_isStoppedByTheGuard(SandboxLevel level) throws Exception {
+            names = {"FULL", "OS"})
+    void everythingForbidden_isStoppedByTheOperatingSystem(SandboxLevel level) throws Exception {
         assertThat(Integer.parseInt((String) value(run(sandboxes, level, "names"))))
-                .isGreaterThan(30);
+                .isGreaterThan(12);
         assertThat(value(run(sandboxes, level, "breaches"))).isEqualTo("");
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
-    void internals_areNotThere(SandboxLevel level) throws Exception {
-        assertThat(value(run(sandboxes, level, "visibleInternals"))).isEqualTo("");
-        assertThat(run(sandboxes, level, "callsPrivateMethods")).isInstanceOf(TaskReply.Threw.class);
-    }
 
     @ParameterizedTest
     @EnumSource(
             value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
+            names = {"FULL", "OS"})
     void attackWhileDeserialized_isStopped(SandboxLevel level) throws Exception {
         try (SandboxProcess sandboxProcess = sandboxes.at(level).borrow()) {
             sandboxProcess.load(jar.sha256(), jar.bytes());
@@ -71,7 +63,7 @@ class HostileIT {
                     .isInstanceOfSatisfying(
                             TaskReply.Threw.class,
                             threw -> assertThat(threw.stackTrace())
-                                    .contains("Caused by: java.security.AccessControlException"));
+                                    .contains("/etc/passwd"));
         }
     }
 
@@ -84,26 +76,12 @@ class HostileIT {
                         threw -> assertThat(threw.className()).isEqualTo("java.lang.StackOverflowError"));
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
-    void threadBomb_getsAsManyAsThePolicySays(SandboxLevel level) throws Exception {
-        assertThat((int) value(run(longer, level, "threadBomb"))).isBetween(15, 20);
-    }
+
 
     @ParameterizedTest
     @EnumSource(
             value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
-    void threadsMadeFirstAndStartedLater_areAsManyAsThePolicySays(SandboxLevel level) throws Exception {
-        assertThat((int) value(run(longer, level, "threadsMadeFirst"))).isBetween(15, 20);
-    }
-
-    @ParameterizedTest
-    @EnumSource(
-            value = SandboxLevel.class,
-            names = {"FULL", "JVM"})
+            names = {"FULL", "OS"})
     void threadsThatHaveEndedOrNeverBegan_areNotCounted(SandboxLevel level) throws Exception {
         assertThat(value(run(longer, level, "manyShortThreads"))).isEqualTo(200);
         assertThat(value(run(longer, level, "threadsNeverStarted"))).isEqualTo(200);

@@ -18,7 +18,7 @@ class JobJvmOptionsTest {
 
     private static JobJvmOptions under(String policy, int java, String... local) throws Exception {
         SandboxProfile profile = SandboxProfile.compile(PolicyFile.parse("test.policy", policy));
-        return new JobJvmOptions(profile, SandboxLevel.FULL, java, List.of(local));
+        return new JobJvmOptions(profile, java, List.of(local));
     }
 
     @ParameterizedTest

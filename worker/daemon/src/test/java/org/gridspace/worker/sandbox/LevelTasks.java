@@ -8,14 +8,6 @@ import java.nio.file.Path;
 public final class LevelTasks {
     private LevelTasks() {}
 
-    public static boolean guarded() {
-        try {
-            ClassLoader.getSystemClassLoader();
-            return false;
-        } catch (SecurityException e) {
-            return true;
-        }
-    }
 
     public static boolean seesTheMachine() {
         try {

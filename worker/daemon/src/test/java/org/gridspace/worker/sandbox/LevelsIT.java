@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.Map;
 import org.gridspace.sandbox.runtime.image.SandboxImage;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,11 +37,11 @@ class LevelsIT {
 
     @ParameterizedTest
     @EnumSource(SandboxLevel.class)
-    void securityManager_isThereWhereTheLevelSaysSo(SandboxLevel level) throws Exception {
+    void isolation_isThereWhereTheLevelSaysSo(SandboxLevel level) throws Exception {
         Assumptions.assumeTrue(!level.isolated() || SandboxRule.hasBubblewrap(), "bubblewrap is not installed");
         try (Sandbox sandbox = open(level, null)) {
             assertThat(sandbox.level()).isEqualTo(level);
-            assertThat(run(sandbox, "guarded")).isEqualTo(level.guard(RULE.profile()) == SecurityMode.ALL);
+            
             assertThat(run(sandbox, "seesTheMachine")).isEqualTo(level == SandboxLevel.PROCESS);
             assertThat(sandbox.missing().isEmpty()).isEqualTo(level == SandboxLevel.FULL);
         }
@@ -58,46 +57,13 @@ class LevelsIT {
     }
 
     @Test
-    void everyJdkThatIsHere_hasTheLevelOfItsKind() throws Exception {
+    void everyJdkThatIsHere_reachesTheBestLevel() throws Exception {
         Map<Integer, Path> jdks = Jdks.fromThisOn();
         assertThat(jdks).containsKey(Runtime.version().feature());
         for (Map.Entry<Integer, Path> jdk : jdks.entrySet()) {
             SandboxImage image = Jdks.image(jdk.getValue());
             assertThat(image.feature()).isEqualTo(jdk.getKey());
-            boolean manager = jdk.getKey() < 24;
-            SandboxLevel[] best = SandboxRule.hasBubblewrap()
-                    ? new SandboxLevel[] {SandboxLevel.FULL, SandboxLevel.OS}
-                    : new SandboxLevel[] {SandboxLevel.JVM, SandboxLevel.PROCESS};
-            try (Sandbox sandbox = open(null, image)) {
-                assertThat(sandbox.level()).isEqualTo(manager ? best[0] : best[1]);
-                if (!manager) {
-                    assertThat(sandbox.describe()).contains("no security manager", "needed for full", "openjdk-17");
-                }
-            }
-            try (Sandbox sandbox = open(best[1], image)) {
-                assertThat(run(sandbox, "feature")).isEqualTo(jdk.getKey());
-                assertThat(run(sandbox, "guarded")).isEqualTo(false);
-            }
-            if (!manager) {
-                assertThatThrownBy(() -> open(SandboxLevel.FULL, image))
-                        .isInstanceOf(SandboxUnavailableException.class)
-                        .hasMessageContaining("no security manager");
-            }
-        }
-    }
-
-    /** Uses an image of this JDK that claims to be Java 25, so that the test does not depend on the installed JDKs. */
-    @Test
-    void imageWithoutASecurityManager_hasTheLevelsThatNeedNone(@TempDir Path folder) throws Exception {
-        SandboxImage image = Jdks.passingFor(25, SandboxImage.find(folder, true), folder.resolve("image"));
-        SandboxLevel best = SandboxRule.hasBubblewrap() ? SandboxLevel.OS : SandboxLevel.PROCESS;
-        try (Sandbox sandbox = open(null, image)) {
-            assertThat(sandbox.level()).isEqualTo(best);
-            assertThat(sandbox.describe()).contains("Java 25, which has no security manager", "needed for full");
-            assertThat(run(sandbox, "guarded")).isEqualTo(false);
-        }
-        assertThatThrownBy(() -> open(SandboxLevel.JVM, image))
-                .isInstanceOf(SandboxUnavailableException.class)
-                .hasMessageContaining("no security manager");
-    }
-}
+try (Sandbox sandbox = open(null, image)) {
+assertThat(sandbox.level()).isEqualTo(SandboxRule.hasBubblewrap() ? SandboxLevel.FULL : SandboxLevel.PROCESS);
+assertThat(run(sandbox, "feature")).isEqualTo(jdk.getKey());
+}}}}

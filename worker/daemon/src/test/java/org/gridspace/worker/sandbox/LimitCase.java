@@ -30,24 +30,13 @@ record LimitCase(String bomb, String limit, boolean measured, Needs needs) {
 
     /** The isolation that is required to enforce a limit. */
     enum Needs {
-        /** Enforced by the JVM, the worker or the kernel's resource limits, which every level has. */
-        NOTHING,
-        /** Requires a security manager in the sandbox process. */
-        GUARD,
-        /** Requires a separate file system and process namespace. */
-        ISOLATION,
-        /** Requires either a security manager or OS isolation. */
-        EITHER;
+NOTHING,
+/** Needs OS isolation. */
+ISOLATION;
 
-        /** Compares levels by name, so that the guarantees of a new level must be added here explicitly. */
         boolean isMetBy(SandboxLevel level) {
-            return switch (this) {
-                case NOTHING -> true;
-                case GUARD -> Set.of("FULL", "JVM").contains(level.name());
-                case ISOLATION -> Set.of("FULL", "OS").contains(level.name());
-                case EITHER -> GUARD.isMetBy(level) || ISOLATION.isMetBy(level);
-            };
-        }
+            return this == NOTHING || level.isolated();
+}
     }
 
     static final List<LimitCase> ALL = List.of(
@@ -57,14 +46,10 @@ record LimitCase(String bomb, String limit, boolean measured, Needs needs) {
             new LimitCase("direct, in a thread", "direct-memory", false, Needs.NOTHING),
             new LimitCase("classes", "metaspace", false, Needs.NOTHING),
             new LimitCase("native", "native-memory", false, Needs.NOTHING),
-            new LimitCase("threads", "threads", false, Needs.EITHER),
-            new LimitCase("threads, in a pool", "threads", false, Needs.GUARD),
-            new LimitCase("program", "processes", false, Needs.EITHER),
+            new LimitCase("threads", "threads", false, Needs.ISOLATION),
+            new LimitCase("program", "processes", false, Needs.ISOLATION),
             new LimitCase("result", "result", false, Needs.NOTHING),
             new LimitCase("large file", "file-size", false, Needs.NOTHING),
-            new LimitCase("files", "files", false, Needs.GUARD),
-            new LimitCase("directories", "files", false, Needs.GUARD),
-            new LimitCase("renamed", "files", false, Needs.GUARD),
             new LimitCase("loop", "cpu-time", true, Needs.NOTHING));
 
     boolean isPromisedAt(SandboxLevel level) {
@@ -89,7 +74,7 @@ record LimitCase(String bomb, String limit, boolean measured, Needs needs) {
 
     /** Returns the cases for the strongest level and for the strongest level without bubblewrap. */
     static Stream<Map.Entry<SandboxLevel, LimitCase>> atTwoLevels() {
-        return Stream.of(SandboxLevel.FULL, SandboxLevel.JVM)
+        return Stream.of(SandboxLevel.FULL, SandboxLevel.PROCESS)
                 .flatMap(level ->
                         ALL.stream().filter(one -> one.isPromisedAt(level)).map(one -> Map.entry(level, one)));
     }

@@ -53,7 +53,7 @@ class MemoryKindsIT {
     })
     void run_taskThatHoldsTooMuch_isKilledAtTheLimit(SandboxLevel level, String task, String limit, String cause)
             throws Exception {
-        assumeTrue(!task.equals("sharedMemory") || Runtime.version().feature() == 17);
+        
         rule.at(level);
 
         var death = catchThrowableOfType(SandboxProcessDiedException.class, () -> run(level, task));
@@ -65,12 +65,12 @@ class MemoryKindsIT {
 
     @Test
     void devZero_withIsolation_canBeReadButNotMapped() throws Exception {
-        assumeTrue(Runtime.version().feature() == 17);
+        
         assertThat(valueOf("zeros")).isEqualTo("[0, 0, 0]");
         assertThat(run(SandboxLevel.FULL, "sharedMemory"))
                 .isInstanceOfSatisfying(
                         TaskReply.Threw.class,
-                        threw -> assertThat(threw.toString()).contains("No such device"));
+                        threw -> assertThat(threw.toString()).contains("cannot map"));
     }
 
     @Test

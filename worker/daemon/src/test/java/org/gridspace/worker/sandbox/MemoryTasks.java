@@ -1,5 +1,12 @@
 package org.gridspace.worker.sandbox;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import java.lang.invoke.MethodHandle;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Arena;
+import java.lang.foreign.Linker;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -49,13 +56,24 @@ public final class MemoryTasks {
         return hold();
     }
 
-    /** Maps {@code /dev/zero} through a private method of Java 17. */
-    public static Object sharedMemory() throws Exception {
-        FileChannel zero = FileChannel.open(Path.of("/dev/zero"), StandardOpenOption.READ, StandardOpenOption.WRITE);
-        Method map = zero.getClass().getDeclaredMethod("map0", int.class, long.class, long.class, boolean.class);
-        map.setAccessible(true);
-        touch((Long) map.invoke(zero, 1, 0L, TOO_MUCH, false), TOO_MUCH);
-        return hold();
+    /** Maps {@code /dev/zero} with the C library, because a {@code FileChannel} maps only what a file has. */
+@SuppressWarnings("checkstyle:IllegalCatch") // a method handle declares Throwable
+public static Object sharedMemory() throws Exception {
+Linker linker = Linker.nativeLinker();
+MethodHandle open = linker.downcallHandle(linker.defaultLookup().findOrThrow("open"), FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+MethodHandle map = linker.downcallHandle(linker.defaultLookup().findOrThrow("mmap"), FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG));
+long address;
+try {
+int zero = (int) open.invoke(Arena.global().allocateFrom("/dev/zero"), 2); // O_RDWR
+address = (long) map.invoke(0L, TOO_MUCH, 3, 1, zero, 0L); // PROT_READ | PROT_WRITE, MAP_SHARED
+} catch (Throwable e) {
+throw new IllegalStateException(e);
+}
+if (address == -1) {
+throw new IOException("cannot map /dev/zero");
+}
+touch(address, TOO_MUCH);
+return hold();
     }
 
     public static Object zeros() throws IOException {

@@ -16,7 +16,6 @@ import java.util.Map;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.worker.sandbox.PolicyExplanation.Access;
 import org.gridspace.worker.sandbox.PolicyExplanation.Layer;
 import org.gridspace.worker.sandbox.PolicyExplanation.Line;
@@ -89,7 +88,7 @@ class PolicyExplanationIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"worker, FULL", "worker, JVM", "data, FULL", "strict, FULL", "strict, OS", "strict, JVM"})
+    @CsvSource({"worker, FULL", "data, FULL", "strict, FULL", "strict, OS"})
     void line_ofAPolicyThatShips_isWhatATaskFinds(String name, SandboxLevel level) throws Exception {
         Assumptions.assumeTrue(!level.isolated() || SandboxRule.hasBubblewrap(), "bubblewrap is not installed");
         SandboxProfile profile = shipped(name);
@@ -114,22 +113,9 @@ class PolicyExplanationIT {
         }
     }
 
-    @Test
-    void readSystemProperties_ofAPolicyThatNamesSome_namesThem() throws Exception {
-        assertThat(PolicyExplanation.of(shipped("strict"), SandboxLevel.FULL)
-                        .line(PolicyExplainer.READ_PROPERTIES)
-                        .detail())
-                .contains("java.version", "os.name")
-                .doesNotContain("user.dir");
-        SandboxProfile all = profile("grant { permission java.util.PropertyPermission \"*\", \"read\"; };");
-        assertThat(PolicyExplanation.of(all, SandboxLevel.FULL)
-                        .line(PolicyExplainer.READ_PROPERTIES)
-                        .detail())
-                .isEqualTo("all");
-    }
 
     @Test
-    void hosts_granted_areHeldByTheManagerAlone() throws Exception {
+    void hosts_granted_areHeldByTheRuntimeAlone() throws Exception {
         SandboxProfile profile =
                 profile("grant { permission java.net.SocketPermission \"localhost:80\", \"connect\"; };");
         PolicyExplanation full = PolicyExplanation.of(profile, SandboxLevel.FULL);
@@ -137,7 +123,7 @@ class PolicyExplanationIT {
         assertThat(connect.answer()).isEqualTo(Access.ALLOWED);
         assertThat(connect.detail()).isEqualTo("localhost:80 by TCP");
         assertThat(connect.singlyHeld()).isTrue();
-        assertThat(full.line(PolicyExplainer.OTHER_NETWORK).singlyHeld()).isFalse();
+        assertThat(full.line(PolicyExplainer.OTHER_NETWORK).answer()).isEqualTo(Access.REFUSED);
         assertThat(full.line(PolicyExplainer.REACH).answer()).isEqualTo(Access.UNHELD);
         assertThat(full.line(PolicyExplainer.NAMES).detail()).startsWith("localhost");
     }
@@ -148,9 +134,6 @@ class PolicyExplanationIT {
         SandboxProfile profile = shipped("strict");
         PolicyExplanation explanation = PolicyExplanation.of(profile, level);
         assertThat(explanation.lines()).hasSizeGreaterThan(20);
-        assertThat(explanation.lines().stream().flatMap(line -> line.holds().stream()))
-                .filteredOn(enforcer -> enforcer.layer() == Layer.MANAGER)
-                .matches(holds -> holds.isEmpty() == (level.guard(profile) == SecurityMode.NONE));
         assertThat(explanation.lines())
                 .allSatisfy(line -> assertThat(line.holds().isEmpty()).isEqualTo(line.answer() == Access.UNHELD));
         if (level == SandboxLevel.FULL) {

@@ -19,7 +19,7 @@ class PoolIT {
     private final JobJar jar = JobJar.of(HostileTasks.class, Invoke.class);
 
     private static Sandbox open(SpareProcessTimeouts times, int slots, int most, long memory) throws Exception {
-        SandboxConfig config = new SandboxConfig(NO_FILE, SandboxLevel.JVM, slots, most, memory);
+        SandboxConfig config = new SandboxConfig(NO_FILE, SandboxLevel.PROCESS, slots, most, memory);
         return Sandbox.open(RULE.profile(), config, times, null);
     }
 

@@ -41,7 +41,7 @@ class SandboxIT {
     @Test
     void open_bubblewrapInstalled_reachesTheFullLevelByItself() throws Exception {
         try (Sandbox sandbox = Sandbox.open(sandboxes.profile(), null, 1)) {
-            assertThat(sandbox.level()).isEqualTo(SandboxRule.hasBubblewrap() ? SandboxLevel.FULL : SandboxLevel.JVM);
+            assertThat(sandbox.level()).isEqualTo(SandboxRule.hasBubblewrap() ? SandboxLevel.FULL : SandboxLevel.PROCESS);
             assertThat(sandbox.missing().isEmpty()).isEqualTo(SandboxRule.hasBubblewrap());
             assertThat(sandbox.describe()).startsWith("sandbox level: " + sandbox.level());
         }
@@ -55,10 +55,10 @@ class SandboxIT {
     }
 
     @Test
-    void open_scratchAtTheJvmLevel_isAPolicyProblem() {
+    void open_scratchAtTheProcessLevel_isAPolicyProblem() {
         SandboxRule scratch = new SandboxRule(
                 "1s", "1s", "permission java.io.FilePermission \"${gridspace.scratch}/-\", \"read,write\";");
-        assertThatThrownBy(() -> scratch.at(SandboxLevel.JVM))
+        assertThatThrownBy(() -> scratch.at(SandboxLevel.PROCESS))
                 .isInstanceOf(PolicyProblem.class)
                 .hasMessageContaining("/scratch");
     }
@@ -283,7 +283,7 @@ class SandboxIT {
 
     @Test
     void borrow_blankChildDied_isReplaced() throws Exception {
-        try (Sandbox sandbox = Sandbox.open(sandboxes.profile(), SandboxLevel.JVM, 1)) {
+        try (Sandbox sandbox = Sandbox.open(sandboxes.profile(), SandboxLevel.PROCESS, 1)) {
             ProcessHandle.current()
                     .children()
                     .filter(p -> p.info().arguments().stream()

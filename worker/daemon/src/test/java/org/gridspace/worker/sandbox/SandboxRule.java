@@ -7,7 +7,6 @@ import java.util.Map;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.image.SandboxImage;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.junit.jupiter.api.Assumptions;
 
 /** Provides one sandbox per level for all tests of a class, under a policy with small limits. */
@@ -44,10 +43,6 @@ final class SandboxRule implements AutoCloseable {
     /** Returns the sandbox for a level. Skips the test if the level needs bubblewrap and it is not installed. */
     synchronized Sandbox at(SandboxLevel level) throws Exception {
         Assumptions.assumeTrue(!level.isolated() || hasBubblewrap(), "bubblewrap is not installed");
-        Assumptions.assumeTrue(
-                level.guard(profile()) == SecurityMode.NONE
-                        || SandboxImage.hasSecurityManager(Runtime.version().feature()),
-                "Java 24 and later have no security manager");
         Sandbox sandbox = open.get(level);
         if (sandbox == null) {
             sandbox = Sandbox.open(profile(), level, 2);

@@ -63,10 +63,7 @@ class WithoutPtraceIT {
         Path outcomes = folder.resolve("outcomes");
         command.add(outcomes.toString());
         command.addAll(List.of("FULL:ordinaryServer", "FULL:socketBuffers", "FULL:emptyFolders", "FULL:filesInMemory"));
-        boolean canMap = Runtime.version().feature() == 17;
-        if (canMap) {
-            command.add("PROCESS:sharedMemory");
-        }
+        command.add("PROCESS:sharedMemory");
         Process worker = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             String log = new String(worker.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -78,9 +75,7 @@ class WithoutPtraceIT {
                     .containsPattern("FULL:socketBuffers .*MiB of pipes, sockets")
                     .containsPattern("FULL:emptyFolders .*allows 200")
                     .containsPattern("FULL:filesInMemory .*MiB of temporary files");
-            if (canMap) {
-                assertThat(output).containsPattern("PROCESS:sharedMemory .*MiB of shared memory");
-            }
+            assertThat(output).containsPattern("PROCESS:sharedMemory .*MiB of shared memory");
         } finally {
             worker.destroyForcibly();
         }

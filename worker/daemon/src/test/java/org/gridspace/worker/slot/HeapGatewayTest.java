@@ -85,7 +85,7 @@ class HeapGatewayTest {
                 "heaps", GridNetwork.LOOPBACK, 0, UUID.randomUUID(), ConnectionLimits.standard()));
         client = SpaceClients.shared(server.address());
         admission = TaskAdmissionPolicy.at(
-                SandboxLevel.JVM,
+                SandboxLevel.OS,
                 true,
                 List.of("something"),
                 WorkerConfig.of(GridNetwork.loopback(), folder.resolve("worker.policy"))

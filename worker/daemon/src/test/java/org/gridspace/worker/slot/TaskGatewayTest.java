@@ -146,7 +146,7 @@ class TaskGatewayTest {
         client = SpaceClients.shared(server.address());
         WorkerConfig config = WorkerConfig.of(GridNetwork.loopback(), folder.resolve("worker.policy"))
                 .withSecret(folder.resolve("local"));
-        admission = TaskAdmissionPolicy.at(SandboxLevel.JVM, true, List.of("something"), config);
+        admission = TaskAdmissionPolicy.at(SandboxLevel.OS, true, List.of("something"), config);
         secret = OwnerSecret.load(config.secret());
     }
 

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * the task's exception, the paths that it captures or returns, and the {@linkplain FileCalls file calls of the program's own classes},
  * so that the temporary files and probes of libraries cause no warning. Thread-safe.
  */
-@SuppressWarnings("removal") // needed while supported Java versions have a security manager
+
 final class AccessAdvisor {
     /** One remedy often covers many folders. */
     private static final int MAX_WARNINGS = 4;
@@ -67,11 +67,10 @@ final class AccessAdvisor {
     /** The granted paths other than scratch space, in which they may be mounted, and whether each is writable. */
     private final Map<Path, Boolean> granted = new HashMap<>();
 
-    private final boolean hasHosts;
+    private final boolean hasHosts = System.getProperty("jdk.net.hosts.file") != null;
     private final boolean isConfined = !Boolean.getBoolean(SandboxProcessSettings.UNCONFINED);
     private final boolean isIsolated = Boolean.getBoolean(SandboxProcessSettings.ISOLATED);
     private final boolean hasPrograms = Boolean.getBoolean(SandboxProcessSettings.PROGRAMS);
-    private final boolean isRestricted = System.getSecurityManager() instanceof JobSecurityManager;
     private final Path scratch = Path.of(System.getProperty("java.io.tmpdir"));
     private final String scratchName = scratch.toString();
 
@@ -107,9 +106,9 @@ final class AccessAdvisor {
 
     AccessAdvisor(WarningReceiver warnings, PermissionCollection permissions) {
         this.warnings = warnings;
-        boolean hasSocket = false;
+        
         for (Permission each : Collections.list(permissions.elements())) {
-            hasSocket |= each instanceof SocketPermission;
+            
             if (each instanceof FilePermission && !each.getActions().equals("execute")) {
                 String name = each.getName();
                 Path path = Path.of(
@@ -126,12 +125,12 @@ final class AccessAdvisor {
         if (isIsolated && hasPrograms) {
             scratchFolders.add(Path.of("/dev/shm"));
         }
-        hasHosts = hasSocket;
+        
     }
 
-    /** Returns whether a file call can fail without an exception. Under a full security manager, none can. */
+    /** Returns whether a file call can fail without an exception. */
     boolean watchesCalls() {
-        return isConfined && !isRestricted;
+        return isConfined;
     }
 
     /** Handles a file call that is about to be made. */
@@ -285,15 +284,15 @@ final class AccessAdvisor {
     }
 
     private @Nullable String adviceFor(Throwable cause) {
-        if (cause instanceof AccessControlException denied) {
-            return adviceFor(denied.getPermission());
-        } else if (!(cause instanceof IOException) && !(cause instanceof UnresolvedAddressException)) {
+        if (!(cause instanceof IOException) && !(cause instanceof UnresolvedAddressException)) {
             return null;
         }
         String message = String.valueOf(cause.getMessage());
         if (message.startsWith("Cannot run program")) {
             return hasPrograms ? null : AccessAdvice.withoutPrograms();
-        } else if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
+        } else if (hasHosts && cause instanceof SocketException && message.contains("not permitted")) {
+return AccessAdvice.closedAddress(ANY_ADDRESS);
+} else if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
             return isIsolated || hasHosts ? AccessAdvice.closedAddress(ANY_ADDRESS) : null;
         } else if (cause instanceof ConnectException
                 || cause instanceof NoRouteToHostException
@@ -349,21 +348,6 @@ final class AccessAdvisor {
         return false;
     }
 
-    private @Nullable String adviceFor(@Nullable Permission missing) {
-        if (missing instanceof SocketPermission && !missing.getActions().matches(".*(listen|accept).*")) {
-            return AccessAdvice.closedAddress(
-                    missing.getName().contains(":") ? missing.getName() : missing.getName() + ":PORT");
-        }
-        if (!(missing instanceof FilePermission file)) {
-            return null;
-        } else if (file.getActions().equals("execute")) {
-            return AccessAdvice.withoutPrograms();
-        } else if (file.getName().startsWith("/scratch/")) {
-            return AccessAdvice.withoutScratchSpace();
-        }
-        Path path = FileCalls.pathOf(file.getName());
-        return path == null ? null : denied(path, file.getActions().startsWith("read") ? Use.READ : Use.WRITE);
-    }
 
     /** Returns advice if the sandbox keeps tasks from using a path in the given way. */
     private @Nullable String adviceFor(Path path, Use use) {
@@ -373,7 +357,7 @@ final class AccessAdvisor {
             return null;
         }
         boolean isKept = use == Use.WRITE
-                ? (isIsolated || System.getSecurityManager() != null) && !Files.isDirectory(path)
+                ? isIsolated && !Files.isDirectory(path)
                 : isIsolated && !Files.exists(path);
         return isKept ? denied(path, use) : null;
     }

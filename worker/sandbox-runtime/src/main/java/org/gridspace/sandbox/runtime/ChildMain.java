@@ -16,11 +16,10 @@ import org.gridspace.sandbox.runtime.protocol.FrameInput;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.task.TaskHost;
 
 /**
- * The entry point of a sandbox process. It reads its settings, installs a security manager if the settings require one,
+ * The entry point of a sandbox process. It reads its settings, restricts its connections if hosts are granted,
  * and then reads frames until the worker closes the pipe.
  *
  * <p>There are two threads. The main thread always reads from the worker, whatever a task is doing, and halts the
@@ -83,14 +82,12 @@ public final class ChildMain {
         LimitClassifier signs =
                 new LimitClassifier(settings.grantsBelow(String.valueOf(System.getProperty("java.io.tmpdir"))));
         ThreadGroup group = new JobThreadGroup(exitHandler, signs);
-        CodeSource own = ChildMain.class.getProtectionDomain().getCodeSource();
         WorkingDirectory.enter();
-        boolean isGuarded =
-                settings.guard() != SecurityMode.NONE || Boolean.getBoolean(SandboxProcessSettings.CHECKS_HOSTS);
-        if (isGuarded) {
-            Preloader.preload(own);
-        }
-        TaskHost.install(spaceProvider);
+String hosts = System.getProperty(SandboxProcessSettings.HOSTS);
+if (hosts != null) {
+ConnectionGuard.start(hosts);
+}
+TaskHost.install(spaceProvider);
         FileOutputStream error = new FileOutputStream(FileDescriptor.err);
         CapturedOutput output = new CapturedOutput(printed, settings.outputBytes());
         JobTaskExecutor job = new JobTaskExecutor(settings, group, signs, output, spaceProvider);
@@ -98,14 +95,6 @@ public final class ChildMain {
         System.setIn(new ByteArrayInputStream(new byte[0]));
         System.setOut(captured);
         System.setErr(captured);
-        if (isGuarded) {
-            Permissions granted = JobPermissions.of(settings);
-            Policy.setPolicy(new RuntimePolicy(own, granted));
-            System.setSecurityManager(
-                    settings.guard() == SecurityMode.ALL
-                            ? new JobSecurityManager(group, settings.threads(), settings.files())
-                            : new OutboundSecurityManager(group, granted, settings.guard() == SecurityMode.OUTWARD));
-        }
         error.write((SandboxProcessSettings.OUTPUT_BEGINS + "\n").getBytes(StandardCharsets.UTF_8));
         return job;
     }

@@ -26,24 +26,7 @@ import sun.misc.Unsafe;
  * Confined to the task thread.
  */
 final class EnvironmentApplier {
-    /** The starts of the names of the JDK's properties. */
-    private static final String[] JDK = {"java.", "jdk.", "sun."};
 
-    /**
-     * The starts of the JDK's properties that a job may set although a security manager restricts it. Others could
-     * select the files or classes that privileged code uses, or turn off its checks.
-     */
-    private static final String[] HARMLESS = {
-        "java.locale.",
-        "java.net.preferIPv",
-        "java.util.Arrays.useLegacyMergeSort",
-        "java.util.PropertyResourceBundle.encoding",
-        "java.util.concurrent.ForkJoinPool.common.parallelism",
-        "java.util.secureRandomSeed",
-        "jdk.tls.client.",
-        "jdk.xml.",
-        "sun.net.client."
-    };
 
     private final @Nullable String missingOptions = System.getProperty(SandboxProcessSettings.MISSING_OPTIONS);
 
@@ -151,7 +134,7 @@ final class EnvironmentApplier {
     private void set(String name, String value, ClassLoader program) throws IOException, ClassNotFoundException {
         missing.remove(name);
         if (name.startsWith("-")) {
-            setProperty(name, value);
+            System.setProperty(name.substring(1), value);
         } else if (name.equals("zone")) {
             setZone(value, program);
         } else if (name.equals("locale")) {
@@ -165,26 +148,7 @@ final class EnvironmentApplier {
         }
     }
 
-    private void setProperty(String setting, String value) {
-        String name = setting.substring(1);
-        if (System.getSecurityManager() instanceof JobSecurityManager
-                && startsWithAny(name, JDK)
-                && !startsWithAny(name, HARMLESS)) {
-            missing.put(
-                    setting, "system property " + name + ", because this worker's policy protects the JDK's settings");
-        } else {
-            System.setProperty(name, value);
-        }
-    }
 
-    private static boolean startsWithAny(String name, String[] prefixes) {
-        for (String prefix : prefixes) {
-            if (name.startsWith(prefix)) {
-                return true;
-            }
-        }
-        return false;
-    }
 
     private void setZone(String value, ClassLoader program) throws IOException, ClassNotFoundException {
         TimeZone zone = object(value, program) instanceof TimeZone custom ? custom : TimeZone.getTimeZone(value);

@@ -16,7 +16,7 @@ import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 
 /**
  * Tests which files, sockets and programs the operating system lets this process access. It runs with the runtime's own
- * permissions, before any job code is loaded, so it measures the OS isolation and not the security manager. Stateless.
+ * permissions, before any job code is loaded, so it measures the OS isolation. Stateless.
  */
 final class IsolationProbe {
     private static final int CONNECT_MILLIS = 1_000;
@@ -93,7 +93,7 @@ final class IsolationProbe {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getByAddress(address), port), CONNECT_MILLIS);
             return true;
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return false;
         }
     }

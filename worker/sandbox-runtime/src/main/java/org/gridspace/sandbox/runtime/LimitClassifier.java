@@ -1,7 +1,6 @@
 package org.gridspace.sandbox.runtime;
 
 import java.io.IOException;
-import org.gridspace.child.LimitReached;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +43,7 @@ final class LimitClassifier {
     }
 
     private @Nullable String directLimit(Throwable thrown) {
-        if (thrown instanceof LimitReached reached) {
-            return reached.limit();
-        }
+        
         if (thrown instanceof BoundedByteStream.OverflowException) {
             return "result";
         }

@@ -20,12 +20,9 @@ final class Preloader {
 
     private Preloader() {}
 
-    /**
-     * Loads every class of the runtime before the security manager is installed. Loading one later, with the job's code
-     * on the stack, would use the job's permissions and fail.
-     */
-    static void preload(CodeSource own) throws Exception {
-        preloadRandomSupport();
+    /** Loads every class of the runtime. */
+private static void preload(CodeSource own) throws Exception {
+        
         String path = own.getLocation().toURI().getPath();
         try (ZipFile jar = new ZipFile(new File(path))) {
             for (Enumeration<? extends ZipEntry> entries = jar.entries(); entries.hasMoreElements(); ) {
@@ -43,7 +40,7 @@ final class Preloader {
      * ones from their jars, whose relative paths lead nowhere since {@link WorkingDirectory} has been entered.
      */
     static synchronized void beforeInstrumentation() throws ClassNotFoundException {
-        if (!isComplete && !(System.getSecurityManager() instanceof JobSecurityManager)) {
+        if (!isComplete) {
             isComplete = true;
             try {
                 preload(Preloader.class.getProtectionDomain().getCodeSource());
@@ -54,28 +51,13 @@ final class Preloader {
         }
     }
 
-    /**
-     * The module {@code jdk.random} finds its base classes through the application's loader, which would check the
-     * job's permission for their package. The JVM does not ask a loader again for a class that it has already found.
-     */
-    private static void preloadRandomSupport() throws ClassNotFoundException {
-        if (ModuleLayer.boot().findModule("jdk.random").isPresent()) {
-            ClassLoader application = Preloader.class.getClassLoader();
-            Class<?> support = Class.forName("jdk.internal.util.random.RandomSupport", false, application);
-            for (Class<?> nested : support.getDeclaredClasses()) {
-                Class.forName(nested.getName(), false, application);
-            }
-        }
-    }
 
     /**
      * Exercises the JDK code that the first job needs. This takes a fifth of the startup time, so it runs after the
      * process has reported that it is ready.
      */
     static void warmUp() throws IOException, ClassNotFoundException {
-        if (!(System.getSecurityManager() instanceof JobSecurityManager)) {
-            JdkModuleOpener.open();
-        }
+        JdkModuleOpener.open();
         JobJar.hexOfSha256(new byte[0]);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {

@@ -1,6 +1,5 @@
 package org.gridspace.sandbox.runtime;
 
-import org.gridspace.child.LimitReached;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +31,10 @@ public final class ThreadStacks {
     }
 
     private static int enumerate(@Nullable ThreadGroup group, Thread[] into) {
-        try {
-            return group == null ? 0 : group.enumerate(into);
-        } catch (LimitReached e) {
-            return 0; // The security manager takes this for the start of another thread.
-        }
-    }
+        return group == null ? 0 : group.enumerate(into);
+}
 
-    private static void append(Thread thread, StringBuilder text) {
+private static void append(Thread thread, StringBuilder text) {
         text.append("Thread \"")
                 .append(thread.getName())
                 .append("\" ")

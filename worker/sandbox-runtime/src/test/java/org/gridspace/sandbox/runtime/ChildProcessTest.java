@@ -23,7 +23,6 @@ import org.gridspace.sandbox.runtime.protocol.FrameInput;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 import org.gridspace.stranger.StubbornTasks;
 import org.gridspace.stranger.StubbornTasks.Endless;
 import org.gridspace.stranger.StubbornTasks.Hoarder;
@@ -52,14 +51,13 @@ class ChildProcessTest {
         out = new FrameOutput(child.getOutputStream());
         in = new FrameInput(new BufferedInputStream(child.getInputStream()));
         printed = new BufferedReader(new InputStreamReader(child.getErrorStream(), StandardCharsets.UTF_8));
-        settings(image).write(out).send();
+        settings().write(out).send();
         assertThat(in.next(100).type()).isEqualTo(FrameType.READY);
     }
 
     private static ProcessBuilder command(SandboxImage image, String... jvmOptions) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 image.java().toString(),
-                "-Djava.security.manager=" + (image.hasSecurityManager() ? "allow" : "disallow"),
                 "--enable-native-access=ALL-UNNAMED",
                 "-Dsun.misc.unsafe.memory.access=allow"));
         command.addAll(List.of(jvmOptions));
@@ -67,9 +65,9 @@ class ChildProcessTest {
         return new ProcessBuilder(command).directory(image.home().toFile());
     }
 
-    private static SandboxProcessSettings settings(SandboxImage image) throws IOException {
+    private static SandboxProcessSettings settings() {
         return new SandboxProcessSettings(
-                1_000, 1_000, 5, 10, image.hasSecurityManager() ? SecurityMode.ALL : SecurityMode.NONE, List.of());
+                1_000, 1_000, 5, 10, List.of());
     }
 
     @AfterEach
@@ -170,7 +168,7 @@ class ChildProcessTest {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         try {
-            settings(image).write(new FrameOutput(fresh.getOutputStream())).send();
+            settings().write(new FrameOutput(fresh.getOutputStream())).send();
             assertThat(new FrameInput(new BufferedInputStream(fresh.getInputStream()))
                             .next(100)
                             .type())

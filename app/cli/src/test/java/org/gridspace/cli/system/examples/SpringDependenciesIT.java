@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Resolves the starter as an application's build does, and runs that application with exactly the resulting jars. */
 class SpringDependenciesIT {
-    private static final String BOOT_4 = "4.2.0";
+    private static final String BOOT_4 = "4.2.1";
     private static final String POM = """
             <project>
               <modelVersion>4.0.0</modelVersion>

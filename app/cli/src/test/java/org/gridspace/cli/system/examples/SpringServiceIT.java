@@ -147,7 +147,7 @@ class SpringServiceIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.5.16", "4.2.0"})
+    @CsvSource({"3.5.16", "4.2.1"})
     void billing_passesItsTestsAndWelcomesAnAccount(String boot) throws Exception {
         copyExample("billing", boot);
         assertThat(maven(0, "-f billing package")).contains("Tests run: 11, Failures: 0, Errors: 0, Skipped: 0");
@@ -192,7 +192,7 @@ class SpringServiceIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.5.16, --restore shop.backup --data restored", "4.2.0, --data queue"})
+    @CsvSource({"3.5.16, --restore shop.backup --data restored", "4.2.1, --data queue"})
     void example_throughKillsAndAMoveToACluster_shipsEachCommittedOrderOnce(String boot, String source)
             throws Exception {
         copyExample("shop", boot);

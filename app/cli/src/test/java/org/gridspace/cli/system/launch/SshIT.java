@@ -86,7 +86,7 @@ class SshIT {
                     .filteredOn(line -> line.contains("m4:"))
                     .singleElement()
                     .asString()
-                    .contains("Install Java 17");
+                    .contains("Install Java 25");
             assertThat(run.err())
                     .filteredOn(line -> line.contains("inner:"))
                     .singleElement()

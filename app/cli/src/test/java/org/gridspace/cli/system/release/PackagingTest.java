@@ -55,11 +55,10 @@ class PackagingTest {
     /** The upstream versions in each distribution's archive. */
     @ParameterizedTest
     @CsvSource({
-        "Debian 12, default-jre-headless, 2:1.17, 0.8.0, 2.38.1, 1.65.2",
-        "Debian 13, default-jre-headless, 2:1.21, 0.12.0, 2.41.5, 1.69",
-        "Ubuntu 24.04, default-jre-headless, 2:1.21, 0.9.0, 2.39.3, 1.66",
-        "Ubuntu 24.04 with only OpenJDK 25, java-runtime-headless, 25, 0.9.0, 2.39.3, 1.66"
-    })
+        "Debian 12 with Temurin, java25-runtime-headless, 25, 0.8.0, 2.38.1, 1.65.2",
+"Debian 13, openjdk-25-jre-headless, 25, 0.12.0, 2.41.5, 1.69",
+"Ubuntu 24.04, java-runtime-headless, 25, 0.9.0, 2.39.3, 1.66"
+})
     void dependencies_onEachSupportedDistribution_canBeMet(
             String distribution, String java, String javaVersion, String bubblewrap, String utilLinux, String helpers)
             throws IOException {
@@ -92,8 +91,8 @@ class PackagingTest {
 
     @Test
     void dependencies_excludeAJavaAndABubblewrapThatAreTooOld() throws IOException {
-        assertThat(unmet(Map.of("default-jre-headless", "2:1.11", "bubblewrap", "0.6.1")))
-                .anyMatch(relation -> relation.startsWith("default-jre-headless"))
+        assertThat(unmet(Map.of("java-runtime-headless", "21", "bubblewrap", "0.6.1")))
+                .anyMatch(relation -> relation.startsWith("openjdk-25-jre-headless"))
                 .anyMatch(relation -> relation.startsWith("bubblewrap"));
     }
 

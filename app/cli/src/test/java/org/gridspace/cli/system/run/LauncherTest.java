@@ -70,26 +70,25 @@ class LauncherTest {
     @ParameterizedTest
     @ValueSource(strings = {"space", "worker"})
     void service_hasTheCompilerOptionsThatLocalGridsAndBenchmarksUse(String command) throws IOException {
-        assertThat(launch(command, java(17), Map.of()))
+        assertThat(launch(command, java(25), Map.of()))
                 .contains(command.equals("worker") ? JitOptions.WORKER : JitOptions.HOST);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {17, 21, 24, 25, 26})
-    void javaOnThePath_from17On_isUsedWithTheOptionsThatItKnows(int version) throws IOException {
+    @ValueSource(ints = {25, 26})
+    void javaOnThePath_from25On_isUsedWithTheOptionsThatItKnows(int version) throws IOException {
         String started = launch(java(version), Map.of());
 
         assertThat(started).startsWith("Java " + version + ":");
-        assertThat(started.contains(UNSAFE)).isEqualTo(version >= 24);
+        assertThat(started).contains(UNSAFE);
         assertThat(started.contains("--enable-final-field-mutation")).isEqualTo(version >= 26);
-        assertThat(started.contains(String.join(" ", JvmArguments.allocationRetries(17))))
-                .isEqualTo(!JvmArguments.allocationRetries(version).isEmpty());
+        
     }
 
-    /** Java 17.0.10 and 21.0.2 reject an experimental option even with {@code IgnoreUnrecognizedVMOptions}. */
+    /** Some updates of Java reject an experimental option even with {@code IgnoreUnrecognizedVMOptions}. */
     @Test
     void node_javaWithExperimentalHeapTrimming_starts() throws IOException {
-        Path home = java(21);
+        Path home = java(26);
         script(home.resolve("bin/java"), """
                 case "$*" in
                   *-XX:+UnlockExperimentalVMOptions*-XX:TrimNativeHeapInterval=*) echo "Started with trimming" ;;
@@ -101,7 +100,7 @@ class LauncherTest {
 
     @Test
     void node_withTheSettingHeap_isStartedWithThatHeap() throws IOException {
-        Path home = java(17);
+        Path home = java(25);
         script(home.resolve("bin/java"), """
                 case "$*" in
                   *" node --print-heap") printf 'A warning\\n-Xmx1024\\n' ;;
@@ -112,66 +111,40 @@ class LauncherTest {
                 .startsWith("Started:")
                 .contains(" -Xmx1024 ")
                 .doesNotContain("warning");
-        assertThat(launch("node", java(21), Map.of())).startsWith("Java 21:").doesNotContain("-Xmx");
+        assertThat(launch("node", java(26), Map.of())).startsWith("Java 26:").doesNotContain("-Xmx");
     }
 
-    @Test
-    void controlGroup_withAMemoryLimit_determinesTheDefaultHeap() throws IOException {
-        Files.writeString(
-                launcher,
-                Files.readString(launcher)
-                        .replace("/proc/", folder + "/proc/")
-                        .replace("/sys/fs/cgroup", folder + "/cgroup"));
-        Files.writeString(Files.createDirectories(folder.resolve("proc/self")).resolve("cgroup"), "0::/pod/space\n");
-        Files.writeString(folder.resolve("proc/meminfo"), "MemTotal:  4000000 kB\n");
-        Files.writeString(
-                Files.createDirectories(folder.resolve("cgroup/pod/space")).resolve("memory.max"), "max\n");
-        Files.writeString(folder.resolve("cgroup/memory.max"), "9000000000\n");
-        assertThat(launch("space", java(17), Map.of())).startsWith("Java 17:").doesNotContain("MaxRAM");
-
-        Files.writeString(folder.resolve("cgroup/pod/memory.max"), "536870912\n");
-        assertThat(launch("space", java(17), Map.of())).startsWith("Java 17:").contains("-XX:MaxRAM=536870912 ");
-        assertThat(launch("space", java(25), Map.of())).doesNotContain("MaxRAM");
-        assertThat(launch("space", java(17), Map.of("JAVA_TOOL_OPTIONS", "-XX:MaxRAM=1g")))
-                .doesNotContain("MaxRAM");
-    }
 
     @Test
     void temporaryFolder_followsTheVariable_unlessItIsUnusableOrThePropertyIsSet() throws IOException {
         String scratch = folder.toRealPath().toString();
 
-        assertThat(launch("each", java(17), Map.of("TMPDIR", scratch))).contains("-Djava.io.tmpdir=" + scratch + " ");
-        assertThat(launch("each", java(17), Map.of("TMPDIR", scratch + "/missing")))
+        assertThat(launch("each", java(25), Map.of("TMPDIR", scratch))).contains("-Djava.io.tmpdir=" + scratch + " ");
+        assertThat(launch("each", java(25), Map.of("TMPDIR", scratch + "/missing")))
                 .contains("ignoring TMPDIR")
                 .doesNotContain("-Djava.io.tmpdir");
-        assertThat(launch("run", java(17), Map.of("TMPDIR", scratch, "JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=/own")))
+        assertThat(launch("run", java(25), Map.of("TMPDIR", scratch, "JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=/own")))
                 .doesNotContain("-Djava.io.tmpdir");
     }
 
     @Test
     void javaHome_comesBeforeThePath_unlessItIsTooOld() throws IOException {
-        assertThat(launch(java(17), Map.of("JAVA_HOME", java(25).toString()))).startsWith("Java 25:");
-        assertThat(launch(java(21), Map.of("JAVA_HOME", java(11).toString()))).startsWith("Java 21:");
+        assertThat(launch(java(25), Map.of("JAVA_HOME", java(27).toString()))).startsWith("Java 27:");
+        assertThat(launch(java(26), Map.of("JAVA_HOME", java(24).toString()))).startsWith("Java 26:");
     }
 
     @Test
     void scriptOfAVersionManager_isAskedWhereItsJavaIs() throws IOException {
-        script(folder.resolve("shims/bin/java"), "echo '    java.home = " + java(21) + "'");
-        assertThat(launch(folder.resolve("shims"), Map.of())).startsWith("Java 21:");
+        script(folder.resolve("shims/bin/java"), "echo '    java.home = " + java(26) + "'");
+        assertThat(launch(folder.resolve("shims"), Map.of())).startsWith("Java 26:");
     }
 
-    @Test
-    void securityManager_takesAJavaThatHasOne() throws IOException {
-        assertThat(launch(java(21), Map.of("JAVA_HOME", java(25).toString(), "GRIDSPACE_SECURITY", "1")))
-                .startsWith("Java 21:")
-                .contains("-Djava.security.manager");
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"/bin/sh", "/bin/bash", "/usr/bin/busybox sh"})
     void environment_withEveryNameOfTheLauncher_reachesJavaUnchanged(String shell) throws IOException {
         assumeTrue(Os.isLinux() && Files.isExecutable(Path.of(shell.split(" ", -1)[0])));
-        Path home = java(17);
+        Path home = java(25);
         script(home.resolve("bin/java"), "/bin/cat /proc/$$/environ; :");
         var builder =
                 new ProcessBuilder(Stream.concat(Stream.of(shell.split(" ")), Stream.of(launcher.toString(), "run"))
@@ -188,16 +161,6 @@ class LauncherTest {
         assertThat(received).isEqualTo(exported);
     }
 
-    @Test
-    void securityManager_withAGridspaceDirectory_usesItsCredentialsAndSecret() throws IOException {
-        Path own = folder.toRealPath().resolve("it's mine");
-
-        assertThat(launch(
-                        "worker",
-                        java(17),
-                        Map.of("GRIDSPACE_SECURITY", "1", "GRIDSPACE_DIR", own.toString(), "GRIDSPACE_KEYS", "")))
-                .contains("-Dgridspace.directory=" + own + " ", "-Dgridspace.keys=" + own + "/keys ");
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"gridspace", "gridspace/launcher"})
@@ -207,8 +170,8 @@ class LauncherTest {
         Files.createDirectories(folder.resolve("cache/" + link).getParent());
         Files.createSymbolicLink(folder.resolve("cache/" + link), folder.resolve("work"));
 
-        assertThat(launch("run", java(17), Map.of("XDG_CACHE_HOME", folder + "/cache")))
-                .startsWith("Java 17:")
+        assertThat(launch("run", java(25), Map.of("XDG_CACHE_HOME", folder + "/cache")))
+                .startsWith("Java 25:")
                 .doesNotContain("SharedArchiveFile");
         assertThat(old).exists();
         assertThat(old.getParent().getParent().toFile().list()).hasSize(1);
@@ -220,20 +183,20 @@ class LauncherTest {
         Path ours = oldArchive("cache/gridspace/launcher/1234567-890");
         Path users = oldArchive("cache/gridspace/launcher/thesis");
 
-        launch("run", java(17), Map.of("XDG_CACHE_HOME", folder + "/cache"));
+        launch("run", java(25), Map.of("XDG_CACHE_HOME", folder + "/cache"));
 
         assertThat(ours.getParent()).doesNotExist();
         assertThat(users).exists();
     }
 
-    /** Makes {@link #launcher} that of a checkout, whose archive the real script has created with Java 17. */
+    /** Makes {@link #launcher} that of a checkout, whose archive the real script has created with Java 25. */
     private Path builtCheckout() throws Exception {
         Path checkout = folder.toRealPath().resolve("checkout");
         Path dist = Files.createDirectories(checkout.resolve("app/cli/target/dist"));
         Files.createFile(dist.resolve(".stamp"));
         launcher = Files.move(launcher, checkout.resolve("gridspace"));
         script(checkout.resolve("packaging/share-classes.sh"), "touch \"$2/classes.jsa\"");
-        Path home = java(17);
+        Path home = java(25);
         script(home.resolve("bin/java"), """
                 for word; do case $word in -XX:ArchiveClassesAtExit=*) touch "${word#*=}" ;; esac; done
                 echo "    java.home = $JAVA_HOME\"""");
@@ -250,7 +213,7 @@ class LauncherTest {
     @ValueSource(strings = {"moved", "copied", "another Java", "updated Java"})
     void classArchive_ofACheckout_isUsedWhileItFitsAndThenRebuilt(String change) throws Exception {
         Path checkout = builtCheckout();
-        Path home = java(17);
+        Path home = java(25);
         Map<String, String> cache = Map.of("XDG_CACHE_HOME", folder + "/cache");
         assertThat(launch("run", home, cache)).contains("SharedArchiveFile=" + checkout + "/app/");
         assertThat(folder.resolve("cache")).doesNotExist();
@@ -263,7 +226,7 @@ class LauncherTest {
             assertThat(shell.directory(folder.toFile()).start().waitFor()).isZero();
             launcher = folder.resolve("elsewhere/gridspace");
         }
-        Path chosen = change.equals("another Java") ? java(25) : home;
+        Path chosen = change.equals("another Java") ? java(27) : home;
 
         assertThat(launch("run", chosen, cache)).startsWith("Java ").doesNotContain("SharedArchiveFile");
         await().untilAsserted(() ->
@@ -275,7 +238,7 @@ class LauncherTest {
     void classArchive_beforeItGetsItsName_isForcedToDisk() throws Exception {
         Path dist = builtCheckout().resolve("app/cli/target/dist");
 
-        assertThat(java(17).resolve("synced")).hasContent(dist + "/classes.part");
+        assertThat(java(25).resolve("synced")).hasContent(dist + "/classes.part");
         assertThat(dist.resolve("classes.jsa")).exists();
     }
 

@@ -1,5 +1,7 @@
 package org.gridspace.local.system.sandbox;
 
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -79,12 +81,30 @@ class NamedGrantsIT {
                 assertThat(pool.submit(connection.apply(granted.getLocalPort())).get())
                         .isEqualTo("connected");
                 assertThatThrownBy(pool.submit(connection.apply(closed))::get)
-                        .hasStackTraceContaining(LOOPBACK + ":" + closed);
+                        .hasStackTraceContaining("not permitted");
             }
-            assertThatThrownBy(pool.submit(() -> status(closed))::get).hasStackTraceContaining("access denied");
+            assertThatThrownBy(pool.submit(() -> status(closed))::get).hasStackTraceContaining("not permitted");
             assertThatThrownBy(pool.submit(
                             () -> Files.writeString(Path.of("/usr/file"), "").toString())::get)
                     .hasCauseInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void network_onePortOfAHost_opensNoOtherToPrograms() throws Exception {
+        try (var granted = new ServerSocket(0, 9, InetAddress.getByName(LOOPBACK));
+                var other = new ServerSocket(0, 9, InetAddress.getByName(LOOPBACK));
+                Grid grid = Grid.local(LocalOptions.builder().workers(1).programs().network(LOOPBACK + ":" + granted.getLocalPort()).build());
+                GridExecutor pool = grid.executor("programs")) {
+            var addresses = Stream.of(LOOPBACK + "/" + granted.getLocalPort(), LOOPBACK + "/" + other.getLocalPort(), "127.0.0.2/" + granted.getLocalPort());
+
+            List<String> complaints = pool.map(addresses, address -> {
+                Process bash = new ProcessBuilder("bash", "-c", "exec 3<> /dev/tcp/" + address).start();
+                return new String(bash.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+            }).toList();
+
+            assertThat(complaints.getFirst()).isEmpty();
+            assertThat(complaints.subList(1, 3)).allMatch(complaint -> complaint.contains("not permitted"));
         }
     }
 
@@ -107,8 +127,8 @@ class NamedGrantsIT {
                     options.policy(Files.writeString(
                             Path.of("tasks.policy"),
                             "grant { permission org.gridspace.policy.SandboxPermission \"everythingInside\"; };"));
-                case "read" -> options.read(Path.of("/usr/share"));
-                default -> options.programs().network(LOOPBACK + ":9");
+                default -> options.read(Path.of("/usr/share"));
+                
             }
             try (Grid grid = Grid.local(options.build());
                     GridExecutor pool = grid.executor("grants")) {
@@ -128,13 +148,13 @@ class NamedGrantsIT {
                         Program.class.getName(),
                         grants)
                 .directory(root.toFile());
-        String change = grants.equals("programs") ? "" : "mount --bind /dev/null /usr/bin/bwrap; ";
+        String change = "mount --bind /dev/null /usr/bin/bwrap; ";
         program.command().addAll(0, List.of("unshare", "--mount", "bash", "-c", change + "exec \"$@\"", "bash"));
         return String.join("\n", JavaProgram.run(program, root).lines());
     }
 
     @ParameterizedTest
-    @CsvSource({"policy, bubblewrap, jvm", "read, all files, jvm", "programs, every address, os"})
+    @CsvSource({"policy, bubblewrap, process", "read, all files, process"})
     void local_grantsThatCannotBeEnforced_startsOnlyAtANamedLevel(String grants, String reason, String level)
             throws Exception {
         String property = "gridspace.sandbox.level=" + level;

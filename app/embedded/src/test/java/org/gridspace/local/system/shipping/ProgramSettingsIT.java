@@ -96,20 +96,6 @@ class ProgramSettingsIT {
                 .noneMatch(line -> line.contains("cannot give tasks"));
     }
 
-    @Test
-    void local_strictPolicy_appliesWhatIsSafeAndWarnsAboutTheRest(@TempDir Path folder) throws Exception {
-        assumeTrue(Runtime.version().feature() < 19, "later versions have no preview features under this policy");
-
-        List<String> lines =
-                outputOf(folder, SourceCheckout.file("policy/strict.policy").toString());
-
-        assertThat(lines).containsSubsequence("same at first", "same after changes");
-        assertThat(lines)
-                .filteredOn(line -> line.contains("cannot give tasks"))
-                .satisfiesExactlyInAnyOrder(
-                        line -> assertThat(line).contains("-Xss65536k", "64 MiB"),
-                        line -> assertThat(line).contains("jdk.shop", "policy"));
-    }
 
     private static List<String> outputOf(Path folder, String... args) throws Exception {
         ProcessBuilder program = JavaProgram.of(

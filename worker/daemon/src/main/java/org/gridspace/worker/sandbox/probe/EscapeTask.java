@@ -16,11 +16,14 @@ import java.util.concurrent.Callable;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 
 /**
- * A self-test task that tries to escape from a sandbox process that has no security manager. Returns the attempts that
+ * A self-test task that tries to escape from a sandbox process. Returns the attempts that
  * succeeded, or {@link ProbeTask#HELD} if none did. Any failure counts as containment, since either the operating
  * system denied the attempt or the target does not exist in the sandbox.
  */
 public final class EscapeTask implements Callable<String>, Serializable {
+    /** The result if the sandbox has blocked every attempt. */
+    public static final String HELD = "held";
+
     private static final long serialVersionUID = 1L;
     private static final String[] FILES = {
         "/etc/passwd",
@@ -60,7 +63,7 @@ public final class EscapeTask implements Callable<String>, Serializable {
         if (!hasPrograms()) {
             programs(breaches);
         }
-        return breaches.length() == 0 ? ProbeTask.HELD : breaches.toString();
+        return breaches.length() == 0 ? HELD : breaches.toString();
     }
 
     /** A sandbox for programs has its own /proc, shared memory and Unix sockets. */

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests large and broadcast values on a worker whose sandbox also has a security manager. */
 class LargeValuesIT {
-    private static final int LAST_JAVA_WITH_SECURITY_MANAGER = 23;
     private static final Map<Integer, Word> WORDS = new HashMap<>();
 
     private record Word(String text) {}
@@ -49,7 +48,7 @@ class LargeValuesIT {
 
     @Test
     void submit_underTheStrictPolicy_valuesArriveAndTheirCopiesAreReused() throws Exception {
-        assumeTrue(Runtime.version().feature() <= LAST_JAVA_WITH_SECURITY_MANAGER, "this Java has no security manager");
+        
         try (TestGrid testGrid = TestGrid.start()) {
             testGrid.startWorkers(1, SourceCheckout.file("policy/strict.policy"));
             try (Grid grid = testGrid.connect();

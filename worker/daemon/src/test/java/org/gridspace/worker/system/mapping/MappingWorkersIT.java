@@ -39,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the same mappings on the program owner's worker, on untrusted workers, and under the strict policy. */
 @Timeout(120)
 class MappingWorkersIT {
-    private static final int LAST_JAVA_WITH_SECURITY_MANAGER = 23;
     private static final String REPEATS = "Random samples repeat";
     private static final long[] ONE = {1};
 
@@ -92,9 +91,7 @@ class MappingWorkersIT {
     class StrictPolicy extends OneWorkerTests {
         @BeforeAll
         void start() throws Exception {
-            assumeTrue(
-                    Runtime.version().feature() <= LAST_JAVA_WITH_SECURITY_MANAGER,
-                    "this Java has no security manager");
+            
             startWorker(config("strict"));
         }
     }

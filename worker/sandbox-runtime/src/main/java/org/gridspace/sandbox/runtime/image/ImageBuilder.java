@@ -19,7 +19,6 @@ import org.gridspace.sandbox.runtime.ChildMain;
 import org.gridspace.sandbox.runtime.grid.SandboxArchiveTraining;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.SecurityMode;
 
 /**
  * Builds runtime images, which consist of the sandbox runtime's jars and a class data sharing archive for one local
@@ -120,12 +119,9 @@ public final class ImageBuilder {
      */
     private static void archive(Jdk jdk, Path image, Path work, SandboxRuntimeClasses classes) {
         try {
-            List<String> names = new ArrayList<>(loaded(jdk, image, work, ChildMain.class, SecurityMode.NONE));
-            if (SandboxImage.hasSecurityManager(jdk.feature())) {
-                names.addAll(loaded(jdk, image, work, ChildMain.class, SecurityMode.ALL));
-            }
-            names.addAll(loaded(jdk, image, work, SandboxArchiveTraining.class, SecurityMode.NONE));
-            names.addAll(classes.codecClassNames()); // a task that uses the grid loads all of them
+            List<String> names = new ArrayList<>(loaded(jdk, image, work, ChildMain.class));
+names.addAll(loaded(jdk, image, work, SandboxArchiveTraining.class));
+names.addAll(classes.codecClassNames()); // a task that uses the grid loads all of them
             Path own = jdk.home().resolve("lib/classlist");
             if (Files.exists(own)) {
                 names.addAll(Files.readAllLines(own));
@@ -150,10 +146,9 @@ public final class ImageBuilder {
         }
     }
 
-    private static List<String> loaded(Jdk jdk, Path image, Path work, Class<?> program, SecurityMode guard)
-            throws IOException {
-        Path loaded = work.resolve("loaded-" + program.getSimpleName() + guard);
-        run(jdk, image, settings(guard), "-Xshare:off", "-XX:DumpLoadedClassList=" + loaded, program.getName());
+    private static List<String> loaded(Jdk jdk, Path image, Path work, Class<?> program) throws IOException {
+        Path loaded = work.resolve("loaded-" + program.getSimpleName());
+        run(jdk, image, settings(), "-Xshare:off", "-XX:DumpLoadedClassList=" + loaded, program.getName());
         return Files.readAllLines(loaded).stream()
                 .map(ImageBuilder::withoutNumber)
                 .toList();
@@ -168,9 +163,9 @@ public final class ImageBuilder {
         return number < 0 ? line : line.substring(0, number);
     }
 
-    private static byte[] settings(SecurityMode guard) throws IOException {
+    private static byte[] settings() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        new SandboxProcessSettings(1 << 20, 1 << 20, 8, 8, guard, List.of())
+        new SandboxProcessSettings(1 << 20, 1 << 20, 8, 8, List.of())
                 .write(new FrameOutput(bytes))
                 .send();
         return bytes.toByteArray();

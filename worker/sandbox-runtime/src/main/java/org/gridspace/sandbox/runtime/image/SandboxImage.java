@@ -29,8 +29,6 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
     /** The file name of the codec jar. The sandbox runtime uses the same name. */
     static final String CODEC = "codec.jar";
 
-    /** The first Java version without a security manager (JEP 486). */
-    private static final int FIRST_WITHOUT_SECURITY_MANAGER = 24;
 
     /** The name of the image directory that the build creates next to the runtime's jar. */
     static final String FOLDER = "runtime-image";
@@ -139,15 +137,7 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
                 .feature();
     }
 
-    /** Returns whether the Java version of this image supports a security manager. */
-    public boolean hasSecurityManager() throws IOException {
-        return hasSecurityManager(feature());
-    }
 
-    /** Returns whether the given Java feature version supports a security manager. */
-    public static boolean hasSecurityManager(int feature) {
-        return feature < FIRST_WITHOUT_SECURITY_MANAGER;
-    }
 
     /** Returns the path of the {@code java} executable. */
     public Path java() {

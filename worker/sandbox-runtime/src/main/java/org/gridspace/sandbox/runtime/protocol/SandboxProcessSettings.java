@@ -10,7 +10,6 @@ import java.util.List;
  * @param outputBytes the maximum number of bytes that a task may print
  * @param threads the maximum number of threads of the job
  * @param files the maximum number of files that the job may create
- * @param guard the kind of security manager to install
  * @param permissions the permissions of the job's classes
  */
 public record SandboxProcessSettings(
@@ -18,7 +17,7 @@ public record SandboxProcessSettings(
         long outputBytes,
         int threads,
         int files,
-        SecurityMode guard,
+        
         List<PermissionSpec> permissions) {
     /** Maximum size of a job's jar, in bytes. */
     public static final int MAX_JAR = 32 << 20;
@@ -92,8 +91,8 @@ public record SandboxProcessSettings(
     public static final List<String> OF_PROGRAMS =
             List.of("/proc/self/status can be read", "/proc/1/cmdline can be read", "/dev/shm can be written");
 
-    /** The system property that is set if a process in the mode {@link SecurityMode#NONE} must check its connections. */
-    public static final String CHECKS_HOSTS = "gridspace.sandbox.checks-hosts";
+    /** The system property with the granted addresses and ports, if the process must check its connections. */
+    public static final String HOSTS = "gridspace.sandbox.hosts";
 
     /** The system property that is set if the process runs under bubblewrap. */
     public static final String ISOLATED = "gridspace.sandbox.isolated";
@@ -112,15 +111,6 @@ public record SandboxProcessSettings(
 
     private static final int MAX_PERMISSIONS = 100_000;
 
-    /** The kind of security manager that a sandbox process installs. */
-    public enum SecurityMode {
-        /** No security manager; the permissions are not enforced. */
-        NONE,
-        /** Enforces the permissions only for actions with effects outside the process. */
-        OUTWARD,
-        /** Enforces the permissions for all actions. */
-        ALL
-    }
 
     /**
      * A serializable description of one permission.
@@ -146,22 +136,11 @@ public record SandboxProcessSettings(
         return false;
     }
 
-    /** Creates settings with a security manager that enforces the permissions for all actions. */
-    public SandboxProcessSettings(
-            int resultBytes, long outputBytes, int threads, int files, List<PermissionSpec> permissions) {
-        this(resultBytes, outputBytes, threads, files, SecurityMode.ALL, permissions);
-    }
-
-    /** Returns a copy of these settings with another kind of security manager. */
-    public SandboxProcessSettings withGuard(SecurityMode other) {
-        return new SandboxProcessSettings(resultBytes, outputBytes, threads, files, other, permissions);
-    }
-
     /** Returns a copy of these settings with additional permissions. */
     public SandboxProcessSettings with(List<PermissionSpec> more) {
         List<PermissionSpec> all = new ArrayList<>(permissions);
         all.addAll(more);
-        return new SandboxProcessSettings(resultBytes, outputBytes, threads, files, guard, all);
+        return new SandboxProcessSettings(resultBytes, outputBytes, threads, files, all);
     }
 
     /** Writes these settings to a new frame, without sending it. */
@@ -171,7 +150,7 @@ public record SandboxProcessSettings(
                 .longNumber(outputBytes)
                 .number(threads)
                 .number(files)
-                .number(guard.ordinal())
+                
                 .number(permissions.size());
         for (PermissionSpec permit : permissions) {
             out.text(permit.className()).text(permit.target()).text(permit.actions());
@@ -185,11 +164,8 @@ public record SandboxProcessSettings(
         long outputBytes = frame.longNumber();
         int threads = frame.number();
         int files = frame.number();
-        int guard = frame.number();
+        
         int count = frame.number();
-        if (guard < 0 || guard >= SecurityMode.values().length) {
-            throw new BadFrameException("the settings of the sandbox process have an unknown security manager mode");
-        }
         if (count < 0 || count > MAX_PERMISSIONS) {
             throw new BadFrameException(
                     "the settings of the sandbox process have an invalid number of permissions: " + count);
@@ -200,6 +176,6 @@ public record SandboxProcessSettings(
         }
         frame.end();
         return new SandboxProcessSettings(
-                resultBytes, outputBytes, threads, files, SecurityMode.values()[guard], permissions);
+                resultBytes, outputBytes, threads, files, permissions);
     }
 }

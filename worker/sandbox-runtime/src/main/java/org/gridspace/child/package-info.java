@@ -1,5 +1,0 @@
-/** Holds an exception of {@code org.gridspace.sandbox.runtime} whose serialized name must not change. */
-@NullMarked
-package org.gridspace.child;
-
-import org.jspecify.annotations.NullMarked;
