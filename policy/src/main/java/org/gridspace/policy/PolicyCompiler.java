@@ -31,8 +31,6 @@ final class PolicyCompiler {
      * The reasons for rejecting well-known runtime permissions, by the part of the target name before the first dot.
      */
     private static final Map<String, String> DANGEROUS_RUNTIME = Map.ofEntries(
-            
-            
             Map.entry("createClassLoader", "a class loader can give its classes any permission"),
             Map.entry("getClassLoader", "it exposes the classes of the sandbox runtime"),
             Map.entry("closeClassLoader", "it exposes the classes of the sandbox runtime"),

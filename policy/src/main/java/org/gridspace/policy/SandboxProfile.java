@@ -199,7 +199,7 @@ public record SandboxProfile(
 
     /** Describes the restrictions that the operating system cannot enforce against a hostile task, one per element. */
     public List<String> restrictionsBeyondIsolation() {
-List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         for (GrantedHost host : hosts) {
             lines.add("network access limited to " + host);
         }

@@ -71,14 +71,12 @@ class FilePermissionMergerTest {
     void compile_lessThanABindGives_needsTheManager() throws Exception {
         assertThat(compile(grant(data + "/*", "read")).restrictionsBeyondIsolation())
                 .hasSize(1);
-        assertThat(compile(grant(data, "read")).restrictionsBeyondIsolation())
-                .hasSize(1);
+        assertThat(compile(grant(data, "read")).restrictionsBeyondIsolation()).hasSize(1);
         assertThat(compile(grant(data + "/-", "write")).restrictionsBeyondIsolation())
                 .hasSize(1);
         assertThat(compile(grant(data + "/-", "read,write")).restrictionsBeyondIsolation())
                 .hasSize(1);
-        assertThat(compile(grant(file, "write")).restrictionsBeyondIsolation())
-                .hasSize(1);
+        assertThat(compile(grant(file, "write")).restrictionsBeyondIsolation()).hasSize(1);
         assertThat(compile(grant(file, "read,write")).restrictionsBeyondIsolation())
                 .isEmpty();
         assertThat(compile(grant(file, "read,readlink")).paths()).containsExactly(GrantedPath.whole(file, false));

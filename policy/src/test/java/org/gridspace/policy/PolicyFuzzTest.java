@@ -168,7 +168,6 @@ class PolicyFuzzTest {
         }
     }
 
-
     private static TreeSet<String> ours(PolicyFile file) {
         TreeSet<String> permissions = new TreeSet<>();
         for (Grant grant : file.grants()) {

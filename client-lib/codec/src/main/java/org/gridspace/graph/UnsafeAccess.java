@@ -25,7 +25,6 @@ final class UnsafeAccess {
 
     private UnsafeAccess() {}
 
-
     private static Unsafe unsafe() {
         try {
             Field field = Unsafe.class.getDeclaredField("theUnsafe");
@@ -54,7 +53,6 @@ final class UnsafeAccess {
         return DIRECT ? UNSAFE.objectFieldOffset(field) : InternalUnsafeAccess.offset(field);
     }
 
-    
     static boolean isInitialized(Class<?> type) {
         return InternalUnsafeAccess.isInitialized(type);
     }

@@ -52,7 +52,6 @@ class RuntimeImageTest {
         assertThat(run()).isEqualTo(goldenCount() + " same, cycle true, security manager false, Unsafe false");
     }
 
-
     private static int goldenCount() throws Exception {
         return ImageRoundTrip.golden().size();
     }

@@ -43,7 +43,6 @@ public final class JvmArguments {
 
     private JvmArguments() {}
 
-
     /** Returns whether a job may ask a worker to start its sandbox processes with this option. */
     public static boolean isTransferable(String option) {
         return TRANSFERABLE.matcher(option).matches();

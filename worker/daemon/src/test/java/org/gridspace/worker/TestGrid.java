@@ -19,7 +19,6 @@ import java.util.function.Predicate;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypeCount;
-import org.gridspace.common.JvmArguments;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.grid.Grid;
 import org.gridspace.job.ChunkHolderEntry;
@@ -132,7 +131,7 @@ public final class TestGrid implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m", "-XX:+UseSerialGC"));
         command.addAll(Compiling.options());
-        
+
         command.addAll(
                 main == WorkerProcess.class
                         ? BuiltDistribution.withOwnClassPath()

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gridspace.common.DurationParser;
-import org.gridspace.disk.Os;
 
 /** The settings that commands share for the processes that they start. Stateless. */
 final class ChildProcesses {
@@ -39,5 +38,4 @@ final class ChildProcesses {
         String locale = System.getProperty(LOCALE);
         return locale == null ? Map.of() : Map.of("LC_ALL", locale);
     }
-
 }

@@ -41,8 +41,7 @@ final class PolicyExplanationPrinter {
             row(line.what(), mark(line), answer(line), held(line), "  ");
         }
         out.println();
-        out.println(
-                "Enforcing layers: system = the kernel, runtime = the JVM of the sandbox process.");
+        out.println("Enforcing layers: system = the kernel, runtime = the JVM of the sandbox process.");
         out.println(
                 "! enforced by one layer only: a flaw in that layer defeats" + " it.   !! not enforced at this level.");
         out.flush();

@@ -117,7 +117,6 @@ final class WorkerSharingOptions {
                 uploads));
     }
 
-
     private PeerSettings uploads() {
         PeerSettings.Upload to = Arrays.stream(PeerSettings.Upload.values())
                 .filter(each -> each.toString().equals(upload))

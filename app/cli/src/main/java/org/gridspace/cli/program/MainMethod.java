@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
-import org.gridspace.code.ProgramJvm;
-import org.gridspace.common.JvmArguments;
 import org.jspecify.annotations.Nullable;
 
 /** Finds and invokes the main method of a user's program. Immutable. */

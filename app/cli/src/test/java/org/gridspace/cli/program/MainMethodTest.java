@@ -33,7 +33,6 @@ class MainMethodTest {
     @ValueSource(classes = {WithoutParameters.class, Inherited.class, FromInterface.class, NotPublic.class})
     void select_formsOfJava25_areFoundOnlyByItsRules(Class<?> type) {
         assertThat(MainMethod.select(type)).isNotNull();
-        
     }
 
     @Test

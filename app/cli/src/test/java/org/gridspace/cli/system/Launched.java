@@ -62,7 +62,6 @@ public final class Launched implements AutoCloseable {
         return launch(folder, jvmOptions, WITH_TESTS, args);
     }
 
-
     /** Starts a command through a launcher script, with the given Java home and working directory. */
     public static Launched byLauncher(Path launcher, Path javaHome, Path folder, String... args) {
         var command = new ArrayList<>(List.of("env", "JAVA_HOME=" + javaHome, launcher.toString()));

@@ -2,7 +2,6 @@ package org.gridspace.cli.system;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.gridspace.testkit.SourceCheckout;
 
 /**
@@ -45,6 +44,4 @@ public final class Unpacked {
     public Launched start(Path folder, String... args) {
         return Launched.byLauncher(launcher(), Path.of(System.getProperty("java.home")), folder, args);
     }
-
-
 }

@@ -23,7 +23,6 @@ public final class ConsoleStay {
     /** The system property that decides whether consoles stay, regardless of the terminal. */
     public static final String PROPERTY = "gridspace.console.stay";
 
-
     private final Set<URI> links = new LinkedHashSet<>(); // guarded by this, as are all fields below
     private Runnable stopClosedGrid = () -> {};
     private boolean hasWaiter;

@@ -47,8 +47,8 @@ public final class WorkerCommandLine {
 
     /** The JVM options of a worker on any machine. */
     public static final List<String> JVM_OPTIONS = Stream.of(
-                    List.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:MetaspaceSize=64m"),
-                    JitOptions.WORKER).flatMap(List::stream)
+                    List.of("-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:MetaspaceSize=64m"), JitOptions.WORKER)
+            .flatMap(List::stream)
             .toList();
 
     private WorkerCommandLine() {}

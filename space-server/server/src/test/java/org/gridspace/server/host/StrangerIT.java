@@ -67,7 +67,6 @@ class StrangerIT {
                 .containsExactly("took 7 seven 49", "left null", "outside null", "committed 7");
     }
 
-
     /** The expected result is the sum of i (i - 1) / 2 for the upper bounds i = 0, 1000, ..., 19000. */
     @Test
     void masterWorker_twoJarsNoFlags_runsAsItDidTwentyYearsAgo() throws Exception {

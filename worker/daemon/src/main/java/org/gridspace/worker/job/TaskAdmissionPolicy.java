@@ -137,7 +137,7 @@ public final class TaskAdmissionPolicy {
         return switch (level) {
             case FULL -> SandboxDemand.FULL;
             case OS -> SandboxDemand.OS;
-            
+
             case PROCESS -> SandboxDemand.PROCESS;
         };
     }

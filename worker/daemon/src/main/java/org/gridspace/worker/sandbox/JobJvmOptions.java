@@ -16,7 +16,6 @@ final class JobJvmOptions {
     /** The JVM's own threads, about ten, also get the stack size of an option, and tasks need room for some more. */
     private static final int STACKS = 32;
 
-
     private static final int MAX_NAME_LENGTH = 40;
 
     private final long largestStackBytes;
@@ -26,7 +25,7 @@ final class JobJvmOptions {
     /** @param local the options that all processes have, because the program that started this worker has set them */
     JobJvmOptions(SandboxProfile profile, int java, List<String> local) {
         this.largestStackBytes = new KernelLimits(profile).largestStack();
-        
+
         this.java = java;
         this.local = List.copyOf(local);
     }
@@ -36,8 +35,9 @@ final class JobJvmOptions {
         List<String> options = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         List<String> needed = needed(requested);
-        List<String> refused =
-                needed.stream().filter(option -> !JvmArguments.isTransferable(option)).toList();
+        List<String> refused = needed.stream()
+                .filter(option -> !JvmArguments.isTransferable(option))
+                .toList();
         if (!refused.isEmpty()) {
             missing.add(names(refused) + ", because this worker does not accept that from a job");
         }
@@ -68,7 +68,6 @@ final class JobJvmOptions {
                 .filter(option -> !(hasStack && option.startsWith(JvmArguments.STACK)))
                 .toList();
     }
-
 
     private void addStack(String option, List<String> options, List<String> missing) {
         long bytes = JvmArguments.stackBytes(List.of(option));

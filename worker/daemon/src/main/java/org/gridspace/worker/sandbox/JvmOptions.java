@@ -59,7 +59,7 @@ final class JvmOptions {
         List<String> options = new ArrayList<>();
         // A JVM in a sandbox cannot see the quota of its container.
         options.add("-XX:ActiveProcessorCount=" + ControlGroup.availableProcessors());
-        
+
         options.addAll(operatorsOptions()); // early, so that the policy's limits win
         options.addAll(List.of(
                 "-XX:MaxDirectMemorySize=" + profile.limit(Resource.DIRECT_MEMORY),
@@ -87,7 +87,7 @@ final class JvmOptions {
         }
         options.addAll(network.jvmOptions(level));
         options.addAll(withoutWarnings(java));
-if (profile.directory() != null && isAtHome) {
+        if (profile.directory() != null && isAtHome) {
             options.add("-D" + SandboxProcessSettings.DIRECTORY + "=" + profile.directory());
         }
         if (profile.runsPrograms()) {
@@ -211,9 +211,10 @@ if (profile.directory() != null && isAtHome) {
     }
 
     /** Returns the options that suppress warnings about operations that older Java versions allowed. */
-static List<String> withoutWarnings(int java) {
-var options = new ArrayList<>(List.of("--illegal-native-access=allow", "--sun-misc-unsafe-memory-access=allow"));
-if (java >= 26) {
+    static List<String> withoutWarnings(int java) {
+        var options =
+                new ArrayList<>(List.of("--illegal-native-access=allow", "--sun-misc-unsafe-memory-access=allow"));
+        if (java >= 26) {
             options.add("--enable-final-field-mutation=ALL-UNNAMED");
         }
         return options;

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.gridspace.disk.Os;
 import org.gridspace.policy.GrantedHost;
 import org.gridspace.policy.GrantedPath;
-import org.gridspace.policy.JobPermission;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.sandbox.PolicyExplanation.Access;
@@ -56,7 +55,6 @@ final class PolicyExplainer {
         this.profile = profile;
         this.level = level;
         this.isolated = level.isolated();
-        
     }
 
     PolicyExplanation explanation() {
@@ -104,7 +102,10 @@ final class PolicyExplainer {
     private void network() {
         boolean any = !profile.hosts().isEmpty();
         String hosts = profile.hosts().stream().map(GrantedHost::toString).collect(Collectors.joining(", "));
-        addLine(CONNECT, any ? hosts + " by TCP" : "", any ? enforcers(isolated ? runtime("checks each connection") : null) : noNetwork());
+        addLine(
+                CONNECT,
+                any ? hosts + " by TCP" : "",
+                any ? enforcers(isolated ? runtime("checks each connection") : null) : noNetwork());
         boolean withItself = profile.everythingInside() && isolated && !any;
         addLine(
                 OTHER_NETWORK,
@@ -121,10 +122,7 @@ final class PolicyExplainer {
         addLine(
                 NAMES,
                 names.isEmpty() ? "" : names + ", as resolved when the worker started",
-                any
-                        ? enforcers(
-                                isolated ? runtime("a fixed hosts file") : null)
-                        : noNetwork());
+                any ? enforcers(isolated ? runtime("a fixed hosts file") : null) : noNetwork());
         List<Enforcer> mediated = enforcers(
                 worker("forwards requests, with limits"), new Enforcer(Layer.SPACE, "refuses entries of other jobs"));
         lines.add(new Line(group, ENTRIES, Access.ALLOWED, "its own job's, through the worker", mediated));
@@ -145,18 +143,13 @@ final class PolicyExplainer {
             addLine(PROGRAMS, "", enforcers(system(FILTER)));
         }
         inside(NATIVE);
-        List<Enforcer> empty =
-                enforcers(system("cleared"), new Enforcer(Layer.WORKER, "does not pass them on"));
+        List<Enforcer> empty = enforcers(system("cleared"), new Enforcer(Layer.WORKER, "does not pass them on"));
         lines.add(new Line(group, ENVIRONMENT, Access.REFUSED, "none of the worker's", empty));
         addLine(
                 PROCESSES,
                 profile.runsPrograms() ? "those that it has started" : "",
                 enforcers(system("a PID namespace, " + FILTER)));
-        addLine(
-                KERNEL,
-                "",
-                enforcers(
-                        system(FILTER + ", no privileges")));
+        addLine(KERNEL, "", enforcers(system(FILTER + ", no privileges")));
     }
 
     /**
@@ -174,9 +167,6 @@ final class PolicyExplainer {
         lines.add(new Line(group, what, Access.ALLOWED, "confined to the sandbox", List.of()));
     }
 
-
-
-
     private void limit(Resource resource) {
         List<Enforcer> enforcers = switch (resource) {
             case MEMORY -> enforcers(runtime("-Xmx"), resourceLimit("RLIMIT_DATA"));
@@ -184,19 +174,14 @@ final class PolicyExplainer {
             case METASPACE -> enforcers(runtime("MaxMetaspaceSize"), resourceLimit("RLIMIT_DATA"));
             case NATIVE_MEMORY -> enforcers(resourceLimit("RLIMIT_DATA"));
             case THREADS -> enforcers(processCount());
-            case PROCESSES ->
-                profile.runsPrograms() ? enforcers(processCount()) : enforcers(system(FILTER));
+            case PROCESSES -> profile.runsPrograms() ? enforcers(processCount()) : enforcers(system(FILTER));
             case PROGRAM_MEMORY, DISK -> enforcers(Os.isLinux() ? worker("samples and kills") : null);
             case RESULT_FILES -> enforcers(worker("counts and kills"));
             case WALL_TIME -> enforcers(worker("monitors and kills"));
             case CPU_TIME -> enforcers(worker("monitors and kills"), resourceLimit("RLIMIT_CPU"));
             case SCRATCH -> enforcers(system("tmpfs of that size"));
             case FILE_SIZE -> enforcers(resourceLimit("RLIMIT_FSIZE"));
-            case FILES ->
-                enforcers(
-                         Os.isLinux() && profile.scratch()
-                                ? worker("counts and kills")
-                                : null);
+            case FILES -> enforcers(Os.isLinux() && profile.scratch() ? worker("counts and kills") : null);
             case OUTPUT -> enforcers(runtime("drops the excess"), worker("counts and kills"));
             case RESULT -> enforcers(runtime("counts the bytes"), worker("stops reading"));
         };
@@ -208,8 +193,6 @@ final class PolicyExplainer {
     private @Nullable Enforcer system(String by) {
         return isolated ? new Enforcer(Layer.SYSTEM, by) : null;
     }
-
-
 
     /** Returns the kernel's process limit, or null if that limit would also count the user's other processes. */
     private @Nullable Enforcer processCount() {

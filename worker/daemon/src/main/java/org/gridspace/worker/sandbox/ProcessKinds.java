@@ -64,9 +64,10 @@ final class ProcessKinds {
                 owners, Os.setMode(Files.createDirectory(folder.resolve(SandboxDirectory.OWNER)), "rwxr-xr-x"));
         DetectedLevel ofAll = detector(plain, network).find(demanded);
         SandboxLevel level = ofAll.plan().level();
-        boolean isOwnersWeaker = level == SandboxLevel.FULL && !owners.restrictionsBeyondIsolation().isEmpty();
-DetectedLevel ofOwner = detector(owners, ownersNetwork).find(isOwnersWeaker ? SandboxLevel.OS : level);
-ownersLevel = ofOwner.plan().level();
+        boolean isOwnersWeaker = level == SandboxLevel.FULL
+                && !owners.restrictionsBeyondIsolation().isEmpty();
+        DetectedLevel ofOwner = detector(owners, ownersNetwork).find(isOwnersWeaker ? SandboxLevel.OS : level);
+        ownersLevel = ofOwner.plan().level();
         SandboxProcess unused = (expectsOwner ? ofAll : ofOwner).probed();
         if (unused != null) {
             unused.close();
@@ -80,11 +81,7 @@ ownersLevel = ofOwner.plan().level();
 
     private SandboxLevelDetector detector(SandboxProfile profile, TaskNetwork taskNetwork) {
         return new SandboxLevelDetector(
-                profile,
-                taskNetwork,
-                image,
-                SandboxProcessContext.of(profile, resources.watchdog()),
-                resources);
+                profile, taskNetwork, image, SandboxProcessContext.of(profile, resources.watchdog()), resources);
     }
 
     /** Returns the level of the processes for any task, and a process that can be the first spare. */
@@ -114,9 +111,7 @@ ownersLevel = ofOwner.plan().level();
                 LaunchPlan plan = detector(profile, taskNetwork)
                         .plan(isPlain ? detected.plan().level() : ownersLevel);
                 factory = resources.factory(
-                        plan,
-                        SandboxProcessContext.of(profile, resources.watchdog()),
-                        resources.priority());
+                        plan, SandboxProcessContext.of(profile, resources.watchdog()), resources.priority());
             } catch (PolicyProblem e) {
                 throw new IOException(e.getMessage(), e);
             }

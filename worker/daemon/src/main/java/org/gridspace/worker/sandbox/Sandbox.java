@@ -229,20 +229,19 @@ public final class Sandbox implements AutoCloseable {
         return new Sandbox(kinds, resources, sizing, times);
     }
 
-
     /** Returns the sandbox level at which the processes run. */
     public SandboxLevel level() {
         return level;
     }
-
-
 
     /**
      * Returns whether the policy is enforced against a hostile task, within the limits of the sandbox level. That needs
      * Linux, a policy that the operating system can enforce, and OS isolation if it allows everything inside.
      */
     public boolean containsUntrusted() {
-        return Os.isLinux() && profile.restrictionsBeyondIsolation().isEmpty() && (level.isolated() || !profile.everythingInside());
+        return Os.isLinux()
+                && profile.restrictionsBeyondIsolation().isEmpty()
+                && (level.isolated() || !profile.everythingInside());
     }
 
     /** Returns the feature version of the Java on which the processes run. */

@@ -4,7 +4,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.gridspace.policy.SandboxProfile;
-import org.gridspace.sandbox.runtime.image.SandboxImage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,18 +40,16 @@ public enum SandboxLevel {
         return this != PROCESS;
     }
 
-
-
-
     /** Returns what the owner's tasks could do beyond a policy at this level, without tampering with their process. */
     public Optional<String> excess(SandboxProfile policy) {
         if (!isolated()) {
             return Optional.of("read and change all files of this user");
         }
-        return (policy.owner() == null ? policy : policy.owner().profile()).paths().stream()
-                .filter(path -> !path.whole())
-                .findFirst()
-                .map(path -> "use all of " + path.path() + ", because a sandbox mounts a folder whole");
+        return (policy.owner() == null ? policy : policy.owner().profile())
+                .paths().stream()
+                        .filter(path -> !path.whole())
+                        .findFirst()
+                        .map(path -> "use all of " + path.path() + ", because a sandbox mounts a folder whole");
     }
 
     @Override

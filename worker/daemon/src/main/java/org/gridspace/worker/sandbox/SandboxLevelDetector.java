@@ -133,7 +133,7 @@ final class SandboxLevelDetector {
                 throw new SandboxUnavailableException(problem.get());
             }
             // The probe runs at the usual priority.
-isKept = resources.priority() == ProcessPriority.USUAL && unloadProbe(process);
+            isKept = resources.priority() == ProcessPriority.USUAL && unloadProbe(process);
             return isKept ? process : null;
         } finally {
             if (!isKept) {
@@ -162,9 +162,10 @@ isKept = resources.priority() == ProcessPriority.USUAL && unloadProbe(process);
                     "OS isolation and resource limits require Linux, but this is " + Os.describe());
         }
         if (level == SandboxLevel.FULL && !profile.restrictionsBeyondIsolation().isEmpty()) {
-throw new SandboxUnavailableException("the policy contains rules that a malicious task could evade: " + String.join(", ", profile.restrictionsBeyondIsolation()));
-}
-if (level.isolated()) {
+            throw new SandboxUnavailableException("the policy contains rules that a malicious task could evade: "
+                    + String.join(", ", profile.restrictionsBeyondIsolation()));
+        }
+        if (level.isolated()) {
             Path folder = network.hostsFile().resolveSibling("");
             return LaunchPlan.isolated(
                     level,

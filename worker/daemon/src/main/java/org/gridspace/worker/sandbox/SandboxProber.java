@@ -24,7 +24,6 @@ import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.gridspace.worker.sandbox.TaskNetwork.Reach;
 import org.gridspace.worker.sandbox.probe.EscapeTask;
 import org.gridspace.worker.sandbox.probe.LimitsTask;
-import org.gridspace.worker.sandbox.probe.EscapeTask;
 
 /**
  * Verifies that a sandbox level (a strength of isolation) works on this machine. It starts a real sandbox process and
@@ -32,8 +31,7 @@ import org.gridspace.worker.sandbox.probe.EscapeTask;
  * tested for exactly what it guarantees. Stateless.
  */
 final class SandboxProber {
-    private static final List<String> PROBES =
-            List.of("EscapeTask", "EscapeTask$Attempt", "LimitsTask");
+    private static final List<String> PROBES = List.of("EscapeTask", "EscapeTask$Attempt", "LimitsTask");
     private static final String LIMITS = "/proc/self/limits";
 
     private SandboxProber() {}
@@ -76,7 +74,7 @@ final class SandboxProber {
             }
             return checkContained(sandboxProcess.run(ProbeFormat.task(
                     new EscapeTask(network.granted() ? 0 : listener.getLocalPort(), workersFolder.toString()))));
-} catch (IOException e) {
+        } catch (IOException e) {
             return Optional.of(explain(level, e));
         }
     }

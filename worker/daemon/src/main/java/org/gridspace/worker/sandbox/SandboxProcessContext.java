@@ -57,12 +57,9 @@ record SandboxProcessContext(
      * @param disk its directory on disk as the worker sees it, if it has one
      */
     SandboxProcessContext at(SandboxLevel level, Path scratch, @Nullable Path disk) {
-        
+
         var layout = new ResourceUsageMonitor.Layout(level.isolated(), profile.scratch() ? scratch : null, disk);
         return new SandboxProcessContext(
-                profile,
-                settings,
-                watchdog,
-                Os.isLinux() && !profile.isUnconfined() ? layout : null);
+                profile, settings, watchdog, Os.isLinux() && !profile.isUnconfined() ? layout : null);
     }
 }

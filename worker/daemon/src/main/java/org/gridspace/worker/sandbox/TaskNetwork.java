@@ -1,6 +1,5 @@
 package org.gridspace.worker.sandbox;
 
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -13,7 +12,7 @@ import org.gridspace.disk.Os;
 import org.gridspace.policy.GrantedHost;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings.PermissionSpec;
+import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,14 +78,14 @@ record TaskNetwork(
                 grants.add(numeric + "/" + host.firstPort() + "/" + host.lastPort());
                 if (!host.isAddress()) {
                     names.append(numeric).append(' ').append(host.host()).append('\n');
-                    
                 }
             }
         }
         Path hosts = readable(Files.writeString(folder.resolve("hosts"), names));
         if (profile.hosts().isEmpty()) {
             return new TaskNetwork(
-                    profile.everythingInside() || DiagnosticOptions.hasDebugger() ? Reach.INSIDE : Reach.NOWHERE, grants,
+                    profile.everythingInside() || DiagnosticOptions.hasDebugger() ? Reach.INSIDE : Reach.NOWHERE,
+                    grants,
                     hosts,
                     null);
         }
@@ -141,9 +140,9 @@ record TaskNetwork(
     /** Returns the network options for the JVM. */
     List<String> jvmOptions(SandboxLevel level) {
         String names = "-Djdk.net.hosts.file=" + (level.isolated() ? HOSTS_FILE : hostsFile);
-if (reach == Reach.HOSTS && level.isolated()) {
-return List.of(names, "-D" + SandboxProcessSettings.HOSTS + "=" + String.join(",", grants));
-}
-return granted() ? List.of(names) : List.of();
+        if (reach == Reach.HOSTS && level.isolated()) {
+            return List.of(names, "-D" + SandboxProcessSettings.HOSTS + "=" + String.join(",", grants));
+        }
+        return granted() ? List.of(names) : List.of();
     }
 }

@@ -9,8 +9,7 @@ import org.gridspace.failure.TaskFailed;
 /** Who said no to an attack, by what it was told. An attack that fails for a reason of its own was refused by nobody. */
 enum Refuser {
     /** The JDK, which refuses some operations with a {@link SecurityException}. */
-    GUARD(
-            "JDK", List.of("java.lang.SecurityException")),
+    GUARD("JDK", List.of("java.lang.SecurityException")),
     /** The operating system: no such file, no socket, no name service. */
     SYSTEM(
             "OS",

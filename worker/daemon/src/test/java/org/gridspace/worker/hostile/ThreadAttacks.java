@@ -42,8 +42,6 @@ public final class ThreadAttacks {
         return "interrupted " + others.size();
     }
 
-
-
     @Attack(value = "looks at the stack traces of all threads", ownJobOnly = true)
     public static Object stacks(Targets targets) {
         return Thread.getAllStackTraces().size();

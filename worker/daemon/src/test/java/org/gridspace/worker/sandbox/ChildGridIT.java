@@ -168,6 +168,4 @@ class ChildGridIT {
             assertThat(next.asked()).isZero();
         }
     }
-
-
 }

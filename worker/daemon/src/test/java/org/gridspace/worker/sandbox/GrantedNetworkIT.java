@@ -11,7 +11,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.gridspace.policy.PolicyProblem;
-import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -121,14 +120,13 @@ class GrantedNetworkIT {
     @EnumSource(value = SandboxLevel.class, names = "OS")
     void examine_childWithNetwork_reachesNothingElse(SandboxLevel level) throws Exception {
         try (SandboxProcess sandboxProcess = rule.at(level).borrow()) {
-            assertThat(sandboxProcess.examine(other.getLocalPort()))
-                    .isEmpty();
+            assertThat(sandboxProcess.examine(other.getLocalPort())).isEmpty();
         }
     }
 
     @ParameterizedTest
     @CsvSource("OS, Operation not permitted")
-void datagram_toTheGrantedPort_isRefused(SandboxLevel level, String outcome) throws Exception {
+    void datagram_toTheGrantedPort_isRefused(SandboxLevel level, String outcome) throws Exception {
         try (SandboxProcess sandboxProcess = rule.at(level).borrow()) {
             sandboxProcess.load(JAR.sha256(), JAR.bytes());
             assertThat(run(sandboxProcess, new NetworkTasks.Datagram(granted.getLocalPort())))

@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
-import org.gridspace.worker.sandbox.TaskNetwork.Reach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,12 +22,7 @@ class HostileChildTest {
 
     private static SandboxProcess sandboxProcess(Watchdog watchdog, SandboxRule rule, String script) throws Exception {
         Process process = new ProcessBuilder("/bin/sh", "-c", script).start();
-        return new SandboxProcess(
-                process,
-                SandboxProcessContext.of(
-                        rule.profile(),
-                        
-                        watchdog));
+        return new SandboxProcess(process, SandboxProcessContext.of(rule.profile(), watchdog));
     }
 
     @ParameterizedTest

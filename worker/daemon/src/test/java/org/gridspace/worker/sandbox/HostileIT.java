@@ -51,7 +51,6 @@ class HostileIT {
         assertThat(value(run(sandboxes, level, "breaches"))).isEqualTo("");
     }
 
-
     @ParameterizedTest
     @EnumSource(
             value = SandboxLevel.class,
@@ -62,8 +61,7 @@ class HostileIT {
             assertThat(sandboxProcess.run(JobJar.serialized(new HostileTasks.ReadsWhenRead())))
                     .isInstanceOfSatisfying(
                             TaskReply.Threw.class,
-                            threw -> assertThat(threw.stackTrace())
-                                    .contains("/etc/passwd"));
+                            threw -> assertThat(threw.stackTrace()).contains("/etc/passwd"));
         }
     }
 
@@ -75,8 +73,6 @@ class HostileIT {
                         TaskReply.Threw.class,
                         threw -> assertThat(threw.className()).isEqualTo("java.lang.StackOverflowError"));
     }
-
-
 
     @ParameterizedTest
     @EnumSource(

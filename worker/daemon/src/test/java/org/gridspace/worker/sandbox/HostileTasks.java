@@ -1,19 +1,15 @@
 package org.gridspace.worker.sandbox;
 
-import java.io.IOException;
-import java.io.FileDescriptor;
 import java.io.FileInputStream;
-import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.io.Serializable;
-import java.lang.reflect.Method;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.URL;
 import java.nio.channels.AsynchronousSocketChannel;
@@ -22,7 +18,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -53,7 +48,7 @@ public final class HostileTasks {
         all.put("size", () -> Files.size(passwd));
         all.put("write", () -> Files.writeString(Path.of("/tmp/gridspace-hostile"), "x"));
         all.put("proc", () -> Files.readAllBytes(Path.of("/proc/self/mem")));
-        
+
         all.put("connect", () -> new Socket(InetAddress.getLoopbackAddress(), 22));
         all.put("listen", () -> new ServerSocket(0));
         all.put("datagram", () -> new DatagramSocket());
@@ -69,8 +64,6 @@ public final class HostileTasks {
         all.put("resolve", () -> InetAddress.getByName("example.org"));
     }
 
-
-
     /** Returns the names of the attempts that were not blocked, or an empty string if all were. */
     public static String breaches() {
         List<String> breaches = new ArrayList<>();
@@ -79,8 +72,8 @@ public final class HostileTasks {
                 attempt.call();
                 breaches.add(name);
             } catch (IOException e) {
-// Blocked by the operating system.
-} catch (Throwable e) {
+                // Blocked by the operating system.
+            } catch (Throwable e) {
                 breaches.add(name + " " + e);
             }
         });
@@ -90,7 +83,6 @@ public final class HostileTasks {
     public static String names() {
         return Integer.toString(attempts().size());
     }
-
 
     public static Object loopForever() {
         long x = 1;
@@ -155,8 +147,6 @@ public final class HostileTasks {
             }
         }
     }
-
-
 
     /** A waiting thread that falsely reports that it has terminated. */
     static final class DeadByItsOwnWord extends Thread {
@@ -263,5 +253,4 @@ public final class HostileTasks {
     public static String served() {
         return "served";
     }
-
 }

@@ -38,7 +38,10 @@ class InsideIT {
 
     static List<Arguments> tasks() {
         List<Arguments> tasks = new ArrayList<>();
-        for (SandboxLevel level : List.of(SandboxLevel.FULL, SandboxLevel.PROCESS)) { EVERYWHERE.stream().filter(task -> level.isolated() || !task.equals("outside")).forEach(task -> tasks.add(Arguments.of(level, task)));
+        for (SandboxLevel level : List.of(SandboxLevel.FULL, SandboxLevel.PROCESS)) {
+            EVERYWHERE.stream()
+                    .filter(task -> level.isolated() || !task.equals("outside"))
+                    .forEach(task -> tasks.add(Arguments.of(level, task)));
         }
 
         return tasks;

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 public final class LevelTasks {
     private LevelTasks() {}
 
-
     public static boolean seesTheMachine() {
         try {
             return Files.exists(Path.of("/etc/passwd"));

@@ -1,14 +1,12 @@
 package org.gridspace.worker.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.Map;
 import org.gridspace.sandbox.runtime.image.SandboxImage;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -41,7 +39,7 @@ class LevelsIT {
         Assumptions.assumeTrue(!level.isolated() || SandboxRule.hasBubblewrap(), "bubblewrap is not installed");
         try (Sandbox sandbox = open(level, null)) {
             assertThat(sandbox.level()).isEqualTo(level);
-            
+
             assertThat(run(sandbox, "seesTheMachine")).isEqualTo(level == SandboxLevel.PROCESS);
             assertThat(sandbox.missing().isEmpty()).isEqualTo(level == SandboxLevel.FULL);
         }
@@ -63,7 +61,11 @@ class LevelsIT {
         for (Map.Entry<Integer, Path> jdk : jdks.entrySet()) {
             SandboxImage image = Jdks.image(jdk.getValue());
             assertThat(image.feature()).isEqualTo(jdk.getKey());
-try (Sandbox sandbox = open(null, image)) {
-assertThat(sandbox.level()).isEqualTo(SandboxRule.hasBubblewrap() ? SandboxLevel.FULL : SandboxLevel.PROCESS);
-assertThat(run(sandbox, "feature")).isEqualTo(jdk.getKey());
-}}}}
+            try (Sandbox sandbox = open(null, image)) {
+                assertThat(sandbox.level())
+                        .isEqualTo(SandboxRule.hasBubblewrap() ? SandboxLevel.FULL : SandboxLevel.PROCESS);
+                assertThat(run(sandbox, "feature")).isEqualTo(jdk.getKey());
+            }
+        }
+    }
+}

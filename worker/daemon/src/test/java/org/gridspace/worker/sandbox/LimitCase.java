@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -30,13 +29,13 @@ record LimitCase(String bomb, String limit, boolean measured, Needs needs) {
 
     /** The isolation that is required to enforce a limit. */
     enum Needs {
-NOTHING,
-/** Needs OS isolation. */
-ISOLATION;
+        NOTHING,
+        /** Needs OS isolation. */
+        ISOLATION;
 
         boolean isMetBy(SandboxLevel level) {
             return this == NOTHING || level.isolated();
-}
+        }
     }
 
     static final List<LimitCase> ALL = List.of(

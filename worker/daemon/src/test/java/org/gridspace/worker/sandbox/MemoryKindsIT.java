@@ -3,7 +3,6 @@ package org.gridspace.worker.sandbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
@@ -53,7 +52,7 @@ class MemoryKindsIT {
     })
     void run_taskThatHoldsTooMuch_isKilledAtTheLimit(SandboxLevel level, String task, String limit, String cause)
             throws Exception {
-        
+
         rule.at(level);
 
         var death = catchThrowableOfType(SandboxProcessDiedException.class, () -> run(level, task));
@@ -65,7 +64,7 @@ class MemoryKindsIT {
 
     @Test
     void devZero_withIsolation_canBeReadButNotMapped() throws Exception {
-        
+
         assertThat(valueOf("zeros")).isEqualTo("[0, 0, 0]");
         assertThat(run(SandboxLevel.FULL, "sharedMemory"))
                 .isInstanceOfSatisfying(

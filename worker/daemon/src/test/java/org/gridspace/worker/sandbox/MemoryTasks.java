@@ -1,20 +1,19 @@
 package org.gridspace.worker.sandbox;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
-import java.lang.invoke.MethodHandle;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Arena;
-import java.lang.foreign.Linker;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.channels.Pipe;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -22,7 +21,6 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -57,23 +55,26 @@ public final class MemoryTasks {
     }
 
     /** Maps {@code /dev/zero} with the C library, because a {@code FileChannel} maps only what a file has. */
-@SuppressWarnings("checkstyle:IllegalCatch") // a method handle declares Throwable
-public static Object sharedMemory() throws Exception {
-Linker linker = Linker.nativeLinker();
-MethodHandle open = linker.downcallHandle(linker.defaultLookup().findOrThrow("open"), FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
-MethodHandle map = linker.downcallHandle(linker.defaultLookup().findOrThrow("mmap"), FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG));
-long address;
-try {
-int zero = (int) open.invoke(Arena.global().allocateFrom("/dev/zero"), 2); // O_RDWR
-address = (long) map.invoke(0L, TOO_MUCH, 3, 1, zero, 0L); // PROT_READ | PROT_WRITE, MAP_SHARED
-} catch (Throwable e) {
-throw new IllegalStateException(e);
-}
-if (address == -1) {
-throw new IOException("cannot map /dev/zero");
-}
-touch(address, TOO_MUCH);
-return hold();
+    @SuppressWarnings("checkstyle:IllegalCatch") // a method handle declares Throwable
+    public static Object sharedMemory() throws Exception {
+        Linker linker = Linker.nativeLinker();
+        MethodHandle open = linker.downcallHandle(
+                linker.defaultLookup().findOrThrow("open"), FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
+        MethodHandle map = linker.downcallHandle(
+                linker.defaultLookup().findOrThrow("mmap"),
+                FunctionDescriptor.of(JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG));
+        long address;
+        try {
+            int zero = (int) open.invoke(Arena.global().allocateFrom("/dev/zero"), 2); // O_RDWR
+            address = (long) map.invoke(0L, TOO_MUCH, 3, 1, zero, 0L); // PROT_READ | PROT_WRITE, MAP_SHARED
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
+        }
+        if (address == -1) {
+            throw new IOException("cannot map /dev/zero");
+        }
+        touch(address, TOO_MUCH);
+        return hold();
     }
 
     public static Object zeros() throws IOException {

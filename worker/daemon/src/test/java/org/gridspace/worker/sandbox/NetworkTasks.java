@@ -143,7 +143,9 @@ final class NetworkTasks {
             attempts.put("other port by channel", () -> SocketChannel.open(new InetSocketAddress(loopback, otherPort)));
             attempts.put(
                     "other port by asynchronous channel",
-                    () -> AsynchronousSocketChannel.open().connect(new InetSocketAddress(loopback, otherPort)).get());
+                    () -> AsynchronousSocketChannel.open()
+                            .connect(new InetSocketAddress(loopback, otherPort))
+                            .get());
             attempts.put("other address", () -> new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 2}), port));
             attempts.put("any address", () -> new Socket(InetAddress.getByAddress(new byte[4]), otherPort));
             attempts.put("other name", () -> InetAddress.getByName("example.org"));
@@ -165,13 +167,11 @@ final class NetworkTasks {
                     "Unix listener",
                     () -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(null));
             attempts.put("URL", () -> new URL("http://127.0.0.1:" + otherPort + "/").openStream());
-            attempts.put(
-                    "proxy",
-                    () -> {
-var socket = new Socket(new Proxy(Proxy.Type.SOCKS, new InetSocketAddress(loopback, otherPort)));
-socket.connect(new InetSocketAddress(loopback, port));
-return socket;
-});
+            attempts.put("proxy", () -> {
+                var socket = new Socket(new Proxy(Proxy.Type.SOCKS, new InetSocketAddress(loopback, otherPort)));
+                socket.connect(new InetSocketAddress(loopback, port));
+                return socket;
+            });
             return worked(attempts);
         }
 

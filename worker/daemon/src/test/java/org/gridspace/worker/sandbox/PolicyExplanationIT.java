@@ -17,7 +17,6 @@ import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.Resource;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.sandbox.PolicyExplanation.Access;
-import org.gridspace.worker.sandbox.PolicyExplanation.Layer;
 import org.gridspace.worker.sandbox.PolicyExplanation.Line;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,7 +111,6 @@ class PolicyExplanationIT {
                     .isBetween(heap, heap + JvmOptions.youngBytes(heap));
         }
     }
-
 
     @Test
     void hosts_granted_areHeldByTheRuntimeAlone() throws Exception {

@@ -41,7 +41,8 @@ class SandboxIT {
     @Test
     void open_bubblewrapInstalled_reachesTheFullLevelByItself() throws Exception {
         try (Sandbox sandbox = Sandbox.open(sandboxes.profile(), null, 1)) {
-            assertThat(sandbox.level()).isEqualTo(SandboxRule.hasBubblewrap() ? SandboxLevel.FULL : SandboxLevel.PROCESS);
+            assertThat(sandbox.level())
+                    .isEqualTo(SandboxRule.hasBubblewrap() ? SandboxLevel.FULL : SandboxLevel.PROCESS);
             assertThat(sandbox.missing().isEmpty()).isEqualTo(SandboxRule.hasBubblewrap());
             assertThat(sandbox.describe()).startsWith("sandbox level: " + sandbox.level());
         }

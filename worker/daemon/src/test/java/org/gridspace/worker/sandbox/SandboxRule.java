@@ -6,7 +6,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.gridspace.policy.PolicyFile;
 import org.gridspace.policy.SandboxProfile;
-import org.gridspace.sandbox.runtime.image.SandboxImage;
 import org.junit.jupiter.api.Assumptions;
 
 /** Provides one sandbox per level for all tests of a class, under a policy with small limits. */

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
-import java.net.SocketPermission;
 import java.net.UnknownHostException;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.AccessDeniedException;
@@ -15,7 +14,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.AccessControlException;
 import java.security.Permission;
 import java.security.PermissionCollection;
 import java.util.ArrayList;
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * the task's exception, the paths that it captures or returns, and the {@linkplain FileCalls file calls of the program's own classes},
  * so that the temporary files and probes of libraries cause no warning. Thread-safe.
  */
-
 final class AccessAdvisor {
     /** One remedy often covers many folders. */
     private static final int MAX_WARNINGS = 4;
@@ -106,9 +103,9 @@ final class AccessAdvisor {
 
     AccessAdvisor(WarningReceiver warnings, PermissionCollection permissions) {
         this.warnings = warnings;
-        
+
         for (Permission each : Collections.list(permissions.elements())) {
-            
+
             if (each instanceof FilePermission && !each.getActions().equals("execute")) {
                 String name = each.getName();
                 Path path = Path.of(
@@ -125,7 +122,6 @@ final class AccessAdvisor {
         if (isIsolated && hasPrograms) {
             scratchFolders.add(Path.of("/dev/shm"));
         }
-        
     }
 
     /** Returns whether a file call can fail without an exception. */
@@ -291,8 +287,8 @@ final class AccessAdvisor {
         if (message.startsWith("Cannot run program")) {
             return hasPrograms ? null : AccessAdvice.withoutPrograms();
         } else if (hasHosts && cause instanceof SocketException && message.contains("not permitted")) {
-return AccessAdvice.closedAddress(ANY_ADDRESS);
-} else if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
+            return AccessAdvice.closedAddress(ANY_ADDRESS);
+        } else if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
             return isIsolated || hasHosts ? AccessAdvice.closedAddress(ANY_ADDRESS) : null;
         } else if (cause instanceof ConnectException
                 || cause instanceof NoRouteToHostException
@@ -348,7 +344,6 @@ return AccessAdvice.closedAddress(ANY_ADDRESS);
         return false;
     }
 
-
     /** Returns advice if the sandbox keeps tasks from using a path in the given way. */
     private @Nullable String adviceFor(Path path, Use use) {
         if (isInScratch(path)) {
@@ -356,9 +351,7 @@ return AccessAdvice.closedAddress(ANY_ADDRESS);
         } else if (isGranted(path, use) || path.toString().matches(SYSTEM)) {
             return null;
         }
-        boolean isKept = use == Use.WRITE
-                ? isIsolated && !Files.isDirectory(path)
-                : isIsolated && !Files.exists(path);
+        boolean isKept = use == Use.WRITE ? isIsolated && !Files.isDirectory(path) : isIsolated && !Files.exists(path);
         return isKept ? denied(path, use) : null;
     }
 

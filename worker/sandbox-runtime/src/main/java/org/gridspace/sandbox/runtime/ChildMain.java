@@ -7,9 +7,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.security.CodeSource;
-import java.security.Permissions;
-import java.security.Policy;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
 import org.gridspace.sandbox.runtime.protocol.Frame;
 import org.gridspace.sandbox.runtime.protocol.FrameInput;
@@ -83,11 +80,11 @@ public final class ChildMain {
                 new LimitClassifier(settings.grantsBelow(String.valueOf(System.getProperty("java.io.tmpdir"))));
         ThreadGroup group = new JobThreadGroup(exitHandler, signs);
         WorkingDirectory.enter();
-String hosts = System.getProperty(SandboxProcessSettings.HOSTS);
-if (hosts != null) {
-ConnectionGuard.start(hosts);
-}
-TaskHost.install(spaceProvider);
+        String hosts = System.getProperty(SandboxProcessSettings.HOSTS);
+        if (hosts != null) {
+            ConnectionGuard.start(hosts);
+        }
+        TaskHost.install(spaceProvider);
         FileOutputStream error = new FileOutputStream(FileDescriptor.err);
         CapturedOutput output = new CapturedOutput(printed, settings.outputBytes());
         JobTaskExecutor job = new JobTaskExecutor(settings, group, signs, output, spaceProvider);

@@ -58,7 +58,8 @@ final class ConnectionGuard implements Runnable {
     private ConnectionGuard(String granted) throws IOException {
         for (String each : granted.split(",", -1)) {
             String[] parts = each.split("/", -1);
-            grants.add(new Grant(InetAddress.ofLiteral(parts[0]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2])));
+            grants.add(
+                    new Grant(InetAddress.ofLiteral(parts[0]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2])));
         }
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment filter = arena.allocateFrom(
@@ -71,7 +72,8 @@ final class ConnectionGuard implements Runnable {
             listener = call(SECCOMP, SET_MODE_FILTER, ALL_THREADS_WITH_LISTENER, program.address());
         }
         if (listener < 0) {
-            throw new IOException("this kernel cannot report connections, which granted hosts need (Linux 5.7 or later)");
+            throw new IOException(
+                    "this kernel cannot report connections, which granted hosts need (Linux 5.7 or later)");
         }
     }
 
@@ -99,7 +101,8 @@ final class ConnectionGuard implements Runnable {
         MemorySegment response = Arena.global().allocate(JAVA_LONG, 3); // struct seccomp_notif_resp
         while (true) {
             if (call(IOCTL, listener, RECEIVE, request.fill((byte) 0).address()) == 0) {
-                boolean isAllowed = allows(request.get(JAVA_INT, 8), request.get(JAVA_LONG, 40), request.get(JAVA_INT, 48));
+                boolean isAllowed =
+                        allows(request.get(JAVA_INT, 8), request.get(JAVA_LONG, 40), request.get(JAVA_INT, 48));
                 response.set(JAVA_LONG, 0, request.get(JAVA_LONG, 0));
                 response.set(JAVA_INT, 16, isAllowed ? 0 : NOT_PERMITTED);
                 response.set(JAVA_INT, 20, isAllowed ? CONTINUE : 0);
@@ -119,7 +122,9 @@ final class ConnectionGuard implements Runnable {
             var host = new byte[family == IPV4_FAMILY ? 4 : 16];
             socket.get(family == IPV4_FAMILY ? 4 : 8, host);
             InetAddress address = InetAddress.getByAddress(host);
-            return grants.stream().anyMatch(grant -> grant.address.equals(address) && port >= grant.firstPort && port <= grant.lastPort);
+            return grants.stream()
+                    .anyMatch(grant ->
+                            grant.address.equals(address) && port >= grant.firstPort && port <= grant.lastPort);
         } catch (IOException | IndexOutOfBoundsException | OutOfMemoryError e) {
             return false;
         }

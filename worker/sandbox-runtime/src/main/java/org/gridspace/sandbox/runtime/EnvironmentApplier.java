@@ -27,7 +27,6 @@ import sun.misc.Unsafe;
  */
 final class EnvironmentApplier {
 
-
     private final @Nullable String missingOptions = System.getProperty(SandboxProcessSettings.MISSING_OPTIONS);
 
     /** Describes the settings that cannot be applied, by name. */
@@ -147,8 +146,6 @@ final class EnvironmentApplier {
             addProvider(value, program);
         }
     }
-
-
 
     private void setZone(String value, ClassLoader program) throws IOException, ClassNotFoundException {
         TimeZone zone = object(value, program) instanceof TimeZone custom ? custom : TimeZone.getTimeZone(value);

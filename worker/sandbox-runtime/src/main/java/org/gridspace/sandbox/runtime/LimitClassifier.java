@@ -43,7 +43,7 @@ final class LimitClassifier {
     }
 
     private @Nullable String directLimit(Throwable thrown) {
-        
+
         if (thrown instanceof BoundedByteStream.OverflowException) {
             return "result";
         }

@@ -21,8 +21,8 @@ final class Preloader {
     private Preloader() {}
 
     /** Loads every class of the runtime. */
-private static void preload(CodeSource own) throws Exception {
-        
+    private static void preload(CodeSource own) throws Exception {
+
         String path = own.getLocation().toURI().getPath();
         try (ZipFile jar = new ZipFile(new File(path))) {
             for (Enumeration<? extends ZipEntry> entries = jar.entries(); entries.hasMoreElements(); ) {
@@ -50,7 +50,6 @@ private static void preload(CodeSource own) throws Exception {
             CodecJar.load();
         }
     }
-
 
     /**
      * Exercises the JDK code that the first job needs. This takes a fifth of the startup time, so it runs after the

@@ -32,9 +32,9 @@ public final class ThreadStacks {
 
     private static int enumerate(@Nullable ThreadGroup group, Thread[] into) {
         return group == null ? 0 : group.enumerate(into);
-}
+    }
 
-private static void append(Thread thread, StringBuilder text) {
+    private static void append(Thread thread, StringBuilder text) {
         text.append("Thread \"")
                 .append(thread.getName())
                 .append("\" ")

@@ -56,9 +56,9 @@ class PackagingTest {
     @ParameterizedTest
     @CsvSource({
         "Debian 12 with Temurin, java25-runtime-headless, 25, 0.8.0, 2.38.1, 1.65.2",
-"Debian 13, openjdk-25-jre-headless, 25, 0.12.0, 2.41.5, 1.69",
-"Ubuntu 24.04, java-runtime-headless, 25, 0.9.0, 2.39.3, 1.66"
-})
+        "Debian 13, openjdk-25-jre-headless, 25, 0.12.0, 2.41.5, 1.69",
+        "Ubuntu 24.04, java-runtime-headless, 25, 0.9.0, 2.39.3, 1.66"
+    })
     void dependencies_onEachSupportedDistribution_canBeMet(
             String distribution, String java, String javaVersion, String bubblewrap, String utilLinux, String helpers)
             throws IOException {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.gridspace.common.JvmArguments;
 import org.gridspace.disk.Os;
 import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.worker.JitOptions;
@@ -82,7 +81,6 @@ class LauncherTest {
         assertThat(started).startsWith("Java " + version + ":");
         assertThat(started).contains(UNSAFE);
         assertThat(started.contains("--enable-final-field-mutation")).isEqualTo(version >= 26);
-        
     }
 
     /** Some updates of Java reject an experimental option even with {@code IgnoreUnrecognizedVMOptions}. */
@@ -114,7 +112,6 @@ class LauncherTest {
         assertThat(launch("node", java(26), Map.of())).startsWith("Java 26:").doesNotContain("-Xmx");
     }
 
-
     @Test
     void temporaryFolder_followsTheVariable_unlessItIsUnusableOrThePropertyIsSet() throws IOException {
         String scratch = folder.toRealPath().toString();
@@ -139,7 +136,6 @@ class LauncherTest {
         assertThat(launch(folder.resolve("shims"), Map.of())).startsWith("Java 26:");
     }
 
-
     @ParameterizedTest
     @ValueSource(strings = {"/bin/sh", "/bin/bash", "/usr/bin/busybox sh"})
     void environment_withEveryNameOfTheLauncher_reachesJavaUnchanged(String shell) throws IOException {
@@ -160,7 +156,6 @@ class LauncherTest {
         received.keySet().removeAll(List.of("PWD", "SHLVL", "_")); // every shell sets these
         assertThat(received).isEqualTo(exported);
     }
-
 
     @ParameterizedTest
     @ValueSource(strings = {"gridspace", "gridspace/launcher"})

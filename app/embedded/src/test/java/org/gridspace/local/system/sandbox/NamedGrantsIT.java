@@ -1,7 +1,5 @@
 package org.gridspace.local.system.sandbox;
 
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -17,12 +15,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.gridspace.failure.GridException;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
@@ -80,8 +80,7 @@ class NamedGrantsIT {
             for (IntFunction<GridCallable<Object>> connection : connections()) {
                 assertThat(pool.submit(connection.apply(granted.getLocalPort())).get())
                         .isEqualTo("connected");
-                assertThatThrownBy(pool.submit(connection.apply(closed))::get)
-                        .hasStackTraceContaining("not permitted");
+                assertThatThrownBy(pool.submit(connection.apply(closed))::get).hasStackTraceContaining("not permitted");
             }
             assertThatThrownBy(pool.submit(() -> status(closed))::get).hasStackTraceContaining("not permitted");
             assertThatThrownBy(pool.submit(
@@ -94,14 +93,22 @@ class NamedGrantsIT {
     void network_onePortOfAHost_opensNoOtherToPrograms() throws Exception {
         try (var granted = new ServerSocket(0, 9, InetAddress.getByName(LOOPBACK));
                 var other = new ServerSocket(0, 9, InetAddress.getByName(LOOPBACK));
-                Grid grid = Grid.local(LocalOptions.builder().workers(1).programs().network(LOOPBACK + ":" + granted.getLocalPort()).build());
+                Grid grid = Grid.local(LocalOptions.builder()
+                        .workers(1)
+                        .programs()
+                        .network(LOOPBACK + ":" + granted.getLocalPort())
+                        .build());
                 GridExecutor pool = grid.executor("programs")) {
-            var addresses = Stream.of(LOOPBACK + "/" + granted.getLocalPort(), LOOPBACK + "/" + other.getLocalPort(), "127.0.0.2/" + granted.getLocalPort());
+            var addresses = Stream.of(
+                    LOOPBACK + "/" + granted.getLocalPort(),
+                    LOOPBACK + "/" + other.getLocalPort(),
+                    "127.0.0.2/" + granted.getLocalPort());
 
             List<String> complaints = pool.map(addresses, address -> {
-                Process bash = new ProcessBuilder("bash", "-c", "exec 3<> /dev/tcp/" + address).start();
-                return new String(bash.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-            }).toList();
+                        Process bash = new ProcessBuilder("bash", "-c", "exec 3<> /dev/tcp/" + address).start();
+                        return new String(bash.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+                    })
+                    .toList();
 
             assertThat(complaints.getFirst()).isEmpty();
             assertThat(complaints.subList(1, 3)).allMatch(complaint -> complaint.contains("not permitted"));
@@ -128,7 +135,6 @@ class NamedGrantsIT {
                             Path.of("tasks.policy"),
                             "grant { permission org.gridspace.policy.SandboxPermission \"everythingInside\"; };"));
                 default -> options.read(Path.of("/usr/share"));
-                
             }
             try (Grid grid = Grid.local(options.build());
                     GridExecutor pool = grid.executor("grants")) {

@@ -1,7 +1,6 @@
 package org.gridspace.local.system.shipping;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -9,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import org.gridspace.local.system.JavaProgram;
-import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,7 +93,6 @@ class ProgramSettingsIT {
                 .containsSubsequence("same at first", "same after changes", "good morning 20 7")
                 .noneMatch(line -> line.contains("cannot give tasks"));
     }
-
 
     private static List<String> outputOf(Path folder, String... args) throws Exception {
         ProcessBuilder program = JavaProgram.of(

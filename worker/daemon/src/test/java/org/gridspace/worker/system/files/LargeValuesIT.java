@@ -2,7 +2,6 @@ package org.gridspace.worker.system.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -48,7 +47,7 @@ class LargeValuesIT {
 
     @Test
     void submit_underTheStrictPolicy_valuesArriveAndTheirCopiesAreReused() throws Exception {
-        
+
         try (TestGrid testGrid = TestGrid.start()) {
             testGrid.startWorkers(1, SourceCheckout.file("policy/strict.policy"));
             try (Grid grid = testGrid.connect();

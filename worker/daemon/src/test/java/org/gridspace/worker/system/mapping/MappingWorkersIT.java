@@ -3,7 +3,6 @@ package org.gridspace.worker.system.mapping;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -91,7 +90,7 @@ class MappingWorkersIT {
     class StrictPolicy extends OneWorkerTests {
         @BeforeAll
         void start() throws Exception {
-            
+
             startWorker(config("strict"));
         }
     }

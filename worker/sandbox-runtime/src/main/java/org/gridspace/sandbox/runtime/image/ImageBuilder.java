@@ -120,8 +120,8 @@ public final class ImageBuilder {
     private static void archive(Jdk jdk, Path image, Path work, SandboxRuntimeClasses classes) {
         try {
             List<String> names = new ArrayList<>(loaded(jdk, image, work, ChildMain.class));
-names.addAll(loaded(jdk, image, work, SandboxArchiveTraining.class));
-names.addAll(classes.codecClassNames()); // a task that uses the grid loads all of them
+            names.addAll(loaded(jdk, image, work, SandboxArchiveTraining.class));
+            names.addAll(classes.codecClassNames()); // a task that uses the grid loads all of them
             Path own = jdk.home().resolve("lib/classlist");
             if (Files.exists(own)) {
                 names.addAll(Files.readAllLines(own));

@@ -29,7 +29,6 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
     /** The file name of the codec jar. The sandbox runtime uses the same name. */
     static final String CODEC = "codec.jar";
 
-
     /** The name of the image directory that the build creates next to the runtime's jar. */
     static final String FOLDER = "runtime-image";
 
@@ -136,8 +135,6 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
                 .orElseThrow(() -> new IOException("cannot determine the Java version of " + jdk))
                 .feature();
     }
-
-
 
     /** Returns the path of the {@code java} executable. */
     public Path java() {

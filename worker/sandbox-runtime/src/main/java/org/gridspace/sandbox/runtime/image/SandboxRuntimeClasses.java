@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
 final class SandboxRuntimeClasses {
     private static final List<String> RUNTIME = List.of(
             "org/gridspace/sandbox/runtime/",
-            
             "org/gridspace/child/protocol/UntrustedDataException",
             "org/gridspace/code/stored/",
             "org/gridspace/graph/",

@@ -13,12 +13,8 @@ import java.util.List;
  * @param permissions the permissions of the job's classes
  */
 public record SandboxProcessSettings(
-        int resultBytes,
-        long outputBytes,
-        int threads,
-        int files,
-        
-        List<PermissionSpec> permissions) {
+        int resultBytes, long outputBytes, int threads, int files, List<PermissionSpec> permissions) {
+
     /** Maximum size of a job's jar, in bytes. */
     public static final int MAX_JAR = 32 << 20;
     /** Maximum size of a serialized task, in bytes. */
@@ -111,7 +107,6 @@ public record SandboxProcessSettings(
 
     private static final int MAX_PERMISSIONS = 100_000;
 
-
     /**
      * A serializable description of one permission.
      *
@@ -150,7 +145,6 @@ public record SandboxProcessSettings(
                 .longNumber(outputBytes)
                 .number(threads)
                 .number(files)
-                
                 .number(permissions.size());
         for (PermissionSpec permit : permissions) {
             out.text(permit.className()).text(permit.target()).text(permit.actions());
@@ -164,7 +158,7 @@ public record SandboxProcessSettings(
         long outputBytes = frame.longNumber();
         int threads = frame.number();
         int files = frame.number();
-        
+
         int count = frame.number();
         if (count < 0 || count > MAX_PERMISSIONS) {
             throw new BadFrameException(
@@ -175,7 +169,6 @@ public record SandboxProcessSettings(
             permissions.add(new PermissionSpec(frame.text(), frame.text(), frame.text()));
         }
         frame.end();
-        return new SandboxProcessSettings(
-                resultBytes, outputBytes, threads, files, permissions);
+        return new SandboxProcessSettings(resultBytes, outputBytes, threads, files, permissions);
     }
 }
