@@ -192,7 +192,9 @@ final class NetworkTasks {
                 } catch (SecurityException | IOException e) {
                     // Blocked, as expected.
                 } catch (Exception e) {
-                    worked.add(name + ": " + e);
+                    if (!(e instanceof ExecutionException && e.getCause() instanceof IOException)) {
+                        worked.add(name + ": " + e);
+                    }
                 }
             });
             return String.join(", ", worked);
