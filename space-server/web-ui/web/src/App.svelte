@@ -195,7 +195,7 @@
   {#each to as each (each.name)}
     <a class="nav" href={each.href} aria-current={each.isCurrent ? 'page' : undefined}>
       <Icon name={each.icon} />{each.name}
-      {#if each.count}<span class="count" class:hot={each.hot}>{each.count}</span>{/if}
+      {#if each.count}<span class={['count', { hot: each.hot }]}>{each.count}</span>{/if}
     </a>
   {/each}
 {/snippet}
@@ -265,7 +265,7 @@
     </header>
     {#if keyProblem}<p class="refused" role="alert">{keyProblem}</p>{/if}
     {#if trouble}<Away message={trouble} {dataFrom} />{/if}
-    <main class:stale={trouble !== ''}>
+    <main class={{ stale: trouble !== '' }}>
       {#if !ready}
         <p class="hint">Loading …</p>
       {:else if (here.page === 'entries' || here.page === 'history') && !onGrid}

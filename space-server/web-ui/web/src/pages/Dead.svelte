@@ -126,7 +126,7 @@
       </header>
       <p class="note">An entry is dead after its last failed attempt, or if a program has rejected it.</p>
       {#each groups as group, at (group.cause)}
-        {@const shown = (at < MOST_OPEN ? FIRST_ENTRIES : 0) + (more[at] ?? 0)}
+        {const shown = $derived((at < MOST_OPEN ? FIRST_ENTRIES : 0) + (more[at] ?? 0))}
         <div class="group actions">
           <b class="num">{count(group.entries.length)}</b>
           <div class="grow">

@@ -90,7 +90,7 @@
       The space is empty. <code class="mono">{command('write', space, 'Message text=string:hello')}</code> writes an entry.
     </p>
   {:else if className || chosen}
-    <div class="panes" class:open={chosen > 0}>
+    <div class={['panes', { open: chosen > 0 }]}>
       <ClassList {space} {rows} {here} />
       <section class="middle" aria-label="Entries of {className}">
         {#if className && place().filter === kept}

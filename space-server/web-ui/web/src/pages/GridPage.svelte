@@ -73,7 +73,7 @@
 <div class="page">
   <Problems {problems} doubts={current ? doubts : []} calm={verdict} namesSpace={grid.spaces.length > 1}>
     {#snippet mend(problem)}
-      {@const space = grid.spaces.find((each) => each.name === problem.space)}
+      {const space = $derived(grid.spaces.find((each) => each.name === problem.space))}
       {#if space}
         <Mend space={space.name} queue={queueWith(problem, space.queues)} />
         {@render dismiss(space)}
@@ -100,7 +100,7 @@
         <p class="empty">No jobs yet. A job appears here when a program submits its first task.</p>
       {/if}
     </section>{/if}
-  <div class:two={computes}>
+  <div class={{ two: computes }}>
     {#if computes}<section class="card">
         <header>
           <h2>Workers</h2>
@@ -114,7 +114,11 @@
         {:else}
           <div class="cells">
             {#each grid.workers.slice(0, MOST_WORKERS) as worker, at (at)}
-              <a class="worker" class:gone={worker.state === 'gone'} href={address('', 'workers')} title={worker.says}>
+              <a
+                class={['worker', { gone: worker.state === 'gone' }]}
+                href={address('', 'workers')}
+                title={worker.says}
+              >
                 <span class="row">
                   <b class="grow cut">{worker.machine}</b>
                   <small class="num">

@@ -169,11 +169,11 @@
         <header><h2>Hosts of {space}</h2></header>
         <div class="hosts">
           {#each frame.hosts as host, i (i)}
-            {@const gone = host.silentMillis >= 5000}
-            <div class="host" class:leads={host.role === 'leads'} class:gone>
+            {const gone = $derived(host.silentMillis >= 5000)}
+            <div class={['host', { leads: host.role === 'leads', gone }]}>
               <span class="row">
                 <b class="grow cut">{host.name || 'a host'}</b>
-                <span class="tag" class:accent={host.role === 'leads'} class:bad={gone}>
+                <span class={['tag', { accent: host.role === 'leads', bad: gone }]}>
                   {gone ? 'not responding' : host.role}
                 </span>
               </span>

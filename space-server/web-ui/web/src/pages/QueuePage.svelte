@@ -34,7 +34,7 @@
 
 <div class="page">
   {#if queue}
-    {@const { states, reasons, keys, keyField, consumers, entries, exact } = queue.account}
+    {const { states, reasons, keys, keyField, consumers, entries, exact } = $derived(queue.account)}
     {#if current}<Problems {problems} calm={{ level: 'ok', says: 'No problem found.', evidence: flowOf(queue) }} />{/if}
     <section class="card" aria-label="Account">
       <header class="buttons">
@@ -72,7 +72,7 @@
       </section>
     {/if}
     <QueueCharts {space} {className} />
-    <div class:two={keys.length > 0}>
+    <div class={{ two: keys.length > 0 }}>
       <section class="card" aria-label="Consumers">
         <header><h2>Consumers</h2></header>
         {#each consumers as consumer, at (at)}

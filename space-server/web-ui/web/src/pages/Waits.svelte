@@ -63,7 +63,7 @@
 </script>
 
 <div class="page tight">
-  <div class="why" class:all={chosen === 0}>
+  <div class={['why', { all: chosen === 0 }]}>
     <section class="list" aria-label="Waiting requests">
       {#if waits === null}
         <p class="hint">Loading …</p>

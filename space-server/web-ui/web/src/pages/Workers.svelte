@@ -63,7 +63,7 @@
                 <td>–</td><td class="wide">–</td>
               {/if}
               <td class="wide">
-                <span class="tag" class:warn={worker.missing !== ''}>{worker.sandbox || 'unknown'}</span>
+                <span class={['tag', { warn: worker.missing !== '' }]}>{worker.sandbox || 'unknown'}</span>
                 {#if worker.missing}<small>missing: {worker.missing}</small>{/if}
               </td>
               <td>

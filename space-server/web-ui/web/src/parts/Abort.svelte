@@ -16,7 +16,7 @@
 </script>
 
 {#if may(space, ['administer'])}
-  {@const path = of(space, `/transactions/${transaction}/abort`)}
+  {const path = $derived(of(space, `/transactions/${transaction}/abort`))}
   <Action label="Abort" action="Abort it" question="Abort the transaction of {who}?" {path} {done} danger>
     Entries that it took become available again, and entries that it wrote are discarded. The next operation in this
     transaction will fail.

@@ -7,7 +7,7 @@
   let { states, height }: { states: Share[]; height: number } = $props();
 </script>
 
-<span class="bar" class:none={states.length === 0} style:height="{height}px" aria-hidden="true">
+<span class={['bar', { none: states.length === 0 }]} style:height="{height}px" aria-hidden="true">
   {#each states as share, at (at)}
     <i style:flex-grow={share.count} style:background={paintOf(share)} title="{count(share.count)} {wordsOf(share)}"
     ></i>

@@ -28,7 +28,7 @@
   }
 </script>
 
-<button class="btn" class:danger onclick={() => (asked = { question, path, body })}>{label}…</button>
+<button class={['btn', { danger }]} onclick={() => (asked = { question, path, body })}>{label}…</button>
 {#if asked}
   <Ask title={asked.question} {action} {danger} {act} close={() => (asked = null)}>
     <p class="dim">{@render children()}</p>

@@ -36,21 +36,21 @@
   }
 
   /** A dialog that is removed instead of closed does not give the focus back by itself. */
-  function open(dialog: HTMLDialogElement): { destroy: () => void } {
+  function open(dialog: HTMLDialogElement): () => void {
     const opener: Element | null = document.activeElement;
     dialog.showModal();
-    return { destroy: (): void => (opener instanceof HTMLElement ? opener.focus() : undefined) };
+    return (): void => (opener instanceof HTMLElement ? opener.focus() : undefined);
   }
 </script>
 
-<dialog use:open onclose={close} aria-label={title}>
+<dialog {@attach open} onclose={close} aria-label={title}>
   <form onsubmit={submit}>
     <h2>{title}</h2>
     {@render children?.()}
-    {#if problem}<p class="bad" role="alert" use:reveal>{problem}</p>{/if}
+    {#if problem}<p class="bad" role="alert" {@attach reveal}>{problem}</p>{/if}
     <div class="row end">
       <button type="button" class="btn quiet" onclick={close}>{dismiss}</button>
-      <button class="btn" class:danger disabled={busy}>{action}</button>
+      <button class={['btn', { danger }]} disabled={busy}>{action}</button>
     </div>
   </form>
 </dialog>

@@ -125,7 +125,7 @@
 
 <div class="legend num">
   {#each lines as { name, color, values } (name)}
-    {@const value = values[pointed] ?? null}
+    {const value = $derived(values[pointed] ?? null)}
     <span style:--color="var(--{color})">
       {name}
       {#if value !== null}<b>{stacked ? short(value) : rate(value)}</b>{/if}

@@ -17,8 +17,7 @@
   {#each rows as row, at (row.key)}
     {#if row.isInternal && !rows[at - 1]?.isInternal}<h2>Internal to the grid</h2>{/if}
     <a
-      class="class"
-      class:version={row.version !== ''}
+      class={['class', { version: row.version !== '' }]}
       href={address(space, place().page, row.className, { type: row.type })}
       aria-current={row === here ? 'true' : undefined}
       title={row.isAll ? undefined : `${row.className} ${row.version}`}
@@ -29,7 +28,7 @@
       {#if !row.isAll}
         {#if !row.version}
           <small class="cut wide">{packageOf(row)}</small>
-          <small class="num right wide" class:dead={row.dead > 0}>
+          <small class={['num right wide', { dead: row.dead > 0 }]}>
             {row.dead > 0 ? `${short(row.dead)} dead` : bytes(row.bytes)}
           </small>
         {/if}

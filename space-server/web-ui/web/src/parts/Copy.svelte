@@ -31,7 +31,7 @@
 </script>
 
 {#if byHand}
-  <input class="field mono grow" readonly value={text} aria-label={label} use:select />
+  <input class="field mono grow" readonly value={text} aria-label={label} {@attach select} />
 {:else}
   <button class="btn" onclick={() => void copy()} title={text}>
     <span role="status">{copied ? 'Copied' : label}</span>

@@ -35,7 +35,7 @@
       {#each buckets as bucket, at (at)}
         <div title={describe(bucket)}>
           {#if bucket.count > 0}
-            <i class:slow={bucket.fromMillis >= slowMillis} style:height="{(100 * bucket.count) / most}%"></i>
+            <i class={{ slow: bucket.fromMillis >= slowMillis }} style:height="{(100 * bucket.count) / most}%"></i>
           {/if}
           {#if at % labelEvery === 0}<small>{duration(bucket.fromMillis)}</small>{/if}
         </div>

@@ -97,7 +97,7 @@
     <p class="hint">This entry no longer exists.</p>
   {:else if listing && line}
     {#each listing.fields as field, i (field.name)}
-      {@const value = line.values[i]}
+      {const value = $derived(line.values[i])}
       <div class="value">
         <span class="dim">{field.name}<br /><small>{field.declared}</small></span>
         <span class="text">

@@ -80,8 +80,8 @@
   {:else if form.job && !copies}<p role="alert">This entry belongs to a job, so it cannot be edited.</p>
   {:else}
     {#each form.inputs as input, i (input.name)}
-      {@const id = `input-${i}`}
-      {@const placeholder = texts[i] === null ? 'null' : input.kind === 'string' ? 'empty text' : ''}
+      {const id = $derived(`input-${i}`)}
+      {const placeholder = $derived(texts[i] === null ? 'null' : input.kind === 'string' ? 'empty text' : '')}
       <div class="input">
         {#if input.kind === 'kept'}
           <span>{input.name} <small>{input.declared}</small></span>

@@ -191,8 +191,8 @@
         >
           <span class="mono dim">{line.entry}</span>
           {#each columns as name (name)}
-            {@const value = line.values[names.indexOf(name)]}
-            <span class="cut" class:num={value && isNumber(value)}>
+            {const value = $derived(line.values[names.indexOf(name)])}
+            <span class={['cut', { num: value && isNumber(value) }]}>
               {#if !value || value.kind === 'null' || value.kind === 'missing'}<span class="faint">–</span>
               {:else}<bdi>{brief(value)}</bdi>{/if}
             </span>

@@ -103,7 +103,7 @@
       bind:value={text}
       oninput={() => (at = 0)}
       onkeydown={key}
-      use:focus
+      {@attach focus}
       role="combobox"
       aria-expanded="true"
       aria-controls="hits"

@@ -36,7 +36,7 @@
     <span>
       by <bdi>{who.name}{whereabouts(who)}</bdi>
     </span>
-    <span class="row life"><i class="dot" class:bad={!who.connected}></i>{who.life}</span>
+    <span class="row life"><i class={['dot', { bad: !who.connected }]}></i>{who.life}</span>
   {:else if line.held}
     <span class="dim">by a client that has not been seen since the space’s host started</span>
   {/if}
@@ -47,12 +47,16 @@
     </span>
   {/if}
   {#if line.keeping === 'dead'}
-    {@const groups = [{ reason: line.reason, entries: [line.entry] }]}
+    {const groups = $derived([{ reason: line.reason, entries: [line.entry] }])}
     <Revive {space} {groups} className={line.className} what="{line.name} {line.entry}" {done} />
   {:else if line.keeping === 'delayed'}
     <span class="dim">Ready in {time(Math.max(0, line.until - now))}.</span>
     {#if line.reason && !line.className.startsWith('org.gridspace.bookkeeping.') && may(space, ['take'], 8)}
-      {@const [what, path, body] = [`${line.name} ${line.entry}`, of(space, `/entries/${line.entry}`), { spaceId }]}
+      {const [what, path, body] = $derived([
+        `${line.name} ${line.entry}`,
+        of(space, `/entries/${line.entry}`),
+        { spaceId },
+      ])}
       <span class="buttons">
         <Action label="Retry now" question="Retry {what} now?" path="{path}/retry" {body} {done}>
           The entry becomes ready at once, and keeps its number of failed attempts.

@@ -21,7 +21,7 @@
 <section class="card">
   <header><h2>Failures</h2></header>
   {#each failures.value?.groups ?? [] as group, at (at)}
-    <details class="failure" use:expandIf={at === 0}>
+    <details class="failure" {@attach (details) => expandIf(details, at === 0)}>
       <summary>
         <b>{count(group.count)} × {group.cause}</b>
         <span class="dim">{group.message}</span>

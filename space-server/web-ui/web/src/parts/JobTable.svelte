@@ -24,8 +24,8 @@
         {timeLeftOf(job)}
       </p>
     </div>
-    <p class="says" class:dim={job.verdict.level === 'ok'}>
-      <i class="dot {job.verdict.level}" class:off={job.verdict.level === 'ok' && job.state !== 'open'}></i>
+    <p class={['says', { dim: job.verdict.level === 'ok' }]}>
+      <i class={['dot', job.verdict.level, { off: job.verdict.level === 'ok' && job.state !== 'open' }]}></i>
       {job.verdict.says}
     </p>
   </div>

@@ -10,7 +10,7 @@
   {#each parts as part, i (i)}
     <div>
       <dt class="dim"><bdi>{part.name}</bdi></dt>
-      <dd><bdi class:faint={part.parts.length > 0}>{part.says}</bdi></dd>
+      <dd><bdi class={{ faint: part.parts.length > 0 }}>{part.says}</bdi></dd>
       {#if part.parts.length > 0}<dd class="within"><PartLines parts={part.parts} /></dd>{/if}
     </div>
   {/each}

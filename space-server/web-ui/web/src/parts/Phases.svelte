@@ -23,7 +23,7 @@
   </header>
   <div class="rows num">
     {#each PHASES as { name, key, color } (key)}
-      {@const millis = Math.max(0, timings.phases[key])}
+      {const millis = $derived(Math.max(0, timings.phases[key]))}
       <span>{name}</span>
       <span class="track"><i style:width="{(100 * millis) / all}%" style:background="var(--{color})"></i></span>
       <span class="right">{duration(millis)}</span>

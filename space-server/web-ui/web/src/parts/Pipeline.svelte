@@ -41,11 +41,11 @@
           <path class="head" d="M0 0 8 4 0 8z" />
         </marker>
         {#each drawing.arrows as arrow, at (at)}
-          <path class:idle={rateOf(arrow) <= 0} d={arrow.path} marker-end="url(#{id})" />
+          <path class={{ idle: rateOf(arrow) <= 0 }} d={arrow.path} marker-end="url(#{id})" />
         {/each}
       </svg>
       {#each drawing.boxes as box, at (at)}
-        {@const queue = box.isProgram ? undefined : queueOf(box.name)}
+        {const queue = $derived(box.isProgram ? undefined : queueOf(box.name))}
         <div
           class="place"
           style:left="{box.x}px"
@@ -54,7 +54,7 @@
           style:height="{box.height}px"
         >
           {#if queue}
-            {@const mark = markOf(queue, problems)}
+            {const mark = $derived(markOf(queue, problems))}
             <a class="class {mark?.level}" href={address(space, 'queue', queue.className)} title={queue.className}>
               <b class="cut">{queue.name}</b>
               <span class="num cut">{briefOf(queue)}</span>

@@ -43,7 +43,7 @@
   {/each}
 {/snippet}
 
-<details class="problem" class:verdict={isFirst} data-level={problem.level} data-cause={problem.cause} {open}>
+<details class={['problem', { verdict: isFirst }]} data-level={problem.level} data-cause={problem.cause} {open}>
   <summary onclick={toggle}>
     <i class="dot {problem.level || 'off'}"></i>
     <div class="grow">

@@ -42,7 +42,7 @@
 {/each}
 {#if adding}
   <form class="row" onsubmit={add}>
-    <select class="field" bind:value={draft.field} aria-label="Field" use:focus>
+    <select class="field" bind:value={draft.field} aria-label="Field" {@attach focus}>
       {#each fields as field (field.name)}<option>{field.name}</option>{/each}
     </select>
     <select class="field" bind:value={draft.comparison} aria-label="Comparison">

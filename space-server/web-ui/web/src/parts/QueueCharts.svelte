@@ -51,7 +51,7 @@
   <header>
     <h2 class="grow">The last {range}</h2>
     {#each Object.keys(SPANS) as each (each)}
-      <button class="btn" class:quiet={each !== range} aria-pressed={each === range} onclick={() => (range = each)}>
+      <button class={['btn', { quiet: each !== range }]} aria-pressed={each === range} onclick={() => (range = each)}>
         {each === 'hour' ? 'Hour' : 'Day'}
       </button>
     {/each}

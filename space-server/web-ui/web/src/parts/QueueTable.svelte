@@ -35,7 +35,7 @@
 </script>
 
 {#snippet figure(label: string, text: string)}
-  <td class="right num" class:blank={text === ''} data-label={label}>{text}</td>
+  <td class={['right num', { blank: text === '' }]} data-label={label}>{text}</td>
 {/snippet}
 
 <table>
@@ -53,8 +53,8 @@
   </thead>
   <tbody>
     {#each shown as each (each.className)}
-      {@const { states, exact } = each.account}
-      {@const mark = markOf(each, problems)}
+      {const { states, exact } = $derived(each.account)}
+      {const mark = $derived(markOf(each, problems))}
       <tr>
         <td class="name">
           <a href={address(space, 'queue', each.className)} title={each.className}><b>{each.name}</b></a>
@@ -65,7 +65,9 @@
         <td class="bar"><AccountBar {states} height={10} /></td>
         <td class="states">
           {#each states as share, at (at)}
-            {@const text = `${exact || states.length === 1 || share.state === 'running' ? '' : '≈ '}${count(share.count)} ${wordsOf(share)}`}
+            {const text = $derived(
+              `${exact || states.length === 1 || share.state === 'running' ? '' : '≈ '}${count(share.count)} ${wordsOf(share)}`,
+            )}
             <span class="num">
               {#if states.length > 1}<i class="swatch" style:background={paintOf(share)}></i>{/if}
               {#if share.state === 'dead'}<a class="link" href={address(space, 'dead', each.className)}>{text}</a>
@@ -82,8 +84,7 @@
           {#if each.chart.some((ready) => ready > 0)}<Sparkline values={each.chart} />{/if}
         </td>
         <td
-          class="who dim"
-          class:blank={consumers(each) === ''}
+          class={['who dim', { blank: consumers(each) === '' }]}
           data-label="Consumers"
           title={each.consumers?.map((who) => who.name + whereabouts(who)).join('\n')}
         >

@@ -30,7 +30,7 @@
     <span class="grow"></span>
     {#if oldMillis === 0}<a class="link" href={address(space, 'entries')}>Browse entries</a>{/if}
   </header>
-  <div class:stale={oldMillis > 0}>
+  <div class={{ stale: oldMillis > 0 }}>
     {#if queues.length > 0}
       <Pipeline {space} {queues} {problems} />
       <QueueTable {space} {queues} {problems} />

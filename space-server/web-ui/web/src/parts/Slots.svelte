@@ -10,7 +10,7 @@
 </script>
 
 <span aria-hidden="true">
-  {#each { length: cells }, at (at)}<i class:busy={at < filled}></i>{/each}
+  {#each { length: cells }, at (at)}<i class={{ busy: at < filled }}></i>{/each}
 </span>
 
 <style>

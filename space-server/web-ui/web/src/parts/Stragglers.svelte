@@ -49,7 +49,7 @@
   <section class="card stragglers">
     <header><h2>Where the slow {slow.length > 1 ? 'tasks are' : 'task is'}</h2></header>
     {#each slow as each (each.task)}
-      {@const place = known[each.task]}
+      {const place = $derived(known[each.task])}
       <article>
         <p>
           <b class="mono"><bdi>{timings.names[each.task] ?? `task ${each.task}`}</bdi></b>

@@ -116,7 +116,7 @@
 <div class="holder">
   <canvas
     bind:this={canvas}
-    class:dragged={dragged !== null}
+    class={{ dragged: dragged !== null }}
     style:height="{layout.height}px"
     role="slider"
     tabindex="0"
@@ -138,7 +138,7 @@
     onkeydown={key}
   ></canvas>
   {#if hit && pointer}
-    {@const [start, end, outcome, count, task] = hit.bar}
+    {const [start, end, outcome, count, task] = $derived(hit.bar)}
     <div
       class="tip"
       style:width="{TIP_WIDTH}px"

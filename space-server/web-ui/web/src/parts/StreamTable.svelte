@@ -50,8 +50,8 @@
     </thead>
     <tbody>
       {#each layout.rows as row, at (at)}
-        {@const bars = barsOf(row)}
-        {@const available = Math.max(1, row.lanes.length) * (layout.view.to - layout.view.from)}
+        {const bars = $derived(barsOf(row))}
+        {const available = $derived(Math.max(1, row.lanes.length) * (layout.view.to - layout.view.from))}
         <tr>
           <td class="machine">{row.worker.machine}</td>
           <td class="right">{row.lanes.length}</td>

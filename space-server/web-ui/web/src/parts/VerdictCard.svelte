@@ -26,10 +26,10 @@
         </thead>
         <tbody>
           {#each verdict.nearest as near, at (at)}
-            <tr class:asked={near.entry === 0}>
+            <tr class={{ asked: near.entry === 0 }}>
               <td class="mono dim">{near.entry === 0 ? 'asked for' : near.entry}</td>
               {#each near.cells as cell, i (i)}
-                <td class="cut" class:hit={near.hits.includes(i)}>
+                <td class={['cut', { hit: near.hits.includes(i) }]}>
                   {#if cell === ''}<span class="faint">{near.entry === 0 ? 'any' : '–'}</span>{:else}<bdi>
                       {cell}
                     </bdi>{/if}
