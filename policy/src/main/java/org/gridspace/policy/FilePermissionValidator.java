@@ -204,11 +204,7 @@ final class FilePermissionValidator {
      * that has generated it, whose working directory may well contain Gridspace's folders.
      */
     private boolean isFromFile() {
-        try {
-            return new File(file).exists();
-        } catch (SecurityException e) {
-            return false; // this process cannot have read such a file
-        }
+        return new File(file).exists();
     }
 
     /** Rejects all access to the folders with credentials, the owner's secret and the data of other jobs. */
@@ -249,7 +245,7 @@ final class FilePermissionValidator {
         for (Path each = isFromFile() ? named : null; each != null; each = each.getParent()) {
             try {
                 names.add(each.toRealPath().resolve(each.relativize(named)));
-            } catch (IOException | SecurityException e) {
+            } catch (IOException e) {
                 continue; // a parent may still be a link
             }
         }

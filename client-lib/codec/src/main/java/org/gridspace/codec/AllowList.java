@@ -48,7 +48,7 @@ final class AllowList {
             "net.jini.lookup.entry.",
             "net.jini.space.InternalSpaceException");
     private static final List<String> RIVER = List.of("net.jini.", "com.sun.jini.", "org.apache.river.");
-    private static final @Nullable String OWN_SOURCE = PrivilegedReflection.source(AllowList.class);
+    private static final @Nullable String OWN_SOURCE = Reflection.source(AllowList.class);
 
     private final List<String> patterns;
     private final Set<String> sources = ConcurrentHashMap.newKeySet();
@@ -80,7 +80,7 @@ final class AllowList {
      */
     void add(Class<?> type) {
         Class<?> element = element(type);
-        classes.merge(element, !PrivilegedReflection.isJdkClass(element), Boolean::logicalOr);
+        classes.merge(element, !Reflection.isJdkClass(element), Boolean::logicalOr);
     }
 
     /** Records that the program uses an entry class, so that its declarations count within its own entries. */
@@ -94,15 +94,15 @@ final class AllowList {
 
     /** Allows every class that has the same code source as the given entry class. */
     void addSourceOf(Class<?> entryClass) {
-        if (PrivilegedReflection.isJdkClass(entryClass)) {
+        if (Reflection.isJdkClass(entryClass)) {
             return;
         }
-        String source = PrivilegedReflection.source(entryClass);
+        String source = Reflection.source(entryClass);
         if (source != null) {
             sources.add(source);
             return;
         }
-        ClassLoader loader = PrivilegedReflection.loader(entryClass);
+        ClassLoader loader = entryClass.getClassLoader();
         if (loader != null) {
             sourcelessLoaders.put(loader, true);
         }
@@ -132,7 +132,7 @@ final class AllowList {
      */
     private static boolean isData(Class<?> element) {
         return element.isInterface()
-                || !PrivilegedReflection.isJdkClass(element)
+                || !Reflection.isJdkClass(element)
                         && !isGridspaceOrJini(element)
                         && PassiveClassDetector.isPassive(element);
     }
@@ -146,7 +146,7 @@ final class AllowList {
         boolean permitted = Proxy.isProxyClass(element)
                 ? Arrays.stream(element.getInterfaces()).allMatch(this::permits)
                 : matches(element.getName())
-                        || (PrivilegedReflection.isJdkClass(element)
+                        || (Reflection.isJdkClass(element)
                                 ? SafeJdkClasses.isValue(element)
                                 : isFromTrustedSource(element));
         if (permitted) {
@@ -159,17 +159,15 @@ final class AllowList {
         if (isGridspaceOrJini(type)) {
             return GRIDSPACE_AND_JINI_VALUES.stream().anyMatch(type.getName()::startsWith);
         }
-        String source = PrivilegedReflection.source(type);
-        return source != null
-                ? sources.contains(source)
-                : sourcelessLoaders.containsKey(PrivilegedReflection.loader(type));
+        String source = Reflection.source(type);
+        return source != null ? sources.contains(source) : sourcelessLoaders.containsKey(type.getClassLoader());
     }
 
     /** Returns whether the class belongs to Gridspace or Jini. */
     static boolean isGridspaceOrJini(Class<?> type) {
         String name = type.getName();
         return RIVER.stream().anyMatch(name::startsWith)
-                || name.startsWith("org.gridspace.") && Objects.equals(PrivilegedReflection.source(type), OWN_SOURCE);
+                || name.startsWith("org.gridspace.") && Objects.equals(Reflection.source(type), OWN_SOURCE);
     }
 
     private boolean matches(String name) {
@@ -202,7 +200,7 @@ final class AllowList {
         var wanted = new TreeSet<>(patterns);
         for (Class<?> each : types) {
             Class<?> type = element(each);
-            boolean isLibrary = !PrivilegedReflection.isJdkClass(type) && !isGridspaceOrJini(type);
+            boolean isLibrary = !Reflection.isJdkClass(type) && !isGridspaceOrJini(type);
             wanted.add(isLibrary && !type.getPackageName().isEmpty() ? type.getPackageName() + ".**" : type.getName());
         }
         return wanted.stream()

@@ -72,11 +72,11 @@ final class ClassResolver {
     }
 
     private Class<?> load(String name) throws UnreadableValue {
-        ClassLoader own = entryClass == null ? null : PrivilegedReflection.loader(entryClass);
-        ClassLoader context = PrivilegedReflection.contextLoader();
-        Class<?> type = own == null ? null : PrivilegedReflection.load(name, own);
+        ClassLoader own = entryClass == null ? null : entryClass.getClassLoader();
+        ClassLoader context = Reflection.contextLoader();
+        Class<?> type = own == null ? null : Reflection.load(name, own);
         if (type == null && context != own) {
-            type = PrivilegedReflection.load(name, context);
+            type = Reflection.load(name, context);
         }
         if (type == null) {
             throw UnreadableValue.thrown("class " + name + " was not found", new ClassNotFoundException(name));
@@ -112,7 +112,7 @@ final class ClassResolver {
     }
 
     private boolean isTrusted(Class<?> type) {
-        return allowed.permits(type) || isDeclared(type) && !PrivilegedReflection.isJdkClass(AllowList.element(type));
+        return allowed.permits(type) || isDeclared(type) && !Reflection.isJdkClass(AllowList.element(type));
     }
 
     private boolean isDeclared(Class<?> type) {
@@ -128,13 +128,13 @@ final class ClassResolver {
 
     private boolean isDeclaredSubclass(Class<?> type) {
         return declaresLibraryType(declared -> declared.isAssignableFrom(type)
-                && Objects.equals(PrivilegedReflection.source(declared), PrivilegedReflection.source(type)));
+                && Objects.equals(Reflection.source(declared), Reflection.source(type)));
     }
 
     private boolean declaresLibraryType(Predicate<Class<?>> condition) {
         return declared().stream()
                 .anyMatch(type -> condition.test(type)
-                        && !PrivilegedReflection.isJdkClass(type)
+                        && !Reflection.isJdkClass(type)
                         && !AllowList.isGridspaceOrJini(type)
                         && isDeclared(type));
     }
@@ -143,14 +143,13 @@ final class ClassResolver {
     @SuppressWarnings("deprecation") // deprecated because of modules, but it is the only way to obtain a proxy class
     Class<?> proxyClass(List<Class<?>> interfaces) {
         List<ClassLoader> loaders = interfaces.stream()
-                .filter(type -> !PrivilegedReflection.isJdkClass(type))
-                .map(PrivilegedReflection::loader)
+                .filter(type -> !Reflection.isJdkClass(type))
+                .map(Class::getClassLoader)
                 .toList();
         ClassLoader loader = loaders.stream()
-                .filter(each ->
-                        interfaces.stream().allMatch(type -> PrivilegedReflection.load(type.getName(), each) == type))
+                .filter(each -> interfaces.stream().allMatch(type -> Reflection.load(type.getName(), each) == type))
                 .findFirst()
-                .orElseGet(PrivilegedReflection::contextLoader);
+                .orElseGet(Reflection::contextLoader);
         return Proxy.getProxyClass(loader, interfaces.toArray(Class<?>[]::new));
     }
 }

@@ -3,8 +3,6 @@ package org.gridspace.codec;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -113,10 +111,9 @@ final class CollectionViewCodec {
             super(OutputStream.nullOutputStream());
         }
 
-        @SuppressWarnings("removal") // needed while supported Java versions have a security manager
         static CapturingOutputStream open() throws IOException {
             var capturing = new CapturingOutputStream();
-            AccessController.doPrivileged((PrivilegedAction<Boolean>) () -> capturing.enableReplaceObject(true));
+            capturing.enableReplaceObject(true);
             return capturing;
         }
 

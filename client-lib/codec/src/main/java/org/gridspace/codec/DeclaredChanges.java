@@ -21,9 +21,9 @@ record DeclaredChanges(Map<String, List<String>> formerNames, Set<String> remove
         protected DeclaredChanges computeValue(Class<?> type) {
             var formerNames = new HashMap<String, List<String>>();
             var removed = new HashSet<String>();
-            for (Class<?> c = type; c != null && !PrivilegedReflection.isJdkClass(c); c = c.getSuperclass()) {
+            for (Class<?> c = type; c != null && !Reflection.isJdkClass(c); c = c.getSuperclass()) {
                 removed.addAll(names(c, "org.gridspace.client.RemovedFields"));
-                for (Field field : PrivilegedReflection.declaredFields(c)) {
+                for (Field field : c.getDeclaredFields()) {
                     List<String> former = names(field, "org.gridspace.client.FormerName");
                     if (!former.isEmpty()) {
                         formerNames.putIfAbsent(field.getName(), former);

@@ -34,7 +34,7 @@ final class DeclaredTypes {
     private final Set<Class<?>> classes = new HashSet<>();
 
     private DeclaredTypes(Class<?> owner) {
-        source = PrivilegedReflection.source(owner);
+        source = Reflection.source(owner);
     }
 
     /** Returns the classes that the serialized fields of a value's class declare. */
@@ -45,16 +45,14 @@ final class DeclaredTypes {
     /** Returns the classes that the given fields of a class declare. */
     static Set<Class<?>> of(Class<?> owner, List<Field> fields) {
         var search = new DeclaredTypes(owner);
-        return PrivilegedReflection.privileged(() -> {
-            search.visitFields(fields);
-            return Set.copyOf(search.classes);
-        });
+        search.visitFields(fields);
+        return Set.copyOf(search.classes);
     }
 
     private static List<Field> serializedFields(Class<?> type) {
         var fields = new ArrayList<Field>();
-        for (Class<?> c = type; c != null && !PrivilegedReflection.isJdkClass(c); c = c.getSuperclass()) {
-            for (Field field : PrivilegedReflection.declaredFields(c)) {
+        for (Class<?> c = type; c != null && !Reflection.isJdkClass(c); c = c.getSuperclass()) {
+            for (Field field : c.getDeclaredFields()) {
                 if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
                     fields.add(field);
                 }
@@ -99,7 +97,7 @@ final class DeclaredTypes {
             return;
         }
         classes.add(type);
-        if (PrivilegedReflection.isJdkClass(type)) {
+        if (Reflection.isJdkClass(type)) {
             return;
         }
         if (type.isSealed() && !type.isEnum()) {
@@ -114,6 +112,6 @@ final class DeclaredTypes {
         return Serializable.class.isAssignableFrom(type)
                 && !type.isEnum()
                 && !AllowList.isGridspaceOrJini(type)
-                && Objects.equals(PrivilegedReflection.source(type), source);
+                && Objects.equals(Reflection.source(type), source);
     }
 }

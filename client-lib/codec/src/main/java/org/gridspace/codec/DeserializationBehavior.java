@@ -134,7 +134,7 @@ enum DeserializationBehavior {
 
     static DeserializationBehavior of(Class<?> type) {
         String name = type.getName();
-        if (!PrivilegedReflection.isJdkClass(type)) {
+        if (!Reflection.isJdkClass(type)) {
             return PassiveClassDetector.customizesDeserialization(type) ? READS_ITSELF : HOLDS;
         } else if (HOLDERS.contains(name) || Throwable.class.isAssignableFrom(type) && !NAMING_CAUSES.contains(name)) {
             return HOLDS;

@@ -52,10 +52,7 @@ final class EncoderSelector {
         if (!Serializable.class.isAssignableFrom(type)) {
             return forUnserializable(type);
         }
-        if (Proxy.isProxyClass(type)
-                || type.isHidden()
-                || PrivilegedReflection.isJdkClass(type)
-                || serializesItself(type)) {
+        if (Proxy.isProxyClass(type) || type.isHidden() || Reflection.isJdkClass(type) || serializesItself(type)) {
             return JavaSerializationCodec::write;
         }
         try {
@@ -90,9 +87,7 @@ final class EncoderSelector {
         }
         for (Class<?> c = type; c != null && c != Object.class; c = c.getSuperclass()) {
             boolean plain = c == Number.class || c == Record.class;
-            if (PrivilegedReflection.isJdkClass(c)
-                    ? !plain && Serializable.class.isAssignableFrom(c)
-                    : declaresHook(c)) {
+            if (Reflection.isJdkClass(c) ? !plain && Serializable.class.isAssignableFrom(c) : declaresHook(c)) {
                 return true;
             }
         }
@@ -100,12 +95,12 @@ final class EncoderSelector {
     }
 
     private static boolean declaresHook(Class<?> type) {
-        return PrivilegedReflection.declaredMethod(type, "writeObject", ObjectOutputStream.class)
-                || PrivilegedReflection.declaredMethod(type, "readObject", ObjectInputStream.class)
-                || PrivilegedReflection.declaredMethod(type, "readObjectNoData")
-                || PrivilegedReflection.declaredMethod(type, "writeReplace")
-                || PrivilegedReflection.declaredMethod(type, "readResolve")
-                || PrivilegedReflection.declaredField(type, "serialPersistentFields");
+        return Reflection.declaredMethod(type, "writeObject", ObjectOutputStream.class)
+                || Reflection.declaredMethod(type, "readObject", ObjectInputStream.class)
+                || Reflection.declaredMethod(type, "readObjectNoData")
+                || Reflection.declaredMethod(type, "writeReplace")
+                || Reflection.declaredMethod(type, "readResolve")
+                || Reflection.declaredField(type, "serialPersistentFields");
     }
 
     /** Writes an enum constant as its class, its ordinal (for ordering) and its name (for identification). */

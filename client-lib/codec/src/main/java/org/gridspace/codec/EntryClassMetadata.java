@@ -70,7 +70,7 @@ final class EntryClassMetadata {
                                     new EntryType.Field(f.getName(), f.getType().getName()))
                             .toList()));
         }
-        all.forEach(PrivilegedReflection::makeAccessible);
+        all.forEach(member -> member.setAccessible(true));
         type = new EntryType(levels);
         fields = all.toArray(Field[]::new);
         targets = TargetType.of(fields, TargetType.ANY);
@@ -80,7 +80,7 @@ final class EntryClassMetadata {
     }
 
     private static List<Field> storedFields(Class<?> type, boolean record) {
-        List<Field> stored = Arrays.stream(PrivilegedReflection.declaredFields(type))
+        List<Field> stored = Arrays.stream(type.getDeclaredFields())
                 .filter(f -> record ? !Modifier.isStatic(f.getModifiers()) : isStored(f))
                 .sorted(Comparator.comparing(Field::getName))
                 .toList();
@@ -92,8 +92,8 @@ final class EntryClassMetadata {
 
     private static List<Field> unstoredFields(Collection<Class<?>> hierarchy, List<Field> stored) {
         return hierarchy.stream()
-                .filter(type -> !PrivilegedReflection.isJdkClass(type) && !AllowList.isGridspaceOrJini(type))
-                .flatMap(type -> Arrays.stream(PrivilegedReflection.declaredFields(type)))
+                .filter(type -> !Reflection.isJdkClass(type) && !AllowList.isGridspaceOrJini(type))
+                .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
                 .filter(f -> (f.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
                 .filter(f -> !f.isSynthetic() && !stored.contains(f))
                 .toList();
@@ -118,22 +118,22 @@ final class EntryClassMetadata {
         if (!Modifier.isPublic(entryClass.getModifiers())) {
             throw new IllegalArgumentException("entry class " + name + " is not public; declare it public");
         }
-        Constructor<?> constructor = PrivilegedReflection.privileged(() -> Arrays.stream(entryClass.getConstructors())
+        Constructor<?> constructor = Arrays.stream(entryClass.getConstructors())
                 .filter(c -> c.getParameterCount() == 0)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("entry class " + name
                         + " has no public no-arg constructor; add one, and declare a nested class static."
-                        + " The typed API also accepts a record")));
+                        + " The typed API also accepts a record"));
         if (Modifier.isAbstract(entryClass.getModifiers())) {
             throw new IllegalArgumentException("entry class " + name + " is abstract; use a concrete subclass");
         }
-        PrivilegedReflection.makeAccessible(constructor);
+        constructor.setAccessible(true);
         return constructor;
     }
 
     private static String subclassNames(Class<?> type) {
         return type.isSealed()
-                ? Arrays.stream(PrivilegedReflection.privileged(type::getPermittedSubclasses))
+                ? Arrays.stream(type.getPermittedSubclasses())
                         .map(Class::getSimpleName)
                         .collect(Collectors.joining(", ", " (", ")"))
                 : "";
@@ -188,7 +188,7 @@ final class EntryClassMetadata {
         try {
             Entry fresh = create();
             for (Field field : unstored) {
-                PrivilegedReflection.makeAccessible(field);
+                field.setAccessible(true);
                 if (!Objects.deepEquals(field.get(entry), field.get(fresh))) {
                     lost.add(field.getName());
                 }

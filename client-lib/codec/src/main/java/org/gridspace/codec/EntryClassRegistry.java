@@ -139,7 +139,7 @@ final class EntryClassRegistry {
      * this codec has used. A class with exactly the entry's fields is preferred over another version of the class.
      */
     DecodingPlan find(EntryType type) throws UnusableEntryException {
-        ClassLoader loader = PrivilegedReflection.contextLoader();
+        ClassLoader loader = Reflection.contextLoader();
         Map<EntryType, CachedLookup> cache = found.computeIfAbsent(loader, l -> new ConcurrentHashMap<>());
         CachedLookup cached = cache.get(type);
         EntryClassMetadata plan = cached == null ? null : cached.plan.get();
@@ -167,7 +167,7 @@ final class EntryClassRegistry {
 
     private EntryClassMetadata search(EntryType type, ClassLoader loader) throws UnusableEntryException {
         try {
-            Class<?> visible = PrivilegedReflection.load(type.className(), loader);
+            Class<?> visible = Reflection.load(type.className(), loader);
             WeakReference<Class<?>> reference = byName.get(type.className());
             Class<?> used = reference == null ? null : reference.get();
             if (visible == null && used == null) {

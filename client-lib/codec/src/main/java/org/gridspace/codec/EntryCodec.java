@@ -49,8 +49,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. {@link #pack} never modifies its argument.
  */
 public final class EntryCodec {
-    private final AllowList allowed =
-            new AllowList(PrivilegedReflection.privileged(() -> System.getProperty(AllowList.PROPERTY)));
+    private final AllowList allowed = new AllowList(System.getProperty(AllowList.PROPERTY));
     private final CodecWarnings warnings;
     private final EntryClassRegistry classes;
     private final ThreadLocal<ValueWriter> writers =

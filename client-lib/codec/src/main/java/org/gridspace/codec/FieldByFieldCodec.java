@@ -66,14 +66,14 @@ final class FieldByFieldCodec implements ValueEncoder {
             return ofRecord(type);
         }
         Field[] fields = fieldsOf(type);
-        Constructor<?> constructor = PrivilegedReflection.privileged(() -> Arrays.stream(type.getDeclaredConstructors())
+        Constructor<?> constructor = Arrays.stream(type.getDeclaredConstructors())
                 .filter(c -> c.getParameterCount() == 0)
                 .findFirst()
-                .orElse(null));
+                .orElse(null);
         if (constructor == null || Modifier.isAbstract(type.getModifiers())) {
             return null;
         }
-        PrivilegedReflection.makeAccessible(constructor);
+        constructor.setAccessible(true);
         return new FieldByFieldCodec(type, constructor, fields, null);
     }
 
@@ -84,23 +84,21 @@ final class FieldByFieldCodec implements ValueEncoder {
 
     /** Returns the canonical constructor of a record, made accessible. */
     static Constructor<?> canonicalConstructor(Class<?> type) {
-        RecordComponent[] components = PrivilegedReflection.privileged(type::getRecordComponents);
+        RecordComponent[] components = type.getRecordComponents();
         Class<?>[] types =
                 Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-        Constructor<?> constructor = PrivilegedReflection.privileged(() -> {
-            try {
-                return type.getDeclaredConstructor(types);
-            } catch (NoSuchMethodException e) {
-                throw new LinkageError(type.getName() + " has no canonical constructor", e);
-            }
-        });
-        PrivilegedReflection.makeAccessible(constructor);
-        return constructor;
+        try {
+            Constructor<?> constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
+            return constructor;
+        } catch (NoSuchMethodException e) {
+            throw new LinkageError(type.getName() + " has no canonical constructor", e);
+        }
     }
 
     /** Returns the record component index of each field. */
     static int[] componentsOf(Class<?> type, Field[] fields) {
-        RecordComponent[] components = PrivilegedReflection.privileged(type::getRecordComponents);
+        RecordComponent[] components = type.getRecordComponents();
         List<String> names =
                 Arrays.stream(components).map(RecordComponent::getName).toList();
         return Arrays.stream(fields).mapToInt(f -> names.indexOf(f.getName())).toArray();
@@ -117,12 +115,12 @@ final class FieldByFieldCodec implements ValueEncoder {
         }
         var fields = new ArrayList<Field>();
         for (Class<?> c : hierarchy) {
-            Arrays.stream(PrivilegedReflection.declaredFields(c))
+            Arrays.stream(c.getDeclaredFields())
                     .filter(f -> (f.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
                     .sorted(Comparator.comparing(Field::getName))
                     .forEach(fields::add);
         }
-        fields.forEach(PrivilegedReflection::makeAccessible);
+        fields.forEach(member -> member.setAccessible(true));
         return fields.toArray(Field[]::new);
     }
 

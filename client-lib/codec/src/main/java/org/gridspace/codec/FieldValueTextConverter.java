@@ -116,16 +116,15 @@ public final class FieldValueTextConverter {
         if (declaredType.startsWith("[") || className(declaredType).isPresent()) {
             return false;
         }
-        Class<?> ofJdk = PrivilegedReflection.load(declaredType, ClassLoader.getPlatformClassLoader());
+        Class<?> ofJdk = Reflection.load(declaredType, ClassLoader.getPlatformClassLoader());
         return ofJdk == null || ofJdk.isEnum();
     }
 
     /** Returns those of {@link #typeNames} whose values a field with the given declared type can hold. */
     public static List<String> typesHeldBy(String declaredType) {
         TextParsers.TextType own = TextParsers.findExact(declaredType);
-        Class<?> declared = own == null
-                ? PrivilegedReflection.load(declaredType, ClassLoader.getPlatformClassLoader())
-                : own.type();
+        Class<?> declared =
+                own == null ? Reflection.load(declaredType, ClassLoader.getPlatformClassLoader()) : own.type();
         return typeNames().stream()
                 .filter(name -> declared != null
                         && declared.isAssignableFrom(Objects.requireNonNull(TextParsers.findExact(name))
@@ -164,7 +163,7 @@ public final class FieldValueTextConverter {
     }
 
     static int ordinal(String enumClass, String name) {
-        Class<?> ofJdk = PrivilegedReflection.load(enumClass, ClassLoader.getPlatformClassLoader());
+        Class<?> ofJdk = Reflection.load(enumClass, ClassLoader.getPlatformClassLoader());
         Object[] constants = ofJdk == null ? null : ofJdk.getEnumConstants();
         if (constants == null) {
             return EnumValues.UNKNOWN_ORDINAL;

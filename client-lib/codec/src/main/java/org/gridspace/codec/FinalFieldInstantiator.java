@@ -38,10 +38,10 @@ final class FinalFieldInstantiator {
         this.fields = fields;
         for (Class<?> each = type; Serializable.class.isAssignableFrom(each); each = each.getSuperclass()) {
             hierarchy.add(each);
-            for (Field field : PrivilegedReflection.declaredFields(each)) {
+            for (Field field : each.getDeclaredFields()) {
                 if ((field.getModifiers() & (Modifier.TRANSIENT | Modifier.STATIC | Modifier.FINAL))
                         == Modifier.TRANSIENT) {
-                    PrivilegedReflection.makeAccessible(field);
+                    field.setAccessible(true);
                     transients.add(field);
                 }
             }
@@ -178,10 +178,8 @@ final class FinalFieldInstantiator {
             super(new ByteArrayInputStream(stream));
             this.hierarchy = hierarchy;
             this.held = held;
-            PrivilegedReflection.privileged(() -> {
-                setObjectInputFilter(info -> ObjectInputFilter.Status.ALLOWED); // the stream was built by this class
-                return enableResolveObject(true);
-            });
+            setObjectInputFilter(info -> ObjectInputFilter.Status.ALLOWED); // the stream was built by this class
+            enableResolveObject(true);
         }
 
         @Override

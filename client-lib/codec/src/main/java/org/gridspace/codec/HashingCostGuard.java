@@ -114,11 +114,11 @@ public final class HashingCostGuard {
             if (type.isArray() || type.getMethod("hashCode").getDeclaringClass() == Object.class) {
                 return fields;
             }
-            for (Class<?> c = type; c != null && !PrivilegedReflection.isJdkClass(c); c = c.getSuperclass()) {
-                for (Field field : PrivilegedReflection.declaredFields(c)) {
+            for (Class<?> c = type; c != null && !Reflection.isJdkClass(c); c = c.getSuperclass()) {
+                for (Field field : c.getDeclaredFields()) {
                     if (!Modifier.isStatic(field.getModifiers())
                             && !field.getType().isPrimitive()) {
-                        PrivilegedReflection.makeAccessible(field);
+                        field.setAccessible(true);
                         fields.add(field);
                     }
                 }

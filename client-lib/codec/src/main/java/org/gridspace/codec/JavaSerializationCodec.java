@@ -39,8 +39,7 @@ final class JavaSerializationCodec {
     /** Writes a value as a stream or, if it is a library's collection that could not be read back, as a plain copy. */
     static void write(ValueWriter out, Object value) {
         var stream = new SerializationStreamWriter(out, value, false);
-        boolean isCopied =
-                !stream.isReadable() && !PrivilegedReflection.isJdkClass(value.getClass()) && out.putPlainCopy(value);
+        boolean isCopied = !stream.isReadable() && !Reflection.isJdkClass(value.getClass()) && out.putPlainCopy(value);
         if (!isCopied) {
             write(out, value, stream);
         }
@@ -86,8 +85,7 @@ final class JavaSerializationCodec {
         /** Whether the stream has been scanned and every object is allowed at its position. */
         private boolean isScanned;
 
-        private final @Nullable ObjectInputFilter processFilter =
-                PrivilegedReflection.privileged(ObjectInputFilter.Config::getSerialFilter);
+        private final @Nullable ObjectInputFilter processFilter = ObjectInputFilter.Config.getSerialFilter();
         private @Nullable String refusal;
 
         StreamFilter(ClassResolver classes, byte[] stream, ObjectUsage use) {
@@ -132,17 +130,15 @@ final class JavaSerializationCodec {
             super(in);
             this.guard = guard;
             this.cost = new HashingCostGuard(guard.stream.length);
-            PrivilegedReflection.privileged(() -> {
-                setObjectInputFilter(guard);
-                return enableResolveObject(true);
-            });
+            setObjectInputFilter(guard);
+            enableResolveObject(true);
         }
 
         @Override
         protected Class<?> resolveClass(ObjectStreamClass described) throws IOException {
             Class<?> lazyStubClass = RemoteObjectInvocationHandler.replacementFor(described.getName());
             Class<?> type = lazyStubClass == null ? guard.classes.named(described.getName()) : lazyStubClass;
-            if (described.getFields().length > 0 && lazyStubClass == null && !PrivilegedReflection.isJdkClass(type)) {
+            if (described.getFields().length > 0 && lazyStubClass == null && !Reflection.isJdkClass(type)) {
                 compareFields(described, type);
             }
             return type; // the filter checks the class next
@@ -151,7 +147,7 @@ final class JavaSerializationCodec {
         /** Reports dropped fields, and names both types of a primitive field that Java serialization would refuse. */
         private void compareFields(ObjectStreamClass stored, Class<?> local) throws UnreadableValue {
             var fields = new HashMap<String, Field>();
-            for (Field field : PrivilegedReflection.declaredFields(local)) {
+            for (Field field : local.getDeclaredFields()) {
                 fields.put(field.getName(), field);
             }
             if (fields.containsKey("serialPersistentFields")) {

@@ -94,7 +94,7 @@ final class JsonValueWriter {
 
     private static @Nullable Class<?> ofJdk(String type) {
         boolean mayBe = type.startsWith("java") || type.startsWith("["); // a failed search is slow
-        return mayBe ? PrivilegedReflection.load(type, ClassLoader.getPlatformClassLoader()) : null;
+        return mayBe ? Reflection.load(type, ClassLoader.getPlatformClassLoader()) : null;
     }
 
     /** Returns whether a type may be an enum or a record. */

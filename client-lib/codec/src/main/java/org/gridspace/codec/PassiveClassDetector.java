@@ -38,9 +38,9 @@ final class PassiveClassDetector {
     /** Returns whether the class itself, ignoring its superclasses, customizes deserialization. */
     static boolean customizesDeserialization(Class<?> type) {
         return Externalizable.class.isAssignableFrom(type)
-                || PrivilegedReflection.declaredMethod(type, "readObject", ObjectInputStream.class)
-                || PrivilegedReflection.declaredMethod(type, "readObjectNoData")
-                || PrivilegedReflection.declaredMethod(type, "readResolve");
+                || Reflection.declaredMethod(type, "readObject", ObjectInputStream.class)
+                || Reflection.declaredMethod(type, "readObjectNoData")
+                || Reflection.declaredMethod(type, "readResolve");
     }
 
     private static boolean computeIsPassive(Class<?> type) {
@@ -64,10 +64,10 @@ final class PassiveClassDetector {
             return false;
         }
         Class<?> own = type;
-        while (!PrivilegedReflection.isJdkClass(own)) {
+        while (!Reflection.isJdkClass(own)) {
             if (isTrusted.test(own)) {
                 return true;
-            } else if (customizesDeserialization(own) || PrivilegedReflection.declaredMethod(own, "finalize")) {
+            } else if (customizesDeserialization(own) || Reflection.declaredMethod(own, "finalize")) {
                 return false;
             }
             own = own.getSuperclass();
@@ -77,7 +77,7 @@ final class PassiveClassDetector {
 
     /** Returns whether the class has the compiler-generated method that deserializes lambdas. */
     static boolean deserializesLambdas(Class<?> type) {
-        return Arrays.stream(PrivilegedReflection.privileged(type::getDeclaredMethods))
+        return Arrays.stream(type.getDeclaredMethods())
                 .anyMatch(m -> m.getName().equals("$deserializeLambda$") && m.isSynthetic());
     }
 
@@ -92,9 +92,9 @@ final class PassiveClassDetector {
         Set<Class<?>> types = new HashSet<>();
         addTypes(type, types);
         Set<String> known = new HashSet<>();
-        types.stream().filter(PrivilegedReflection::isJdkClass).forEach(t -> known.addAll(signatures(t)));
+        types.stream().filter(Reflection::isJdkClass).forEach(t -> known.addAll(signatures(t)));
         return types.stream()
-                .filter(t -> !PrivilegedReflection.isJdkClass(t))
+                .filter(t -> !Reflection.isJdkClass(t))
                 .anyMatch(t -> signatures(t).stream().anyMatch(known::contains));
     }
 
@@ -109,7 +109,7 @@ final class PassiveClassDetector {
 
     /** Returns the signatures of the non-private instance methods that the class declares. */
     private static List<String> signatures(Class<?> type) {
-        return Arrays.stream(PrivilegedReflection.privileged(type::getDeclaredMethods))
+        return Arrays.stream(type.getDeclaredMethods())
                 .filter(m -> (m.getModifiers() & (Modifier.STATIC | Modifier.PRIVATE)) == 0)
                 .map(m -> m.getName() + Arrays.toString(m.getParameterTypes()))
                 .toList();

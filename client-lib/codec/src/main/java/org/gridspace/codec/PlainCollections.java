@@ -43,7 +43,7 @@ final class PlainCollections {
         for (Class<?> holder : holders) {
             if (holder.isArray()) {
                 declared.add(holder.getComponentType());
-            } else if (PrivilegedReflection.isJdkClass(holder)) {
+            } else if (Reflection.isJdkClass(holder)) {
                 SORTED.stream().filter(type -> type.isAssignableFrom(holder)).forEach(declared::add);
             } else {
                 declared.addAll(DeclaredTypes.of(holder));

@@ -312,7 +312,7 @@ public final class SafeJdkClasses {
     /** Returns whether the class is a {@code Throwable} without custom deserialization, and therefore pure data. */
     private static boolean isPassiveThrowable(Class<?> type) {
         return Throwable.class.isAssignableFrom(type)
-                && !PrivilegedReflection.declaredMethod(type, "readObject", ObjectInputStream.class)
-                && !PrivilegedReflection.declaredMethod(type, "readResolve");
+                && !Reflection.declaredMethod(type, "readObject", ObjectInputStream.class)
+                && !Reflection.declaredMethod(type, "readResolve");
     }
 }

@@ -26,7 +26,7 @@ final class SerializationStreamWriter {
             while (Serializable.class.isAssignableFrom(plain)) {
                 plain = plain.getSuperclass();
             }
-            Constructor<?>[] all = PrivilegedReflection.privileged(plain::getDeclaredConstructors);
+            Constructor<?>[] all = plain.getDeclaredConstructors();
             return plain == type
                     || Enum.class.isAssignableFrom(type)
                     || Externalizable.class.isAssignableFrom(type)
@@ -77,8 +77,7 @@ final class SerializationStreamWriter {
     private void tryToRead(ClassResolver classes) {
         boolean isJson = !described.isEmpty() && SerializedForms.isJson(described.get(0));
         try {
-            if (isJson
-                    || PlainCollections.isListSetOrMap(value) && !PrivilegedReflection.isJdkClass(value.getClass())) {
+            if (isJson || PlainCollections.isListSetOrMap(value) && !Reflection.isJdkClass(value.getClass())) {
                 JavaSerializationCodec.read(bytes.toByteArray(), classes, out.use());
             } else if (!described.stream().allMatch(classes::permits)) {
                 SerializationStreamScanner.check(bytes.toByteArray(), classes, out.use());
@@ -131,7 +130,7 @@ final class SerializationStreamWriter {
         RecordingStream(boolean copiesCollections) throws IOException {
             super(bytes);
             this.copiesCollections = copiesCollections;
-            PrivilegedReflection.privileged(() -> enableReplaceObject(true));
+            enableReplaceObject(true);
         }
 
         @Override
@@ -152,7 +151,7 @@ final class SerializationStreamWriter {
             boolean staysAsItIs = !copiesCollections
                     || check == null
                     || written instanceof Serializable
-                            && (PrivilegedReflection.isJdkClass(written.getClass())
+                            && (Reflection.isJdkClass(written.getClass())
                                     || check.classes().permits(written.getClass(), ObjectUsage.HELD));
             Object copy = staysAsItIs ? null : out.plainCopyOf(SerializedForms.collectionOf(written), described);
             return copy == null ? written : copy;

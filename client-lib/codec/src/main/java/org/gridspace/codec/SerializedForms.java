@@ -27,10 +27,8 @@ final class SerializedForms {
         @Override
         protected Optional<Class<?>> computeValue(Class<?> type) {
             try {
-                Class<?> outer = PrivilegedReflection.privileged(type::getDeclaringClass);
-                return outer != null
-                                && PrivilegedReflection.declaredMethod(outer, "writeReplace")
-                                && readResolveOf(type) != null
+                Class<?> outer = type.getDeclaringClass();
+                return outer != null && Reflection.declaredMethod(outer, "writeReplace") && readResolveOf(type) != null
                         ? Optional.of(outer)
                         : Optional.empty();
             } catch (LinkageError e) {
@@ -51,17 +49,17 @@ final class SerializedForms {
      * (CVE-2021-46877) do not count.
      */
     static boolean isJson(Class<?> form) {
-        return JSON.contains(form.getName()) && PrivilegedReflection.declaredField(form, "LONGEST_EAGER_ALLOC");
+        return JSON.contains(form.getName()) && Reflection.declaredField(form, "LONGEST_EAGER_ALLOC");
     }
 
     /** Returns whether the class is the form of protobuf messages, in a version whose {@link #MESSAGE_CLASS} decides. */
     static boolean isMessage(Class<?> form) {
-        return form.getName().equals(MESSAGE) && PrivilegedReflection.declaredField(form, MESSAGE_CLASS);
+        return form.getName().equals(MESSAGE) && Reflection.declaredField(form, MESSAGE_CLASS);
     }
 
     static boolean isMessageClass(Class<?> type, Class<?> form) {
-        ClassLoader loader = PrivilegedReflection.loader(form);
-        Class<?> message = loader == null ? null : PrivilegedReflection.load("com.google.protobuf.MessageLite", loader);
+        ClassLoader loader = form.getClassLoader();
+        Class<?> message = loader == null ? null : Reflection.load("com.google.protobuf.MessageLite", loader);
         return message != null && message.isAssignableFrom(type);
     }
 
@@ -78,7 +76,7 @@ final class SerializedForms {
             return written;
         }
         try {
-            PrivilegedReflection.makeAccessible(resolve);
+            resolve.setAccessible(true);
             return resolve.invoke(written);
         } catch (ReflectiveOperationException | RuntimeException e) {
             return written;
@@ -91,7 +89,7 @@ final class SerializedForms {
             Field text = form.getClass().getField("json");
             Method from = form.getClass().getMethod("from", Object.class);
             Method resolve = Objects.requireNonNull(readResolveOf(form.getClass()));
-            Stream.of(text, from, resolve).forEach(PrivilegedReflection::makeAccessible);
+            Stream.of(text, from, resolve).forEach(member -> member.setAccessible(true));
             return !Arrays.equals((byte[]) text.get(form), (byte[]) text.get(from.invoke(null, resolve.invoke(form))));
         } catch (ReflectiveOperationException | RuntimeException e) {
             return false;
@@ -99,8 +97,8 @@ final class SerializedForms {
     }
 
     private static @Nullable Method readResolveOf(Class<?> type) {
-        for (Class<?> c = type; c != null && !PrivilegedReflection.isJdkClass(c); c = c.getSuperclass()) {
-            Optional<Method> found = Arrays.stream(PrivilegedReflection.privileged(c::getDeclaredMethods))
+        for (Class<?> c = type; c != null && !Reflection.isJdkClass(c); c = c.getSuperclass()) {
+            Optional<Method> found = Arrays.stream(c.getDeclaredMethods())
                     .filter(method -> method.getName().equals("readResolve") && method.getParameterCount() == 0)
                     .findFirst();
             if (found.isPresent()) {

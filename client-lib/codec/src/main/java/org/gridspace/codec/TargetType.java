@@ -41,18 +41,16 @@ final class TargetType {
      * @param owner the type of the object that has the fields, which supplies the values of its class's type variables
      */
     static TargetType[] of(Field[] fields, TargetType owner) {
-        return PrivilegedReflection.privileged(() -> {
-            var types = new TargetType[fields.length];
-            for (int i = 0; i < types.length; i++) {
-                try {
-                    types[i] = owner.resolve(fields[i], fields[i].getGenericType());
-                } catch (TypeNotPresentException | MalformedParameterizedTypeException | LinkageError e) {
-                    // The field remains usable without the class of a type argument.
-                    types[i] = new TargetType(fields[i], fields[i].getType(), List.of());
-                }
+        var types = new TargetType[fields.length];
+        for (int i = 0; i < types.length; i++) {
+            try {
+                types[i] = owner.resolve(fields[i], fields[i].getGenericType());
+            } catch (TypeNotPresentException | MalformedParameterizedTypeException | LinkageError e) {
+                // The field remains usable without the class of a type argument.
+                types[i] = new TargetType(fields[i], fields[i].getType(), List.of());
             }
-            return types;
-        });
+        }
+        return types;
     }
 
     private TargetType resolve(Field member, Type type) {

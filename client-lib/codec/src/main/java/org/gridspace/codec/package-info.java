@@ -4,7 +4,7 @@
  * {@code docs/internals/encoding.md} describes the format and its rationale.
  *
  * <p>All code runs on the calling thread. It requires only the {@code java.base} module and does not use
- * {@code Unsafe}. Under a security manager, only this package's jar needs permissions. Depends on
+ * {@code Unsafe}. Depends on
  * {@code org.gridspace.entry}, Kryo's {@code Input} and {@code Output}, and Jini's entry types.
  */
 @Internal

@@ -25,12 +25,6 @@ public final class ClassLayout {
     private static final ClassValue<ClassLayout> HOOK_SKIPPING_LAYOUTS =
             new ClassCache<>(type -> new ClassLayout(type, true, true));
 
-    /** Cached, because a security manager checks a permission for each access to a class loader. */
-    private static final ClassValue<Boolean> IS_JDK = new ClassCache<>(type -> {
-        ClassLoader loader = type.getClassLoader();
-        return loader == null || loader == ClassLoader.getPlatformClassLoader();
-    });
-
     private final Class<?> type;
     private final boolean skipsHooks;
     private final boolean usesCustomSerialization;
@@ -75,7 +69,8 @@ public final class ClassLayout {
 
     /** Returns whether a class belongs to the JDK, including the modules of the platform loader such as {@code java.sql}. */
     public static boolean isJdk(Class<?> type) {
-        return IS_JDK.get(type);
+        ClassLoader loader = type.getClassLoader();
+        return loader == null || loader == ClassLoader.getPlatformClassLoader();
     }
 
     private boolean isExternal(Class<?> of) {

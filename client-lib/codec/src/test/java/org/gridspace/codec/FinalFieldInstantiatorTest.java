@@ -47,7 +47,7 @@ class FinalFieldInstantiatorTest {
             field(Named.class, "parts"),
             field(Named.class, "sign")
         };
-        Arrays.stream(fields).forEach(PrivilegedReflection::makeAccessible);
+        Arrays.stream(fields).forEach(member -> member.setAccessible(true));
         return fields;
     }
 

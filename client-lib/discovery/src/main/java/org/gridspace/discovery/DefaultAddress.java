@@ -82,7 +82,7 @@ public final class DefaultAddress {
     private static List<String> table(String name) {
         try {
             return Files.readAllLines(Path.of("/proc/net", name));
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return List.of(); // not Linux, or a protocol that the kernel lacks
         }
     }

@@ -59,13 +59,8 @@ final class PeerCache {
         names = grids.map(grid -> hash(authority + grid)).sorted().toList();
     }
 
-    /** Returns the cache directory, or null if the security policy denies access to it. */
-    private static @Nullable Path defaultFolder() {
-        try {
-            return UserFolder.gridspaceDirectory().resolve(FOLDER);
-        } catch (SecurityException e) {
-            return null;
-        }
+    private static Path defaultFolder() {
+        return UserFolder.gridspaceDirectory().resolve(FOLDER);
     }
 
     private static String hash(String text) {
@@ -111,7 +106,7 @@ final class PeerCache {
                     .lines()
                     .limit(MAX_LINES)
                     .toList();
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return List.of();
         }
     }
@@ -180,7 +175,7 @@ final class PeerCache {
                                 .toList(),
                         MAX_FILES);
             }
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             LOG.log(Level.DEBUG, "Cannot write the peer cache " + file, e);
         }
     }

@@ -47,7 +47,7 @@ final class Terminal {
             String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
                     .toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
-        } catch (IOException | UnsupportedOperationException | SecurityException e) {
+        } catch (IOException | UnsupportedOperationException e) {
             return System.console() != null;
         }
     }
@@ -108,7 +108,7 @@ final class Terminal {
                 String size = new String(in.readAllBytes(), StandardCharsets.US_ASCII).strip();
                 return size.substring(size.indexOf(' ') + 1);
             }
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return "";
         }
     }

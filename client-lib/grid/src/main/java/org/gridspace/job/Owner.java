@@ -61,11 +61,7 @@ public record Owner(String key, String name) {
     }
 
     private static String user() {
-        try {
-            return System.getProperty("user.name", "user");
-        } catch (SecurityException e) { // the security policy forbids reading properties
-            return "user";
-        }
+        return System.getProperty("user.name", "user");
     }
 
     private static Owner of(Member member) {

@@ -33,8 +33,6 @@ public final class ExitDrain {
             return hasBegun || Runtime.getRuntime().removeShutdownHook(new Thread("no hook"));
         } catch (IllegalStateException hooksAreRunning) {
             return true;
-        } catch (SecurityException inSandbox) {
-            return false;
         }
     }
 

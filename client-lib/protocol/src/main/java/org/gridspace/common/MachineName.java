@@ -13,7 +13,7 @@ public final class MachineName {
     public static String read() {
         try {
             return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-        } catch (IOException | SecurityException e) { // not Linux, or the security policy forbids reading the file
+        } catch (IOException e) { // not Linux
             return fromEnvironment();
         }
     }
@@ -24,16 +24,12 @@ public final class MachineName {
             return Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip()
                     + Files.readSymbolicLink(Path.of("/proc/self/ns/net"))
                     + Files.readSymbolicLink(Path.of("/proc/self/ns/uts"));
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return "";
         }
     }
 
     private static String fromEnvironment() {
-        try {
-            return Objects.requireNonNullElse(System.getenv("COMPUTERNAME"), ""); // Windows
-        } catch (SecurityException e) {
-            return "";
-        }
+        return Objects.requireNonNullElse(System.getenv("COMPUTERNAME"), ""); // Windows
     }
 }

@@ -17,7 +17,7 @@ public final class SourceCommit {
     public static String describe() {
         try (InputStream in = SourceCommit.class.getResourceAsStream(RESOURCE)) {
             return in == null ? UNKNOWN : new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return UNKNOWN;
         }
     }

@@ -145,7 +145,7 @@ public record ControlGroup(Path root) {
     private static List<String> lines(Path file) {
         try {
             return Files.readAllLines(file);
-        } catch (IOException | SecurityException noSuchLimit) {
+        } catch (IOException noSuchLimit) {
             return List.of();
         }
     }

@@ -80,7 +80,7 @@ record LockOwner(long pid, String namespace, String token) {
                 Files.readSymbolicLink(descriptor); // fails if the descriptors can be listed but not followed
             }
             return State.GONE;
-        } catch (IOException | DirectoryIteratorException | SecurityException e) {
+        } catch (IOException | DirectoryIteratorException e) {
             return State.HIDDEN;
         }
     }
@@ -95,7 +95,7 @@ record LockOwner(long pid, String namespace, String token) {
             return shownPid.equals(Long.toString(ProcessHandle.current().pid()))
                     ? Files.readSymbolicLink(self.resolve("ns/pid")).toString()
                     : UNKNOWN;
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return UNKNOWN;
         }
     }

@@ -36,11 +36,7 @@ public final class Os {
      * require.
      */
     public static boolean isLinux() {
-        try {
-            return name().equals("Linux") && Files.exists(SELF);
-        } catch (SecurityException e) {
-            return true; // the security manager allows reading only the OS name
-        }
+        return name().equals("Linux") && Files.exists(SELF);
     }
 
     /** Describes the operating system for messages when {@link #isLinux} is false. */
@@ -52,7 +48,7 @@ public final class Os {
     public static long uptimeMillis() {
         try {
             return Math.round(Double.parseDouble(Files.readString(UPTIME).split(" ", 2)[0]) * 1_000);
-        } catch (IOException | NumberFormatException | SecurityException e) {
+        } catch (IOException | NumberFormatException e) {
             return 0;
         }
     }
@@ -137,7 +133,7 @@ public final class Os {
         try {
             int type = (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & 0xF000;
             return type == 0x1000 || type == 0xC000; // S_IFIFO and S_IFSOCK
-        } catch (IOException | UnsupportedOperationException | SecurityException e) {
+        } catch (IOException | UnsupportedOperationException e) {
             return false;
         }
     }

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which folders Gridspace may use for its own files, and which of their entries it may delete. Owners are compared only on Linux,
- * and only if no security policy hides them. Thread-safe.
+ * Decides which folders Gridspace may use for its own files, and which of their entries it may delete. Owners are compared only on
+ * Linux. Thread-safe.
  */
 public final class OwnFolders {
     /** A regular expression for the random UUIDs in many file names. */
@@ -55,7 +55,7 @@ public final class OwnFolders {
             }
             String owner = String.valueOf(Files.getAttribute(path, "unix:uid", LinkOption.NOFOLLOW_LINKS));
             return owner.equals(UserFolder.user()) || orToRoot && owner.equals("0");
-        } catch (SecurityException | UnsupportedOperationException e) {
+        } catch (UnsupportedOperationException e) {
             return true;
         }
     }
@@ -75,14 +75,10 @@ public final class OwnFolders {
      */
     public static Path create(Path folder) throws IOException {
         Path base = folder.toAbsolutePath().resolveSibling("");
-        try {
-            if (!Files.isDirectory(base)) {
-                Files.createDirectories(base, Os.mode(base, "rwx------"));
-            }
-            requireBase(base);
-        } catch (SecurityException e) {
-            log(Level.DEBUG, "The security policy hides " + base + "; checking only " + folder);
+        if (!Files.isDirectory(base)) {
+            Files.createDirectories(base, Os.mode(base, "rwx------"));
         }
+        requireBase(base);
         try {
             return Files.createDirectory(folder, Os.mode(folder, "rwx------"));
         } catch (FileAlreadyExistsException e) {
@@ -129,7 +125,6 @@ public final class OwnFolders {
         }
     }
 
-    /** Compares the name first, because a security policy may hide the other entries of the temporary folder. */
     private static boolean matches(Path entry, Pattern names) {
         String name = String.valueOf(entry.getFileName());
         return names.matcher(name).matches() && Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS)

@@ -70,7 +70,6 @@ public final class PrivateFiles {
         try {
             return Files.createDirectory(directory, Os.mode(directory, "rwx------"));
         } catch (NoSuchFileException e) {
-            // Not checked first, because a security policy may grant nothing above the directory.
             Files.createDirectories(directory.toAbsolutePath().resolveSibling(""));
             return Files.createDirectories(directory, Os.mode(directory, "rwx------"));
         } catch (FileAlreadyExistsException e) {
@@ -98,12 +97,8 @@ public final class PrivateFiles {
     /** Returns whether all users can enter a directory and each of its ancestors. */
     static boolean isOpenToAll(Path directory) throws IOException {
         for (Path each = directory; each != null; each = each.getParent()) {
-            try {
-                if (Os.hasAtMostPermissions(each, "rwxrwxrw-")) {
-                    return false;
-                }
-            } catch (SecurityException e) {
-                return false; // it cannot be known
+            if (Os.hasAtMostPermissions(each, "rwxrwxrw-")) {
+                return false;
             }
         }
         return true;

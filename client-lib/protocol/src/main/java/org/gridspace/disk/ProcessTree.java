@@ -171,7 +171,7 @@ public final class ProcessTree implements AutoCloseable {
         try {
             Matcher limit = LIMIT.matcher(Files.readString(Path.of("/proc", Long.toString(process.pid()), "limits")));
             return limit.find() ? limit.group(1) : "";
-        } catch (IOException | SecurityException e) { // it has ended, this is not Linux, or a sandbox will end it
+        } catch (IOException e) { // it has ended, this is not Linux, or a sandbox will end it
             return "";
         }
     }

@@ -54,7 +54,7 @@ public final class UserFolder {
                     .toList();
             boolean isSetByProgram = !accountHomes.isEmpty() && !accountHomes.contains(home);
             return isOwn && !isSetByProgram && Files.isWritable(variable) ? variable : home;
-        } catch (IOException | UnsupportedOperationException | IllegalArgumentException | SecurityException e) {
+        } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
             return home;
         }
     }
@@ -69,13 +69,9 @@ public final class UserFolder {
             return Path.of(configuredPath).toAbsolutePath();
         }
         Path usual = base().resolve(".gridspace").toAbsolutePath();
-        try {
-            return Files.isDirectory(usual.resolve(MACHINES)) && Files.isDirectory(machineDirectory())
-                    ? machineDirectory()
-                    : usual;
-        } catch (SecurityException e) {
-            return usual;
-        }
+        return Files.isDirectory(usual.resolve(MACHINES)) && Files.isDirectory(machineDirectory())
+                ? machineDirectory()
+                : usual;
     }
 
     /** Returns the place for this machine's own Gridspace data in a home directory that several machines share. */

@@ -48,7 +48,7 @@ public final class LocalUsers {
             return server.equals(node)
                     ? isIn(group, client)
                     : client.equals(node) && (server.equals(SocketOwners.ROOT) || isIn(group, server));
-        } catch (IOException | UnsupportedOperationException | SecurityException e) {
+        } catch (IOException | UnsupportedOperationException e) {
             return false; // there is no such node
         }
     }

@@ -64,11 +64,7 @@ public final class ProcessCredentials {
     }
 
     private static boolean isUsable(CredentialsDirectory shared) {
-        try {
-            return Files.isReadable(shared.path().resolve(CredentialsDirectory.CERTIFICATE));
-        } catch (SecurityException e) {
-            return false;
-        }
+        return Files.isReadable(shared.path().resolve(CredentialsDirectory.CERTIFICATE));
     }
 
     /**
@@ -108,14 +104,10 @@ public final class ProcessCredentials {
 
     private static Identity load() {
         CredentialsDirectory folder;
-        try {
-            if (Boolean.getBoolean("gridspace.insecure-network")) {
-                return Identity.INSECURE;
-            }
-            folder = folder().filter(CredentialsDirectory::hasCredentials).orElse(null);
-        } catch (SecurityException e) {
-            return Identity.ANONYMOUS; // a downloaded proxy that is not permitted to read them
+        if (Boolean.getBoolean("gridspace.insecure-network")) {
+            return Identity.INSECURE;
         }
+        folder = folder().filter(CredentialsDirectory::hasCredentials).orElse(null);
         try {
             return folder == null ? Identity.ANONYMOUS : Identity.of(MemberCredentials.in(folder, Clock.systemUTC()));
         } catch (IOException e) {

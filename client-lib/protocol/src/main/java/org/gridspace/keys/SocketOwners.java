@@ -51,8 +51,6 @@ public final class SocketOwners {
                 if (new File(table).canRead()) {
                     return true;
                 }
-            } catch (SecurityException e) {
-                return false;
             }
         }
         return false;
@@ -95,8 +93,8 @@ public final class SocketOwners {
                         return Optional.of(user);
                     }
                 }
-            } catch (IOException | SecurityException e) {
-                continue; // not Linux, no IPv6, or a program with a security manager
+            } catch (IOException e) {
+                continue; // not Linux, or no IPv6
             }
         }
         return Optional.empty();

@@ -25,7 +25,7 @@ public final class Sockets {
         while (!listening.isClosed()) {
             try {
                 receiver.accept(listening.accept());
-            } catch (IOException | SecurityException e) {
+            } catch (IOException e) {
                 System.getLogger(Sockets.class.getName()).log(Logger.Level.TRACE, "cannot accept a connection", e);
                 LockSupport.parkNanos(PAUSE_NANOS); // for example, too many open files
             }

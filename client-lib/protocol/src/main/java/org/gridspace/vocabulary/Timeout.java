@@ -55,11 +55,7 @@ public enum Timeout {
      */
     public long millis() {
         String value;
-        try {
-            value = System.getProperty(property());
-        } catch (SecurityException notReadable) {
-            return defaultMillis; // a downloaded proxy in a Jini client
-        }
+        value = System.getProperty(property());
         if (value == null) {
             return defaultMillis;
         }

@@ -7,8 +7,6 @@ import java.rmi.NoSuchObjectException;
 import java.rmi.Remote;
 import java.rmi.server.RMIClassLoader;
 import java.rmi.server.RemoteObject;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.Collection;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
@@ -29,12 +27,7 @@ public class MarshalOutputStream extends ObjectOutputStream implements ObjectStr
     public MarshalOutputStream(OutputStream out, Collection context) throws IOException {
         super(out);
         this.context = Objects.requireNonNull(context);
-        replaceObjects();
-    }
-
-    @SuppressWarnings("removal") // needed as long as a supported runtime has a security manager
-    private void replaceObjects() {
-        AccessController.doPrivileged((PrivilegedAction<Boolean>) () -> enableReplaceObject(true));
+        enableReplaceObject(true);
     }
 
     @Override

@@ -20,7 +20,7 @@ import org.gridspace.travel.LibrarySetting;
  * the class was compiled for an older Java than the program. Immutable.
  */
 final class JarClassClassifier {
-    /** The class file version of Java 17, the oldest Java on which a program can use Gridspace. */
+    /** The class file version of Java 17. Libraries are rarely compiled for it or for a later version. */
     private static final int JAVA_17 = 61;
 
     private static final int VERSION_OFFSET = 6;

@@ -118,7 +118,7 @@ public record FailureReport(ExitCode exitCode, String line, List<String> more) {
                     ExitCode.UNREACHABLE, text(e) + (e instanceof RequestRefused ? "" : "; run `gridspace doctor`"));
         }
         if (e instanceof SecurityException) {
-            return new FailureReport(ExitCode.DENIED, "denied by the security policy of this process: " + text(e));
+            return new FailureReport(ExitCode.DENIED, "denied: " + text(e));
         }
         if (e instanceof UncheckedIOException unchecked && text(e).startsWith(String.valueOf(e.getCause()))) {
             return ofNonDenial(Objects.requireNonNull(unchecked.getCause()));

@@ -40,7 +40,7 @@ final class JobSlots {
                 }
             }
             return NONE;
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return NONE;
         }
     }

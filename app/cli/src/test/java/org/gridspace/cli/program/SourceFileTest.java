@@ -68,8 +68,8 @@ class SourceFileTest {
 
     @Test
     void read_java_isThatOrWhatSandboxesHave() throws IOException {
-        assertThat(read("//JAVA 11+\nclass A {}").release()).isEqualTo(17);
-        assertThat(read("class A {}").release()).isEqualTo(17);
+        assertThat(read("//JAVA 11+\nclass A {}").release()).isEqualTo(25);
+        assertThat(read("class A {}").release()).isEqualTo(25);
         assertThatThrownBy(() -> read("//JAVA 99\nclass A {}"))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("A.java requires Java 99, but this is Java "

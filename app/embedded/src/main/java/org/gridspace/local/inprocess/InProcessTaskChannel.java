@@ -140,11 +140,6 @@ final class InProcessTaskChannel implements TaskRequestChannel {
     }
 
     @Override
-    public <T extends @Nullable Object> T call(Callable<T> ofJob) throws Exception {
-        return ofJob.call();
-    }
-
-    @Override
     public <T extends @Nullable Object> T callSubtask(Callable<T> subtask) throws Exception {
         MutationDetector mutations = scope == null ? null : MutationDetector.ofSubtask(subtask, scope);
         T value = subtask.call();

@@ -78,7 +78,7 @@ public final class LocalGridRegistry {
             } finally {
                 delete(lock);
             }
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             log("Cannot list the grid, so commands such as `gridspace jobs` will not find it", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -98,14 +98,10 @@ public final class LocalGridRegistry {
     /** Returns the grids that run on this machine, and deletes the files of those whose programs have been killed. */
     public List<LocalGridRecord> running() {
         List<LocalGridRecord> grids = new ArrayList<>();
-        try {
-            Path parent = folder.get();
-            if (OwnFolders.isOwn(parent)) {
-                OwnFolders.find(parent, OwnFolders.UUID + "\\.lock")
-                        .forEach(lock -> readOrDelete(lock).ifPresent(grids::add));
-            }
-        } catch (SecurityException e) {
-            log("The security policy hides the local grids", e);
+        Path parent = folder.get();
+        if (OwnFolders.isOwn(parent)) {
+            OwnFolders.find(parent, OwnFolders.UUID + "\\.lock")
+                    .forEach(lock -> readOrDelete(lock).ifPresent(grids::add));
         }
         return grids;
     }

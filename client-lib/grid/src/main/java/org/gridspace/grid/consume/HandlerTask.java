@@ -138,11 +138,7 @@ public record HandlerTask<T>(
         }
 
         private static StackTraceElement[] stackOf(Thread thread) {
-            try {
-                return thread.getStackTrace();
-            } catch (SecurityException deniedByPolicy) {
-                return new StackTraceElement[0];
-            }
+            return thread.getStackTrace();
         }
     }
 }

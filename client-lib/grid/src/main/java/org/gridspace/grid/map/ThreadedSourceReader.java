@@ -85,7 +85,7 @@ public final class ThreadedSourceReader implements SourceReader {
                     && (info.getLockedMonitors().length > 0
                             || Stream.of(info.getStackTrace())
                                     .anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
-        } catch (SecurityException | UnsupportedOperationException | LinkageError e) {
+        } catch (UnsupportedOperationException | LinkageError e) {
             return false; // this runtime does not tell
         }
     }
@@ -95,7 +95,7 @@ public final class ThreadedSourceReader implements SourceReader {
         ThreadInfo info;
         try {
             info = thread == null ? null : ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
-        } catch (SecurityException | LinkageError e) {
+        } catch (LinkageError e) {
             return; // this runtime does not tell
         }
         if (info != null

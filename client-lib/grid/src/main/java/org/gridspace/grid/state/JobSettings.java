@@ -29,10 +29,6 @@ public record JobSettings(
         @Nullable CacheSettings cache) {
     /** Returns the value of a system property that is true or false. */
     public static boolean flag(String property, boolean ifUnset) {
-        try {
-            return Boolean.parseBoolean(System.getProperty(property, String.valueOf(ifUnset)));
-        } catch (SecurityException e) {
-            return false;
-        }
+        return Boolean.parseBoolean(System.getProperty(property, String.valueOf(ifUnset)));
     }
 }

@@ -89,12 +89,8 @@ public final class ClientName {
     }
 
     private static String program() {
-        try {
-            String given = System.getProperty(PROPERTY, "").strip();
-            return given.isEmpty() ? ofMain(System.getProperty("sun.java.command", "")) : given.replace(' ', '-');
-        } catch (SecurityException e) { // The security policy does not allow reading system properties.
-            return "java";
-        }
+        String given = System.getProperty(PROPERTY, "").strip();
+        return given.isEmpty() ? ofMain(System.getProperty("sun.java.command", "")) : given.replace(' ', '-');
     }
 
     /**

@@ -276,15 +276,7 @@ public final class FileContent implements Serializable {
             placeAt(file);
         }
         Path original = file == null ? null : file.original();
-        try {
-            return original != null ? original : TaskFiles.copyOf(this, fileName(name), file);
-        } catch (SecurityException e) {
-            if (TaskFiles.owner() == null) {
-                throw e;
-            }
-            // The policy grants no scratch space, so only the worker can make a file.
-            return Objects.requireNonNullElse(asBlob(), this).fetch(name);
-        }
+        return original != null ? original : TaskFiles.copyOf(this, fileName(name), file);
     }
 
     /** Writes the file or folder to a path that does not exist yet. */

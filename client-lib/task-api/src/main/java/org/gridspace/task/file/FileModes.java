@@ -130,12 +130,8 @@ final class FileModes {
         return attributes == null ? null : PosixFilePermissions.toString(attributes.permissions());
     }
 
-    /** Returns null if the file system has no permissions, or if a security manager hides them. */
+    /** Returns null if the file system has no permissions. */
     private static @Nullable PosixFileAttributes attributesOf(Path file) throws IOException {
-        try {
-            return Os.supportsPosixPermissions(file) ? Files.readAttributes(file, PosixFileAttributes.class) : null;
-        } catch (SecurityException e) {
-            return null;
-        }
+        return Os.supportsPosixPermissions(file) ? Files.readAttributes(file, PosixFileAttributes.class) : null;
     }
 }

@@ -95,11 +95,7 @@ public final class FolderArchiver {
 
     /** On Windows, every file counts as executable. */
     static boolean isExecutable(Path file) {
-        try {
-            return File.separatorChar == '/' && Files.isExecutable(file);
-        } catch (SecurityException e) {
-            return false;
-        }
+        return File.separatorChar == '/' && Files.isExecutable(file);
     }
 
     /**

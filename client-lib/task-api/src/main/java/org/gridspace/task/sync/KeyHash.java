@@ -3,8 +3,6 @@ package org.gridspace.task.sync;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Modifier;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -48,9 +46,8 @@ final class KeyHash {
      */
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
-        @SuppressWarnings("removal") // needed as long as a supported JDK has a security manager
         protected List<Field> computeValue(Class<?> type) {
-            return AccessController.doPrivileged((PrivilegedAction<List<Field>>) () -> fields(type));
+            return fields(type);
         }
     };
 

@@ -44,7 +44,7 @@ public final class NamedFiles {
             File file = text.startsWith("file:/") ? new File(URI.create(text)) : mayExist(text) ? new File(text) : null;
             Path path = file != null && file.isFile() ? file.toPath() : null;
             return path == null || path.startsWith("/proc") || path.startsWith("/sys") ? List.of() : List.of(path);
-        } catch (IllegalArgumentException | SecurityException e) {
+        } catch (IllegalArgumentException e) {
             return List.of();
         }
     }
@@ -66,7 +66,7 @@ public final class NamedFiles {
             Set<String> names = new HashSet<>(List.of(".", "..", "/", "/.", "/.."));
             all.forEach(each -> names.add(each.toString().toLowerCase(Locale.ROOT)));
             return all.size() > limit ? null : names;
-        } catch (IOException | UncheckedIOException | SecurityException e) {
+        } catch (IOException | UncheckedIOException e) {
             return null;
         }
     }

@@ -3,8 +3,6 @@ package org.gridspace.travel.allow;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectStreamException;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.concurrent.TimeUnit;
 import org.gridspace.graph.ClassLayout;
 import org.gridspace.graph.RefusedClassException;
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * task's code refers to the class, and the class has no deserialization methods, finalizer or native memory. Used for
  * one stream and confined to one thread.
  */
-@SuppressWarnings("removal") // needed while supported Java versions have a security manager
 public final class SerialStreamFilter implements ObjectInputFilter {
     private static final int MAX_DEPTH = 1_000;
     private static final long BASE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -41,45 +38,9 @@ public final class SerialStreamFilter implements ObjectInputFilter {
         this.length = length;
     }
 
-    /** Checks a class with the permissions of this code, because the job's code may be on the stack. */
-    private final class CheckClass implements PrivilegedAction<@Nullable RefusedClassException> {
-        private final Class<?> type;
-
-        CheckClass(Class<?> type) {
-            this.type = type;
-        }
-
-        @Override
-        public @Nullable RefusedClassException run() {
-            return refusalOf(allowed, type);
-        }
-    }
-
-    /** Checks an object with the permissions of this code. */
-    private final class CheckObject implements PrivilegedAction<@Nullable RefusedClassException> {
-        private final Object read;
-
-        CheckObject(Object read) {
-            this.read = read;
-        }
-
-        @Override
-        public @Nullable RefusedClassException run() {
-            try {
-                objects.inspect(read);
-                return null;
-            } catch (RefusedClassException e) {
-                return e;
-            }
-        }
-    }
-
     /** Checks an object that the stream has just completed. The stream must call this before it uses the object. */
     public void checkObject(Object read) throws RefusedClassException {
-        RefusedClassException refused = AccessController.doPrivileged(new CheckObject(read));
-        if (refused != null) {
-            throw refused;
-        }
+        objects.inspect(read);
     }
 
     /** Returns whether this kind of filter allows a class. */
@@ -123,7 +84,7 @@ public final class SerialStreamFilter implements ObjectInputFilter {
         } else if (type == null) {
             return Status.UNDECIDED;
         }
-        RefusedClassException refused = AccessController.doPrivileged(new CheckClass(type));
+        RefusedClassException refused = refusalOf(allowed, type);
         return refused == null ? Status.ALLOWED : reject(refused);
     }
 

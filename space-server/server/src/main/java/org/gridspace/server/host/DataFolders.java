@@ -33,7 +33,6 @@ public final class DataFolders {
         }
     }
 
-    /** Looks at no parent that exists, because a security policy may grant nothing there. */
     private static void create(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
             return;

@@ -11,14 +11,10 @@ final class ChannelIds {
 
     /** Must be called before the first channel is created. Leaves no system property behind, which tasks would get. */
     static synchronized void initialize() {
-        try {
-            if (System.getProperty(PROPERTY) == null && MacAddressUtil.bestAvailableMac() == null) {
-                System.setProperty(PROPERTY, "02:00:00:00:00:01");
-                var unused = DefaultChannelId.newInstance();
-                System.clearProperty(PROPERTY);
-            }
-        } catch (SecurityException e) {
-            return; // a service under a security manager, whose log configuration hides the warning
+        if (System.getProperty(PROPERTY) == null && MacAddressUtil.bestAvailableMac() == null) {
+            System.setProperty(PROPERTY, "02:00:00:00:00:01");
+            var unused = DefaultChannelId.newInstance();
+            System.clearProperty(PROPERTY);
         }
     }
 }

@@ -95,7 +95,7 @@ interface InputDisk {
                 try {
                     FileSystemStatus status = FileSystemStatus.of(sandbox.inputs());
                     freeFiles = status.inodes() == 0 ? Long.MAX_VALUE : status.freeInodes();
-                } catch (IOException | SecurityException e) { // the system has no suitable stat program
+                } catch (IOException e) { // the system has no suitable stat program
                     freeFiles = Long.MAX_VALUE;
                 }
             }

@@ -99,7 +99,7 @@ final class DelegatedCgroup {
                 writeIfSupported(sandboxes.resolve("pids.max"), Long.toString(maxProcesses() / 4 * 3));
                 return Optional.of(new DelegatedCgroup(sandboxes, shared));
             }
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             LOG.log(onFailure, "Cannot use a control group; the worker measures the memory of tasks itself", e);
         }
         return Optional.empty();

@@ -42,7 +42,7 @@ class FileSystemProbe {
     boolean isLocal(Path folder) {
         try {
             return LOCAL_TYPES.contains(Files.getFileStore(folder).type());
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -55,7 +55,7 @@ class FileSystemProbe {
                 StandardOpenOption.WRITE,
                 StandardOpenOption.DELETE_ON_CLOSE)) {
             return !canLock(file);
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return false; // creating the sandbox's directory reports this cause
         }
     }

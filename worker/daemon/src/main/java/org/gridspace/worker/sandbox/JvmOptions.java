@@ -203,8 +203,6 @@ final class JvmOptions {
         Path probe = Files.createTempFile(folder, "executable-", "", Os.mode(folder, "rwx------"));
         try {
             return Files.isExecutable(probe);
-        } catch (SecurityException e) { // the worker's own policy does not let it ask
-            return true;
         } finally {
             Files.delete(probe);
         }

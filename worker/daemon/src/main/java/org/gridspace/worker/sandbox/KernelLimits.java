@@ -164,7 +164,7 @@ final class KernelLimits {
     private static String readOwnLimits() {
         try {
             return Files.readString(Path.of("/proc/self/limits"));
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return ""; // not Linux
         }
     }

@@ -30,10 +30,6 @@ enum OsPackage {
     }
 
     private static boolean isThere(String program) {
-        try {
-            return Files.exists(Path.of(program));
-        } catch (SecurityException e) {
-            return false; // a security manager may hide the file from the worker
-        }
+        return Files.exists(Path.of(program));
     }
 }

@@ -47,7 +47,7 @@ record PersistentInputs(SandboxDirectory folder) implements AutoCloseable {
             return claimed != null
                     ? claimed
                     : new PersistentInputs(SandboxDirectory.forInputs(parent.resolve(PREFIX + UUID.randomUUID())));
-        } catch (IOException | UncheckedIOException | SecurityException e) {
+        } catch (IOException | UncheckedIOException e) {
             LOG.log(Level.INFO, "Cannot keep inputs in " + parent + "; they are deleted when the worker stops: " + e);
             return null;
         }

@@ -84,7 +84,7 @@ public final class SandboxLocation {
         } catch (OwnFolders.UnsafeFolderException e) { // no warning, because a program that starts a worker gives one
             System.getLogger(SandboxLocation.class.getName()).log(System.Logger.Level.INFO, e.getMessage());
             return false;
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return false;
         }
     }

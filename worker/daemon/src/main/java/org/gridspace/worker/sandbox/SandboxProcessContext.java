@@ -33,11 +33,7 @@ record SandboxProcessContext(
             permits.add(files(BubblewrapArgs.scratch(profile), "read,write,delete"));
         }
         SandboxProcessSettings settings = new SandboxProcessSettings(
-                Math.toIntExact(profile.limit(Resource.RESULT)),
-                profile.limit(Resource.OUTPUT),
-                Math.toIntExact(profile.limit(Resource.THREADS)),
-                Math.toIntExact(profile.limit(Resource.FILES)),
-                permits);
+                Math.toIntExact(profile.limit(Resource.RESULT)), profile.limit(Resource.OUTPUT), permits);
         return new SandboxProcessContext(profile, settings, watchdog, null);
     }
 

@@ -44,11 +44,7 @@ final class SystemTools {
     }
 
     private static boolean isExecutable(Path program) {
-        try {
-            return Files.isExecutable(program);
-        } catch (SecurityException notGranted) {
-            return false;
-        }
+        return Files.isExecutable(program);
     }
 
     /** Returns the best of the installed {@code bwrap} programs. */
@@ -185,7 +181,7 @@ final class SystemTools {
         try {
             return Files.readAllLines(Path.of("/proc/self/mounts"), StandardCharsets.ISO_8859_1).stream()
                     .anyMatch(mount -> mount.matches("\\S+ /proc/sys proc ro\\b.*"));
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return false;
         }
     }

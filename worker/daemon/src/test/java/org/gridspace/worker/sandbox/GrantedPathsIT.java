@@ -48,9 +48,8 @@ class GrantedPathsIT {
             assertThat(run(sandboxProcess, "read", data.resolve("in.txt"))).isEqualTo("given");
             assertThat(run(sandboxProcess, "write", out.resolve("result.txt"))).isEqualTo("written");
             assertThat(out.resolve("result.txt")).hasContent("result");
-            assertThat(run(sandboxProcess, "write", data.resolve("more.txt")))
-                    .startsWith("java.security.AccessControlException");
-            assertThat(run(sandboxProcess, "read", other)).startsWith("java.security.AccessControlException");
+            assertThat(run(sandboxProcess, "write", data.resolve("more.txt"))).contains("Read-only file system");
+            assertThat(run(sandboxProcess, "read", other)).startsWith("java.nio.file.NoSuchFileException");
             assertThat(data).isDirectoryNotContaining("glob:**more.txt");
         }
     }
@@ -71,7 +70,7 @@ class GrantedPathsIT {
             assertThat(run(two, "read", scratch.resolve("a.txt"))).startsWith("java.nio.file.NoSuchFileException");
             assertThat(run(one, "fill", scratch.resolve("big"))).contains("No space left");
             assertThat(run(one, "write", scratch.resolve("..").resolve("b.txt")))
-                    .startsWith("java.security.AccessControlException");
+                    .contains("Read-only file system");
         }
         assertThat(scratch).doesNotExist();
     }

@@ -39,7 +39,7 @@ class JobJvmOptionsTest {
                 ""
             })
     void granted_optionThatIsNotOnTheAllowList_becomesAWarning(String option) throws Exception {
-        assertThat(under(USUAL, 17).granted(List.of(option)))
+        assertThat(under(USUAL, 25).granted(List.of(option)))
                 .singleElement()
                 .asString()
                 .startsWith(WARNING)
@@ -50,22 +50,12 @@ class JobJvmOptionsTest {
     void granted_allowedOptions_arePassedUnchanged() throws Exception {
         var options = List.of("--enable-preview", "--add-modules=jdk.incubator.vector", "-Xss2048k", "-esa");
 
-        assertThat(under(STRICT, 17).granted(options)).isEqualTo(options);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"--enable-preview", "--add-modules=jdk.incubator.foreign"})
-    void granted_wayToNativeCode_isRefusedOnlyUnderASecurityManager(String option) throws Exception {
-        assertThat(under(USUAL, 21).granted(List.of(option))).containsExactly(option);
-        assertThat(under(STRICT, 21).granted(List.of(option)))
-                .singleElement()
-                .asString()
-                .startsWith(WARNING);
+        assertThat(under(STRICT, 25).granted(options)).isEqualTo(options);
     }
 
     @Test
     void granted_stackBeyondTheMemoryLimit_isReducedWithAWarning() throws Exception {
-        assertThat(under(USUAL, 17).granted(List.of("-Xss4194304k")))
+        assertThat(under(USUAL, 25).granted(List.of("-Xss4194304k")))
                 .hasSize(2)
                 .contains("-D" + SandboxProcessSettings.TASK_STACK + "=" + (512 << 20))
                 .anyMatch(option -> option.startsWith(WARNING) && option.contains("512 MiB"));
@@ -73,7 +63,7 @@ class JobJvmOptionsTest {
 
     @Test
     void granted_optionsThatAllProcessesHave_needNoProcessOfTheirOwn() throws Exception {
-        assertThat(under(USUAL, 17, "-Xss8m", "--enable-preview", "-Djdk.serialFilter=!*")
+        assertThat(under(USUAL, 25, "-Xss8m", "--enable-preview", "-Djdk.serialFilter=!*")
                         .granted(List.of("-Xss65536k", "--enable-preview", "-Djdk.serialFilter")))
                 .isEmpty();
     }

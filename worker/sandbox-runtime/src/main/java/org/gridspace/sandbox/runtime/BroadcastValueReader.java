@@ -15,9 +15,7 @@ import org.gridspace.travel.value.ValueFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deserializes a broadcast value or the factory of a per-process value. Values are deserialized like tasks:
- * deserialization runs with the sandbox runtime's permissions, and any job code that it calls has the job's
- * permissions. Thread-safe.
+ * Deserializes a broadcast value or the factory of a per-process value. Thread-safe.
  */
 final class BroadcastValueReader implements PerProcessValueCache.Reader {
     private final JobClassLoader loader;
@@ -31,24 +29,24 @@ final class BroadcastValueReader implements PerProcessValueCache.Reader {
 
     @Override
     public @Nullable Object read(String input, GeneratorCopies generators) throws IOException {
-        return Privileged.callIo(() -> {
-            Path file = JobSpace.current().input(input);
-            files.put(input, file);
-            try (InputStream in = ValueFiles.open(file)) {
-                return generators.readShared(in, loader, ReadHooks.TRUSTING);
-            }
-        });
+        Path file = JobSpace.current().input(input);
+        files.put(input, file);
+        try (InputStream in = ValueFiles.open(file)) {
+            return generators.readShared(in, loader, ReadHooks.TRUSTING);
+        } catch (ClassNotFoundException e) {
+            throw new IOException(e);
+        }
     }
 
     @Override
     public @Nullable GraphSnapshot snapshot(@Nullable Object value) {
-        return loader.allowsLocalChanges() ? null : Privileged.get(() -> GraphSnapshot.of(value, loader.libraries()));
+        return loader.allowsLocalChanges() ? null : GraphSnapshot.of(value, loader.libraries());
     }
 
     @Override
     public boolean isDeleted(String input) {
         Path file = files.get(input);
-        boolean isDeleted = file == null || Privileged.get(() -> !Files.exists(file));
+        boolean isDeleted = file == null || !Files.exists(file);
         if (isDeleted) {
             files.remove(input);
         }

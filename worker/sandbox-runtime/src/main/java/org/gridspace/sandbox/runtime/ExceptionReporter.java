@@ -2,9 +2,6 @@ package org.gridspace.sandbox.runtime;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.security.AccessControlContext;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import org.gridspace.graph.UnsafeFieldAccessor;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
@@ -13,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the reply for a task that threw an exception. A throwable's message and serialization can run the job's code,
- * so they are obtained with the job's permissions and their size is limited. If the throwable shows that a resource
+ * so their size is limited. If the throwable shows that a resource
  * limit was exceeded, the sandbox process exits. Confined to the task thread.
  */
-final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
+final class ExceptionReporter {
     private static final int MAX_CAUSES = 16;
     private static final @Nullable UnsafeFieldAccessor DETAIL_MESSAGE =
             UnsafeFieldAccessor.of(Throwable.class, "detailMessage");
@@ -25,30 +22,24 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
     private final boolean taskStarted;
 
     private final TaskInvocation call;
-    private final AccessControlContext accessContext;
     private final LimitClassifier limitClassifier;
     private @Nullable String limit;
     private @Nullable String message;
     private String trace = "";
     private byte @Nullable [] serialized;
 
-    ExceptionReporter(
-            Throwable thrown,
-            TaskInvocation call,
-            AccessControlContext accessContext,
-            LimitClassifier limitClassifier) {
+    ExceptionReporter(Throwable thrown, TaskInvocation call, LimitClassifier limitClassifier) {
         this.thrown = thrown;
         this.taskStarted = call.deserialized();
 
         this.call = call;
-        this.accessContext = accessContext;
         this.limitClassifier = limitClassifier;
     }
 
     /** Leaves the unsent reply in {@code out}, or halts the process if the throwable indicates a limit. */
     void write(FrameOutput out, LimitExitHandler exitHandler) {
         try {
-            AccessController.doPrivileged(this, accessContext);
+            describe();
         } catch (Throwable e) { // The throwable cannot even be printed, so report only its class.
             trace = thrown.getClass().getName();
         }
@@ -68,8 +59,7 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
                 .bytes(serialized);
     }
 
-    @Override
-    public @Nullable Void run() {
+    private void describe() {
         limit = limitClassifier.limit(thrown);
         String fullMessage = thrown.getMessage();
         message = fullMessage == null ? null : truncate(fullMessage, SandboxProcessSettings.MAX_MESSAGE);
@@ -82,7 +72,6 @@ final class ExceptionReporter implements PrivilegedAction<@Nullable Void> {
         trace = text.toString();
         preserveNullPointerMessages();
         serialized = serialize();
-        return null;
     }
 
     /**

@@ -32,7 +32,7 @@ final class JdkModuleOpener {
         }
     }
 
-    /** Returns the JDK's {@code Unsafe}, if the caller's permissions allow it. */
+    /** Returns the JDK's {@code Unsafe}. */
     static Unsafe unsafe() throws ReflectiveOperationException {
         Field own = Unsafe.class.getDeclaredField("theUnsafe");
         own.setAccessible(true);

@@ -9,7 +9,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.security.CodeSigner;
 import java.security.CodeSource;
-import java.security.PermissionCollection;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,8 +28,7 @@ import org.gridspace.travel.value.PerProcessValueCache;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a job's classes from the job's jars or else from the program's class path. All classes get the job's fixed set
- * of permissions, without consulting the security policy. Thread-safe.
+ * Loads a job's classes from the job's jars or else from the program's class path. Thread-safe.
  */
 final class JobClassLoader extends URLClassLoader {
     static {
@@ -193,7 +191,7 @@ final class JobClassLoader extends URLClassLoader {
 
     /** A class that replaces one of the class path keeps that class's code source, signers and package attributes. */
     private Class<?> defineFromJar(String name, String path, byte[] bytes) {
-        CodeSource source = Privileged.get(() -> findOriginal(name, path));
+        CodeSource source = findOriginal(name, path);
         return source == null
                 ? defineClass(name, bytes, 0, bytes.length, domain)
                 : defineClass(name, bytes, 0, bytes.length, source);
@@ -245,11 +243,6 @@ final class JobClassLoader extends URLClassLoader {
     }
 
     @Override
-    protected PermissionCollection getPermissions(CodeSource source) {
-        return domain.getPermissions();
-    }
-
-    @Override
     public @Nullable InputStream getResourceAsStream(String name) {
         if (name.startsWith(RewrittenClasses.INITIALIZE)) {
             return files.choosesOriginalInitializer(name.substring(RewrittenClasses.INITIALIZE.length()))
@@ -286,7 +279,7 @@ final class JobClassLoader extends URLClassLoader {
     /** Creates the URL of a jar entry. A URL with a custom handler requires a permission that the job may not have. */
     private @Nullable URL urlOf(String name) {
         try {
-            return Privileged.callIo(() -> code.url(name));
+            return code.url(name);
         } catch (IOException e) {
             return null;
         }

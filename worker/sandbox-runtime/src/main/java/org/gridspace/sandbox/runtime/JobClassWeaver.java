@@ -35,7 +35,7 @@ final class JobClassWeaver implements ClassLookup {
     /** Reads a class file from the program's class path. */
     static byte[] read(URL url, String path) throws ClassNotFoundException {
         try {
-            return Privileged.callIo(() -> LocatedClassFile.at(url, path)).bytes();
+            return LocatedClassFile.at(url, path).bytes();
         } catch (IOException e) {
             throw new ClassNotFoundException(path, e);
         }
@@ -44,12 +44,10 @@ final class JobClassWeaver implements ClassLookup {
     @Override
     public byte @Nullable [] classFile(String internalName) {
         ClassLoader from = internalName.startsWith(TASK_API) ? JobClassWeaver.class.getClassLoader() : program;
-        return Privileged.get(() -> {
-            try (InputStream in = from.getResourceAsStream(internalName + ".class")) {
-                return in == null ? null : in.readAllBytes();
-            } catch (IOException e) {
-                return null;
-            }
-        });
+        try (InputStream in = from.getResourceAsStream(internalName + ".class")) {
+            return in == null ? null : in.readAllBytes();
+        } catch (IOException e) {
+            return null;
+        }
     }
 }

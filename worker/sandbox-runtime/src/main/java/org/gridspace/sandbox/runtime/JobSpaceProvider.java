@@ -1,6 +1,5 @@
 package org.gridspace.sandbox.runtime;
 
-import java.security.AccessControlContext;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.gridspace.sandbox.runtime.grid.PipeSpaceFactory;
@@ -31,17 +30,10 @@ final class JobSpaceProvider implements Supplier<JobSpace> {
      */
     @Nullable
     PipeRequestChannel open(
-            long jobHigh,
-            long jobLow,
-            int task,
-            TaskLineage lineage,
-            AccessControlContext accessContext,
-            JobClassLoader loader,
-            long maxResultBytes) {
+            long jobHigh, long jobLow, int task, TaskLineage lineage, JobClassLoader loader, long maxResultBytes) {
         PipeRequestChannel link = task < 0
                 ? null
-                : new PipeRequestChannel(
-                        out, requestNumbers, jobHigh, jobLow, task, lineage, accessContext, loader, maxResultBytes);
+                : new PipeRequestChannel(out, requestNumbers, jobHigh, jobLow, task, lineage, loader, maxResultBytes);
         current = link;
         return link;
     }

@@ -4,12 +4,9 @@ import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
-import java.security.AccessControlContext;
-import java.security.AccessController;
 import java.security.CodeSource;
 import java.security.Permission;
 import java.security.Permissions;
-import java.security.PrivilegedActionException;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +22,7 @@ import org.gridspace.travel.TaskLineage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the single job of this sandbox process and runs its tasks with the job's permissions. Confined to the task
+ * Loads the single job of this sandbox process and runs its tasks. Confined to the task
  * thread after construction.
  */
 final class JobTaskExecutor {
@@ -37,7 +34,6 @@ final class JobTaskExecutor {
     private final JobSpaceProvider door;
     private final SandboxBatchHost batchHost;
     private @Nullable JobClassLoader loader;
-    private @Nullable AccessControlContext context;
     private @Nullable ProgramStateRestorer program;
 
     JobTaskExecutor(
@@ -83,7 +79,6 @@ final class JobTaskExecutor {
             addJar(frame, code, out);
         } else if (frame.type() == FrameType.UNLOAD && code != null) {
             loader = null;
-            context = null;
             program = null;
             Thread.currentThread().setContextClassLoader(JobTaskExecutor.class.getClassLoader());
             out.begin(FrameType.UNLOADED);
@@ -123,13 +118,12 @@ final class JobTaskExecutor {
             long jobHigh, long jobLow, int number, byte[] task, FrameOutput out, LimitExitHandler exitHandler)
             throws IOException {
         JobClassLoader code = Objects.requireNonNull(loader);
-        AccessControlContext accessContext = Objects.requireNonNull(context);
         output.begin();
         batchHost.setTask(number);
         Subtasks.reset();
         Thread.currentThread().setName("gridspace-task-" + number);
         TaskLineage lineage = TaskLineage.of(task);
-        door.open(jobHigh, jobLow, number, lineage, accessContext, code, settings.resultBytes());
+        door.open(jobHigh, jobLow, number, lineage, code, settings.resultBytes());
         ProgramStateRestorer state = program == null ? new ProgramStateRestorer(code) : program;
         program = state;
         run(
@@ -143,7 +137,6 @@ final class JobTaskExecutor {
                         batchHost,
                         settings.resultBytes(),
                         out),
-                accessContext,
                 out,
                 exitHandler);
         batchHost.setTask(-1);
@@ -168,7 +161,6 @@ final class JobTaskExecutor {
             if (program.length > 0) {
                 EnvironmentApplier.setSystemClassLoader(loader);
             }
-            context = new AccessControlContext(new ProtectionDomain[] {domain});
             out.begin(FrameType.LOADED);
         } catch (IOException e) {
             out.begin(FrameType.REFUSED).text(String.valueOf(e.getMessage()));
@@ -195,18 +187,13 @@ final class JobTaskExecutor {
         return entries;
     }
 
-    /**
-     * Runs a task. All job code, including deserialization of the task and serialization of the result, has only the
-     * job's permissions.
-     */
-    private void run(
-            TaskInvocation call, AccessControlContext accessContext, FrameOutput out, LimitExitHandler exitHandler) {
+    private void run(TaskInvocation call, FrameOutput out, LimitExitHandler exitHandler) {
         long startNanos = System.nanoTime();
         Thread.interrupted();
         Thread.currentThread().setContextClassLoader(call.loader());
         try {
             try {
-                AccessController.doPrivileged(call, accessContext);
+                call.run();
             } finally {
                 if (call.loader().usesSharedObjects()) {
                     SharedHeapBridge.end();
@@ -218,8 +205,7 @@ final class JobTaskExecutor {
                     .longNumber(System.nanoTime() - startNanos)
                     .rest(result.array(), result.length());
         } catch (Throwable e) { // A task may throw anything, and every throwable is reported to the worker.
-            Throwable thrown = e instanceof PrivilegedActionException && e.getCause() != null ? e.getCause() : e;
-            new ExceptionReporter(thrown, call, accessContext, signs).write(out, exitHandler);
+            new ExceptionReporter(e, call, signs).write(out, exitHandler);
         }
     }
 }

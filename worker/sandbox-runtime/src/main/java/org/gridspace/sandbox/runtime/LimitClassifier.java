@@ -25,8 +25,8 @@ final class LimitClassifier {
     }
 
     /**
-     * Returns the name of the limit that the throwable or one of its causes indicates, or null if there is none. Must
-     * be called with the job's permissions, because {@code getCause} may run the job's code.
+     * Returns the name of the limit that the throwable or one of its causes indicates, or null if there is none.
+     * {@code getCause} may run the job's code.
      */
     @Nullable
     String limit(Throwable thrown) {

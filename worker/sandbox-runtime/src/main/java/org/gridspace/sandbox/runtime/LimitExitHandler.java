@@ -61,7 +61,7 @@ final class LimitExitHandler {
      * @param trace the stack trace, or null
      */
     void exitAtLimit(String limit, String detail, @Nullable String trace) {
-        Privileged.run(() -> reportAndHalt(limit, detail, trace));
+        reportAndHalt(limit, detail, trace);
     }
 
     private synchronized void reportAndHalt(String limit, String detail, @Nullable String trace) {

@@ -2,13 +2,9 @@ package org.gridspace.sandbox.runtime;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.AccessControlContext;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
 import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.gridspace.sandbox.runtime.protocol.PendingTaskRequests;
@@ -44,7 +40,6 @@ final class PipeRequestChannel implements TaskRequestChannel {
     private final int task;
     private final TaskLineage lineage;
     private volatile @Nullable RuntimeException failure;
-    private final AccessControlContext accessContext;
     private final JobClassLoader loader;
     private final long maxResultBytes;
     private final PendingTaskRequests open = new PendingTaskRequests();
@@ -53,8 +48,7 @@ final class PipeRequestChannel implements TaskRequestChannel {
     private @Nullable HeapPort heap;
 
     /**
-     * Creates the channel for one task. The request counter belongs to the process; the permissions and the loader
-     * belong to the job.
+     * Creates the channel for one task. The request counter belongs to the process, and the loader to the job.
      */
     PipeRequestChannel(
             FrameOutput out,
@@ -63,7 +57,6 @@ final class PipeRequestChannel implements TaskRequestChannel {
             long jobLow,
             int task,
             TaskLineage lineage,
-            AccessControlContext accessContext,
             JobClassLoader loader,
             long maxResultBytes) {
         this.maxResultBytes = maxResultBytes;
@@ -73,7 +66,6 @@ final class PipeRequestChannel implements TaskRequestChannel {
         this.jobLow = jobLow;
         this.task = task;
         this.lineage = lineage;
-        this.accessContext = accessContext;
         this.loader = loader;
     }
 
@@ -114,20 +106,19 @@ final class PipeRequestChannel implements TaskRequestChannel {
     }
 
     /**
-     * Returns the task's space. The first call loads the codec and creates the space with the runtime's permissions. The
-     * space itself runs with the codec's permissions.
+     * Returns the task's space. The first call loads the codec and creates the space.
      */
-    synchronized JobSpace space(PrivilegedAction<JobSpace> create) {
+    synchronized JobSpace space(Supplier<JobSpace> create) {
         if (space == null) {
-            space = Privileged.get(create);
+            space = create.get();
         }
         return space;
     }
 
     /** Like {@link #space}, for access to shared objects. */
-    synchronized HeapPort heap(PrivilegedAction<HeapPort> create) {
+    synchronized HeapPort heap(Supplier<HeapPort> create) {
         if (heap == null) {
-            heap = Privileged.get(create);
+            heap = create.get();
         }
         return heap;
     }
@@ -200,22 +191,13 @@ final class PipeRequestChannel implements TaskRequestChannel {
     }
 
     @Override
-    public <T extends @Nullable Object> T call(Callable<T> ofJob) throws Exception {
-        try {
-            return AccessController.doPrivileged(new JobAction<>(ofJob), accessContext);
-        } catch (PrivilegedActionException e) {
-            throw e.getException();
-        }
-    }
-
-    @Override
     public <T extends @Nullable Object> T callSubtask(Callable<T> subtask) throws Exception {
         if (loader.allowsLocalChanges()) {
-            return call(subtask);
+            return subtask.call();
         }
-        MutationDetector mutations = Privileged.get(() -> MutationDetector.ofSubtask(subtask, loader.libraries()));
-        T value = call(subtask);
-        String lostChanges = mutations.isWatching() ? Privileged.get(() -> mutations.changes(value)) : null;
+        MutationDetector mutations = MutationDetector.ofSubtask(subtask, loader.libraries());
+        T value = subtask.call();
+        String lostChanges = mutations.isWatching() ? mutations.changes(value) : null;
         if (lostChanges != null) {
             throw new IllegalStateException(lostChanges);
         }
@@ -224,12 +206,12 @@ final class PipeRequestChannel implements TaskRequestChannel {
 
     @Override
     public byte[] write(Object object) throws Exception {
-        return call(() -> SharedValueSerializer.write(object));
+        return SharedValueSerializer.write(object);
     }
 
     @Override
     public @Nullable Object read(byte[] bytes) throws Exception {
-        return call(() -> SharedValueSerializer.read(bytes, loader));
+        return SharedValueSerializer.read(bytes, loader);
     }
 
     @Override
@@ -254,17 +236,13 @@ final class PipeRequestChannel implements TaskRequestChannel {
 
     @Override
     public @Nullable Object open(byte[] bytes, String purpose, long number) throws Exception {
-        return call(() -> loader.guard().open(bytes, purpose, number));
+        return loader.guard().open(bytes, purpose, number);
     }
 
-    /**
-     * Allocates a shared object with the runtime's permissions, because the constructor may be inaccessible. The static
-     * initializer of the job's class still runs with the job's permissions.
-     */
     @Override
     public HeapObject make(String type) {
         Class<?> found = loadJobClass(type);
-        return Privileged.get(() -> EmptyObjectFactory.make(found));
+        return EmptyObjectFactory.make(found);
     }
 
     @Override
@@ -282,23 +260,6 @@ final class PipeRequestChannel implements TaskRequestChannel {
                             + ". Refer to the class in the task's code, or share an"
                             + " instance of it before submitting the task",
                     e);
-        }
-    }
-
-    /**
-     * Calls job code. This is a separate class so that no other code is on the stack between the privileged block and
-     * the job.
-     */
-    private static final class JobAction<T extends @Nullable Object> implements PrivilegedExceptionAction<T> {
-        private final Callable<T> body;
-
-        JobAction(Callable<T> body) {
-            this.body = body;
-        }
-
-        @Override
-        public T run() throws Exception {
-            return body.call();
         }
     }
 

@@ -66,10 +66,7 @@ final class ReportingEnvironment extends AbstractMap<String, String> {
     @Override
     public @Nullable String get(Object key) {
         String value = variables.get(key);
-        if (value == null
-                && key instanceof String name
-                && withheld.contains(name)
-                && Privileged.get(this::isCalledByProgram)) {
+        if (value == null && key instanceof String name && withheld.contains(name) && this.isCalledByProgram()) {
             loader.withheld().variableRequested(name);
         }
         return value;

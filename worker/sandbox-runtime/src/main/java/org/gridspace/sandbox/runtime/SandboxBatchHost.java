@@ -68,7 +68,7 @@ final class SandboxBatchHost implements BatchHost {
 
     @Override
     public long measure(Object result, GraphSizeEstimator sizes) {
-        return Privileged.get(() -> sizes.add(result));
+        return sizes.add(result);
     }
 
     @Override
@@ -90,6 +90,6 @@ final class SandboxBatchHost implements BatchHost {
     @Override
     public @Nullable Object copy(Object result) throws IOException {
         JobClassLoader job = Objects.requireNonNull(loader);
-        return Privileged.callIo(() -> BatchHost.copy(result, job.resultHooks(), job, job.readHooks()));
+        return BatchHost.copy(result, job.resultHooks(), job, job.readHooks());
     }
 }

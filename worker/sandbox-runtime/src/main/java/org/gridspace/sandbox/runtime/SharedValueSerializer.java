@@ -10,24 +10,21 @@ import org.gridspace.travel.ResultHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes shared values in the {@link SharedValueFormat}. Also reads the results of subtasks. Must be called
- * with the job's permissions, with which Java serialization then runs. Stateless.
+ * Reads and writes shared values in the {@link SharedValueFormat}. Also reads the results of subtasks. Stateless.
  */
 final class SharedValueSerializer {
     private SharedValueSerializer() {}
 
     static byte[] write(Object object) throws IOException {
         byte[] serialized = SharedValueFormat.tryJavaSerialization(object);
-        return serialized != null
-                ? serialized
-                : Privileged.callIo(() -> ObjectGraph.write(object, ResultWriteHooks.TASK));
+        return serialized != null ? serialized : ObjectGraph.write(object, ResultWriteHooks.TASK);
     }
 
     static @Nullable Object read(byte[] bytes, JobClassLoader program) throws IOException, ClassNotFoundException {
         if (ObjectGraph.isGraph(bytes) || ResultHeader.isPresentIn(bytes)) {
             int head = ResultHeader.isPresentIn(bytes) ? ResultHeader.BYTES : 0;
             var graph = new ByteArrayInputStream(bytes, head, bytes.length - head);
-            return Privileged.callIo(() -> ObjectGraph.read(graph, program, program.readHooks()));
+            return ObjectGraph.read(graph, program, program.readHooks());
         }
         try (ObjectInputStream in = new LoaderObjectInputStream(bytes, program)) {
             return in.readObject();

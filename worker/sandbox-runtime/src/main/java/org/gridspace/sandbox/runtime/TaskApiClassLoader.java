@@ -60,17 +60,11 @@ final class TaskApiClassLoader extends ClassLoader {
             return platform.loadClass(name);
         }
         if ((name.startsWith(SHARED) || name.startsWith(SYNCHRONIZERS)) && !usesSharedObjects) {
-            Privileged.run(() -> {
-                CodecJar.load();
-                SharedHeapBridge.install(door);
-            });
+            CodecJar.load();
+            SharedHeapBridge.install(door);
             usesSharedObjects = true;
         }
-        try {
-            return Privileged.callIo(() -> runtimeLoader.loadClass(name));
-        } catch (IOException e) {
-            throw new ClassNotFoundException(name, e.getCause());
-        }
+        return runtimeLoader.loadClass(name);
     }
 
     JobSpaceProvider door() {

@@ -68,7 +68,7 @@ final class TaskDataGuard implements WriteHooks {
         staticFields = new StaticFieldIndex(loader, type -> named.contains(type.getName()) || program.test(type));
     }
 
-    /** Returns whether a class is one of the program's own. Must be called with the runtime's permissions. */
+    /** Returns whether a class is one of the program's own. */
     boolean isOfProgram(Class<?> type) {
         return program.test(type);
     }
@@ -151,37 +151,30 @@ final class TaskDataGuard implements WriteHooks {
     /** See {@link org.gridspace.sandbox.runtime.protocol.TaskRequestChannel#isGuardedLibrary}. */
     @Override
     public boolean isLibrary(Class<?> type) {
-        return Privileged.get(
-                () -> type.getClassLoader() == loader && !hooks.test(type.isArray() ? type.getComponentType() : type));
+        return type.getClassLoader() == loader && !hooks.test(type.isArray() ? type.getComponentType() : type);
     }
 
     /** See {@link org.gridspace.sandbox.runtime.protocol.TaskRequestChannel#seal}. */
     byte[] seal(byte[] serialized, Object value, String purpose, long number) throws IOException {
-        return Privileged.callIo(() -> {
-            TaskDataKey signing = signingKey();
-            if (signing != null && purpose.equals(TaskDataKey.NAMED_OBJECT)) {
-                return namedObjectsKey == null
-                        ? signing.sign(TaskDataKey.SHARED_OBJECT, number, serialized)
-                        : namedObjectsKey.sign(purpose, number, serialized);
-            } else if (signing != null) {
-                return signing.sign(purpose, number, serialized);
-            }
-            return !ObjectGraph.isGraph(serialized) && passesFilter(value)
-                    ? serialized
-                    : ObjectGraph.write(value, this);
-        });
+        TaskDataKey signing = signingKey();
+        if (signing != null && purpose.equals(TaskDataKey.NAMED_OBJECT)) {
+            return namedObjectsKey == null
+                    ? signing.sign(TaskDataKey.SHARED_OBJECT, number, serialized)
+                    : namedObjectsKey.sign(purpose, number, serialized);
+        } else if (signing != null) {
+            return signing.sign(purpose, number, serialized);
+        }
+        return !ObjectGraph.isGraph(serialized) && passesFilter(value) ? serialized : ObjectGraph.write(value, this);
     }
 
     /** See {@link org.gridspace.sandbox.runtime.protocol.TaskRequestChannel#guardHooks}. */
     byte[] guardHooks(byte[] serialized, Object value) throws IOException {
-        byte[] guarded = skippedHooks().isEmpty()
-                ? null
-                : Privileged.callIo(() -> skippedHooks().writeIfAffected(value, this));
+        byte[] guarded = skippedHooks().isEmpty() ? null : skippedHooks().writeIfAffected(value, this);
         return guarded == null ? serialized : guarded;
     }
 
     /**
-     * See {@link org.gridspace.sandbox.runtime.protocol.TaskRequestChannel#open}. Must be called with the job's permissions.
+     * See {@link org.gridspace.sandbox.runtime.protocol.TaskRequestChannel#open}.
      *
      * <p>A process without a key cannot recognize the shared state that trusted processes have written, and a task
      * cannot do without that state. Such a process therefore reads it in full, because nothing that the process writes
@@ -189,11 +182,11 @@ final class TaskDataGuard implements WriteHooks {
      */
     @Nullable
     Object open(byte[] bytes, String purpose, long number) throws IOException, ClassNotFoundException {
-        if (Privileged.get(() -> isAuthentic(bytes, purpose, number))) {
+        if (isAuthentic(bytes, purpose, number)) {
             return SharedValueSerializer.read(bytes, loader);
         }
         try {
-            return Privileged.callIo(() -> readUntrusted(bytes));
+            return readUntrusted(bytes);
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError e) {
             boolean isSharedState =
                     purpose.equals(TaskDataKey.SHARED_OBJECT) || purpose.startsWith(TaskDataKey.SHARED_VALUE_PREFIX);

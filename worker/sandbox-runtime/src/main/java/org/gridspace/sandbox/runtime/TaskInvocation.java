@@ -2,7 +2,6 @@ package org.gridspace.sandbox.runtime;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.security.PrivilegedExceptionAction;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import org.gridspace.graph.DifferenceWarnings;
@@ -15,10 +14,10 @@ import org.gridspace.travel.batch.MapBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deserializes one task, runs it and serializes its result. Must be run with the job's permissions. Confined to the
+ * Deserializes one task, runs it and serializes its result. Confined to the
  * task thread.
  */
-final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> {
+final class TaskInvocation {
     private final byte[] task;
     private final long jobHigh;
     private final long jobLow;
@@ -71,9 +70,8 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         return deserialized;
     }
 
-    @Override
     @SuppressWarnings("try") // The route only has to be open.
-    public @Nullable Void run() throws Exception {
+    void run() throws Exception {
         String failure;
         try (DifferenceWarnings route = DifferenceWarnings.sendTo(loader.warnings())) {
             invoke();
@@ -83,13 +81,12 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         if (failure != null) {
             throw new IllegalStateException(failure);
         }
-        return null;
     }
 
     @SuppressWarnings("checkstyle:IllegalCatch") // It is thrown again.
     private void invoke() throws Exception {
-        ProgramStateRestorer.OpenedTask opened = Privileged.call(() -> program.open(task, number));
-        Subtasks.packWith(subtask -> Privileged.get(() -> opened.pack(subtask)));
+        ProgramStateRestorer.OpenedTask opened = program.open(task, number);
+        Subtasks.packWith(opened::pack);
         Object value;
         try {
             value = call(opened.task());
@@ -100,7 +97,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         } finally {
             loader.advisor().onTaskEnd();
             if (opened.hasLibrarySettings()) { // A difference may also be the cause of an exception.
-                Privileged.run(opened::compareLibrarySettings);
+                opened.compareLibrarySettings();
             }
         }
         if (loader.usesSharedObjects()) {
@@ -115,7 +112,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
         } else {
             write(value, result);
         }
-        String lostChanges = opened.isWatched() ? Privileged.get(() -> opened.changes(value)) : null;
+        String lostChanges = opened.isWatched() ? opened.changes(value) : null;
         if (lostChanges != null) {
             throw new IllegalStateException(lostChanges);
         }
@@ -173,10 +170,7 @@ final class TaskInvocation implements PrivilegedExceptionAction<@Nullable Void> 
     /** Serializes an object as a graph with a result header, for a master that has the same classes. */
     static void write(@Nullable Object value, OutputStream to, JobClassLoader loader, UnaryOperator<FileContent> files)
             throws IOException {
-        Privileged.callIo(() -> {
-            to.write(ResultHeader.blank());
-            loader.resultHooks().writeOutcome(value, to, files);
-            return true;
-        });
+        to.write(ResultHeader.blank());
+        loader.resultHooks().writeOutcome(value, to, files);
     }
 }

@@ -66,7 +66,7 @@ class ChildProcessTest {
     }
 
     private static SandboxProcessSettings settings() {
-        return new SandboxProcessSettings(1_000, 1_000, 5, 10, List.of());
+        return new SandboxProcessSettings(1_000, 1_000, List.of());
     }
 
     @AfterEach

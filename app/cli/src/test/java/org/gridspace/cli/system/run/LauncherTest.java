@@ -214,7 +214,7 @@ class LauncherTest {
         assertThat(folder.resolve("cache")).doesNotExist();
 
         if (change.equals("updated Java")) {
-            Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.2\"\n");
+            Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.2\"\n");
         } else if (!change.equals("another Java")) {
             String command = change.equals("moved") ? "mv" : "cp -a";
             var shell = new ProcessBuilder("sh", "-c", command + " checkout elsewhere");

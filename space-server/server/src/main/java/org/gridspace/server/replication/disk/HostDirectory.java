@@ -107,11 +107,7 @@ public final class HostDirectory implements AutoCloseable {
     }
 
     private static boolean isReadable(Path file) {
-        try {
-            return Files.isReadable(file);
-        } catch (SecurityException e) {
-            return false; // a security manager allows access only to this directory
-        }
+        return Files.isReadable(file);
     }
 
     /** Returns whether the machine crashed while the directory was in use and could contain unsynced writes. */

@@ -55,11 +55,7 @@ public final class HostDisk {
 
     /** Avoids {@code FileStore}, which reads the list of mounts. */
     private static CommandLog.Disk capacityOf(File directory) {
-        try {
-            return new CommandLog.Disk(directory.getUsableSpace(), directory.getTotalSpace());
-        } catch (SecurityException e) {
-            return CommandLog.Disk.NONE;
-        }
+        return new CommandLog.Disk(directory.getUsableSpace(), directory.getTotalSpace());
     }
 
     /** Reserves room for the snapshots of a replica, which has logged {@code logBytes} since its newest one. */

@@ -6,8 +6,6 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamConstants;
 import java.nio.ByteBuffer;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import org.gridspace.sandbox.runtime.protocol.TaskRequestChannel;
 import org.gridspace.task.JobSpaceException;
 import org.gridspace.task.JobSpaceException.Happened;
@@ -67,8 +65,8 @@ final class CheckpointAndSubtaskSerializer {
 
     /** Resolves classes with the thread's context class loader, which is the job's loader. */
     private static @Nullable Object object(byte[] bytes) {
-        PrivilegedAction<ClassLoader> loader = () -> Thread.currentThread().getContextClassLoader();
-        try (ObjectInputStream in = new LoaderObjectInputStream(bytes, AccessController.doPrivileged(loader))) {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        try (ObjectInputStream in = new LoaderObjectInputStream(bytes, loader)) {
             return in.readObject();
         } catch (IOException | ClassNotFoundException e) {
             throw new JobSpaceException(

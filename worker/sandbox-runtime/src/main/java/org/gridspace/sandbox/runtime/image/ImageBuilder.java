@@ -165,7 +165,7 @@ public final class ImageBuilder {
 
     private static byte[] settings() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        new SandboxProcessSettings(1 << 20, 1 << 20, 8, 8, List.of())
+        new SandboxProcessSettings(1 << 20, 1 << 20, List.of())
                 .write(new FrameOutput(bytes))
                 .send();
         return bytes.toByteArray();

@@ -52,7 +52,7 @@ public record Jdk(Path home, String version, int feature) {
     private static List<Jdk> in(Path directory) {
         try (Stream<Path> homes = Files.list(directory)) {
             return homes.sorted().flatMap(home -> at(home).stream()).toList();
-        } catch (IOException | SecurityException e) {
+        } catch (IOException e) {
             return List.of();
         }
     }

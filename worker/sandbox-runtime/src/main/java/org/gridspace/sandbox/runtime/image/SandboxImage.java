@@ -51,7 +51,7 @@ public record SandboxImage(Path home, Path jdk, boolean archived) {
         }
         try {
             return ImageCache.image(jdk, classes, worldReadable);
-        } catch (IOException | SecurityException e) { // a read-only home directory, or a security manager
+        } catch (IOException e) { // a read-only home directory
             // Logging configurations may use this name.
             System.getLogger("org.gridspace.child.image.SandboxImage")
                     .log(

@@ -8,12 +8,9 @@ import java.util.List;
  *
  * @param resultBytes the maximum size of a serialized result
  * @param outputBytes the maximum number of bytes that a task may print
- * @param threads the maximum number of threads of the job
- * @param files the maximum number of files that the job may create
- * @param permissions the permissions of the job's classes
+ * @param permissions the permissions that the policy grants, which explain why an access has failed
  */
-public record SandboxProcessSettings(
-        int resultBytes, long outputBytes, int threads, int files, List<PermissionSpec> permissions) {
+public record SandboxProcessSettings(int resultBytes, long outputBytes, List<PermissionSpec> permissions) {
 
     /** Maximum size of a job's jar, in bytes. */
     public static final int MAX_JAR = 32 << 20;
@@ -135,7 +132,7 @@ public record SandboxProcessSettings(
     public SandboxProcessSettings with(List<PermissionSpec> more) {
         List<PermissionSpec> all = new ArrayList<>(permissions);
         all.addAll(more);
-        return new SandboxProcessSettings(resultBytes, outputBytes, threads, files, all);
+        return new SandboxProcessSettings(resultBytes, outputBytes, all);
     }
 
     /** Writes these settings to a new frame, without sending it. */
@@ -143,8 +140,6 @@ public record SandboxProcessSettings(
         out.begin(FrameType.CONFIGURE)
                 .number(resultBytes)
                 .longNumber(outputBytes)
-                .number(threads)
-                .number(files)
                 .number(permissions.size());
         for (PermissionSpec permit : permissions) {
             out.text(permit.className()).text(permit.target()).text(permit.actions());
@@ -156,8 +151,6 @@ public record SandboxProcessSettings(
     public static SandboxProcessSettings read(Frame frame) throws BadFrameException {
         int resultBytes = frame.number();
         long outputBytes = frame.longNumber();
-        int threads = frame.number();
-        int files = frame.number();
 
         int count = frame.number();
         if (count < 0 || count > MAX_PERMISSIONS) {
@@ -169,6 +162,6 @@ public record SandboxProcessSettings(
             permissions.add(new PermissionSpec(frame.text(), frame.text(), frame.text()));
         }
         frame.end();
-        return new SandboxProcessSettings(resultBytes, outputBytes, threads, files, permissions);
+        return new SandboxProcessSettings(resultBytes, outputBytes, permissions);
     }
 }

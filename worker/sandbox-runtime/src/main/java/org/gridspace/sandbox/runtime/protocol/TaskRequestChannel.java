@@ -112,22 +112,19 @@ public interface TaskRequestChannel {
     /** Sets the action that runs after the task, and after each of its elements. */
     default void cleanUpWith(Runnable action) {}
 
-    /** Runs job code with exactly the job's permissions, regardless of the caller. */
-    <T extends @Nullable Object> T call(Callable<T> jobCode) throws Exception;
-
     /**
-     * Like {@link #call}, for the copy of a subtask.
+     * Runs the copy of a subtask.
      *
      * @throws IllegalStateException if the subtask makes a change that would be lost
      */
     default <T extends @Nullable Object> T callSubtask(Callable<T> subtask) throws Exception {
-        return call(subtask);
+        return subtask.call();
     }
 
-    /** Serializes one of the job's objects with Java serialization and the job's permissions. */
+    /** Serializes one of the job's objects with Java serialization. */
     byte[] write(Object object) throws Exception;
 
-    /** Deserializes the output of {@link #write} with the job's permissions. */
+    /** Deserializes the output of {@link #write}. */
     @Nullable
     Object read(byte[] bytes) throws Exception;
 

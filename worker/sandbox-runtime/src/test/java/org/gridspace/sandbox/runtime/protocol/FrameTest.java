@@ -99,11 +99,7 @@ class FrameTest {
     @Test
     void settings_written_readBackEqual() throws Exception {
         SandboxProcessSettings settings = new SandboxProcessSettings(
-                1,
-                1L << 40,
-                3,
-                4,
-                List.of(new PermissionSpec("a.B", "t", ""), new PermissionSpec("c.D", "", "read,write")));
+                1, 1L << 40, List.of(new PermissionSpec("a.B", "t", ""), new PermissionSpec("c.D", "", "read,write")));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         settings.write(new FrameOutput(bytes)).send();
         assertThat(SandboxProcessSettings.read(input(bytes.toByteArray()).next(1_000)))

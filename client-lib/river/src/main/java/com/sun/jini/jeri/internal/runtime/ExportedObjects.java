@@ -3,8 +3,6 @@ package com.sun.jini.jeri.internal.runtime;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.rmi.Remote;
-import java.security.AccessController;
-import java.security.PrivilegedAction;
 import java.util.Map;
 import net.jini.id.Uuid;
 import net.jini.jeri.BasicInvocationHandler;
@@ -22,13 +20,12 @@ public final class ExportedObjects {
     private ExportedObjects() {}
 
     /** Returns the object that a stub calls, or null if that object is not in this process. */
-    @SuppressWarnings("removal") // needed as long as a supported runtime has a security manager
     public static @Nullable Remote behind(Object stub) {
         if (Proxy.isProxyClass(stub.getClass())
                 && Proxy.getInvocationHandler(stub) instanceof BasicInvocationHandler handler
                 && handler.getObjectEndpoint() instanceof BasicObjectEndpoint end) {
             Uuid id = end.getObjectIdentifier();
-            return AccessController.doPrivileged((PrivilegedAction<@Nullable Remote>) () -> find(id));
+            return find(id);
         }
         return null;
     }
