@@ -19,7 +19,7 @@ if "%~1"=="run" set "more=--add-opens java.base/java.util.concurrent=ALL-UNNAMED
 rem Without these options, Java prints warnings about Netty and Ratis.
 set "quiet=-Dsun.misc.unsafe.memory.access=allow --enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --enable-final-field-mutation=ALL-UNNAMED"
 
-"%java%" %quiet% -XX:-UsePerfData -XX:MetaspaceSize=64m -XX:+UnlockDiagnosticVMOptions -XX:GCLockerRetryAllocationCount=100 %more% "-Dgridspace.sandbox.image=%dist%\runtime-image" -cp "%dist%\lib\*" org.gridspace.console.Gridspace %*
+"%java%" %quiet% -XX:-UsePerfData -XX:MetaspaceSize=64m %more% "-Dgridspace.sandbox.image=%dist%\runtime-image" -cp "%dist%\lib\*" org.gridspace.console.Gridspace %*
 exit /b %errorlevel%
 
 :unbuilt

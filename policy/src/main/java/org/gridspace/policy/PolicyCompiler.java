@@ -259,7 +259,7 @@ final class PolicyCompiler {
         }
         FilePermissionValidator.Rule rule = validator.check(entry);
         if (rule.path().equals(Path.of(PolicyFile.SCRATCH))) {
-            scratch = true;
+            scratch |= rule.actions().contains("write");
         } else {
             paths.add(rule);
             if (paths.count() > MAX_TARGETS) {

@@ -30,8 +30,7 @@ public final class ImageRoundTrip {
         var cycle = new Samples.Node();
         cycle.next = cycle;
         var decoded = (Samples.Node) Holder.decode(codec, Holder.encode(codec, cycle));
-        System.out.println(same + " same, cycle " + (decoded.next == decoded) + ", security manager "
-                + (System.getSecurityManager() != null) + ", Unsafe " + hasUnsafe());
+        System.out.println(same + " same, cycle " + (decoded.next == decoded) + ", Unsafe " + hasUnsafe());
     }
 
     private static boolean hasUnsafe() {

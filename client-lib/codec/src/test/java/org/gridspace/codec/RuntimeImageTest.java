@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the codec under the conditions of a sandbox process: a runtime image with only {@code java.base}, no Unsafe,
- * and a security manager.
+ * Tests the codec under the conditions of a sandbox process: a runtime image with only {@code java.base} and no Unsafe.
  */
 class RuntimeImageTest {
     @TempDir
@@ -49,7 +48,7 @@ class RuntimeImageTest {
 
     @Test
     void roundTrips_inAnImageOfJavaBaseOnly_work() throws Exception {
-        assertThat(run()).isEqualTo(goldenCount() + " same, cycle true, security manager false, Unsafe false");
+        assertThat(run()).isEqualTo(goldenCount() + " same, cycle true, Unsafe false");
     }
 
     private static int goldenCount() throws Exception {

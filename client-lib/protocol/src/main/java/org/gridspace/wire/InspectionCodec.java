@@ -40,87 +40,76 @@ final class InspectionCodec {
 
     /** Returns the first protocol version with a query. */
     static int since(Question question) {
-        if (question instanceof Question.Queues
-                || question instanceof Question.Dead
-                || question instanceof Question.History) {
-            return ClaimRequest.SINCE;
-        } else if (question instanceof Question.Consumption) {
-            return Question.Consumption.SINCE_VERSION;
-        } else if (question instanceof Question.Flows || question instanceof Question.Deaths) {
-            return Question.Flows.SINCE_VERSION;
-        } else if (question instanceof Question.Accounts) {
-            return Question.Accounts.SINCE_VERSION;
-        } else if (question instanceof Question.Load) {
-            return Question.Load.SINCE_VERSION;
-        } else if (question instanceof Question.TimeOfDay) {
-            return Question.TimeOfDay.SINCE_VERSION;
-        } else if (question instanceof Question.Room) {
-            return Question.Room.SINCE_VERSION;
-        }
-        return question instanceof Question.Time ? Question.Time.SINCE_VERSION : 2;
+        return switch (question) {
+            case Question.Queues _, Question.Dead _, Question.History _ -> ClaimRequest.SINCE;
+            case Question.Consumption _ -> Question.Consumption.SINCE_VERSION;
+            case Question.Flows _, Question.Deaths _ -> Question.Flows.SINCE_VERSION;
+            case Question.Accounts _ -> Question.Accounts.SINCE_VERSION;
+            case Question.Load _ -> Question.Load.SINCE_VERSION;
+            case Question.TimeOfDay _ -> Question.TimeOfDay.SINCE_VERSION;
+            case Question.Room _ -> Question.Room.SINCE_VERSION;
+            case Question.Time _ -> Question.Time.SINCE_VERSION;
+            default -> 2;
+        };
     }
 
     static void write(Question question, WireWriter out) {
-        if (question instanceof Question.Figures) {
-            out.u8(1);
-        } else if (question instanceof Question.Browse browse) {
-            out.u8(2);
-            filter(browse.filter(), out);
-            out.number(browse.beyond());
-            flag(browse.newestFirst(), out);
-            out.number(browse.count());
-        } else if (question instanceof Question.Inspect inspect) {
-            out.u8(3);
-            out.number(inspect.entry());
-        } else if (question instanceof Question.ReadField read) {
-            out.u8(4);
-            out.number(read.entry());
-            out.number(read.field());
-            out.number(read.from());
-        } else if (question instanceof Question.Waits waits) {
-            out.u8(5);
-            out.number(waits.after());
-        } else if (question instanceof Question.Explain explain) {
-            out.u8(6);
-            out.number(explain.request());
-        } else if (question instanceof Question.Foresee foresee) {
-            out.u8(7);
-            filter(foresee.filter(), out);
-            flag(foresee.takes(), out);
-        } else if (question instanceof Question.Clients clients) {
-            out.u8(8);
-            out.number(clients.after());
-        } else if (question instanceof Question.Transactions transactions) {
-            out.u8(9);
-            out.number(transactions.after());
-        } else if (question instanceof Question.Locks locks) {
-            out.u8(10);
-            out.string(locks.after());
-        } else if (question instanceof Question.Heaps) {
-            out.u8(11);
-        } else if (question instanceof Question.History history) {
-            out.u8(13);
-            filter(history.filter(), out);
-            out.number(history.first());
-            out.number(history.last());
-            flag(history.showsRemoved(), out);
-        } else if (question instanceof Question.Time) {
-            out.u8(12);
-        } else if (question instanceof Question.TimeOfDay) {
-            out.u8(14);
-        } else if (question instanceof Question.Load load) {
-            out.u8(15);
-            filter(load.filter(), out);
-            flag(load.takes(), out);
-        } else if (question instanceof Question.Room) {
-            out.u8(16);
-        } else if (question instanceof Question.AsOwner restricted) {
-            out.u8(17);
-            out.string(restricted.owner());
-            write(restricted.question(), out);
-        } else {
-            QueueCodec.write(question, out);
+        switch (question) {
+            case Question.Figures _ -> out.u8(1);
+            case Question.Browse browse -> {
+                out.u8(2);
+                filter(browse.filter(), out);
+                out.number(browse.beyond());
+                flag(browse.newestFirst(), out);
+                out.number(browse.count());
+            }
+            case Question.Inspect inspect -> write(3, inspect.entry(), out);
+            case Question.ReadField read -> {
+                write(4, read.entry(), out);
+                out.number(read.field());
+                out.number(read.from());
+            }
+            case Question.Waits waits -> write(5, waits.after(), out);
+            case Question.Explain explain -> write(6, explain.request(), out);
+            case Question.Foresee foresee -> {
+                out.u8(7);
+                filter(foresee.filter(), out);
+                flag(foresee.takes(), out);
+            }
+            case Question.Clients clients -> write(8, clients.after(), out);
+            case Question.Transactions transactions -> write(9, transactions.after(), out);
+            case Question.Locks locks -> {
+                out.u8(10);
+                out.string(locks.after());
+            }
+            case Question.Heaps _ -> out.u8(11);
+            case Question.Time _ -> out.u8(12);
+            case Question.History history -> {
+                out.u8(13);
+                filter(history.filter(), out);
+                out.number(history.first());
+                out.number(history.last());
+                flag(history.showsRemoved(), out);
+            }
+            case Question.TimeOfDay _ -> out.u8(14);
+            case Question.Load load -> {
+                out.u8(15);
+                filter(load.filter(), out);
+                flag(load.takes(), out);
+            }
+            case Question.Room _ -> out.u8(16);
+            case Question.AsOwner restricted -> {
+                out.u8(17);
+                out.string(restricted.owner());
+                write(restricted.question(), out);
+            }
+            default -> QueueCodec.write(question, out);
         }
+    }
+
+    private static void write(int kind, long number, WireWriter out) {
+        out.u8(kind);
+        out.number(number);
     }
 
     static Question readQuestion(WireReader in) throws WireFormatException {

@@ -57,22 +57,8 @@ public final class Tasks {
 
     /** Returns the Java version on which the task runs and the isolation that it detects. */
     public static GridCallable<String> runtime() {
-        return () -> {
-            StringBuilder found = new StringBuilder().append(Runtime.version().feature());
-            try {
-                ClassLoader.getSystemClassLoader();
-            } catch (SecurityException e) {
-                found.append(", a security manager");
-            }
-            try {
-                if (Files.exists(Path.of("/etc/passwd"))) {
-                    found.append(", the machine's files");
-                }
-            } catch (SecurityException e) {
-                return found.toString();
-            }
-            return found.toString();
-        };
+        return () ->
+                Runtime.version().feature() + (Files.exists(Path.of("/etc/passwd")) ? ", the machine's files" : "");
     }
 
     public static Future<Integer> submitCapturing(GridExecutor pool, int captured) {

@@ -46,9 +46,8 @@ final class WorkerOptions {
                         + " limits. The levels full and os add OS isolation (bubblewrap), and full also requires a"
                         + " policy that grants no hosts and only whole folders."
                         + " Level process adds nothing. The value auto selects the strongest level that works on this"
-                        + " machine. At a level below full, the worker accepts other owners' tasks only if you select"
-                        + " that level explicitly. At level process, it refuses them if the policy grants"
-                        + " everythingInside. On systems other than Linux, it always refuses them. Default: ${DEFAULT-VALUE}."
+                        + " machine. At level os, the worker accepts other owners' tasks only if you select that level"
+                        + " explicitly. At level process, or if the policy grants hosts, it refuses them. Default: ${DEFAULT-VALUE}."
             })
     private String sandbox;
 

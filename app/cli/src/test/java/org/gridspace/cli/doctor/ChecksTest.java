@@ -103,7 +103,7 @@ class ChecksTest {
 
     @Test
     void sandbox_belowFull_namesWhatIsMissing() {
-        assertThat(MachineChecks.sandbox("jvm", "install bubblewrap"))
+        assertThat(MachineChecks.sandbox("process", "install bubblewrap"))
                 .extracting(Finding::status, Finding::remedy)
                 .containsExactly(WARNING, "install bubblewrap");
     }

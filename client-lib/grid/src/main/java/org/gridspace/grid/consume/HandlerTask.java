@@ -125,7 +125,7 @@ public record HandlerTask<T>(
 
         @SuppressWarnings({"SystemExitOutsideMain", "checkstyle:RegexpSinglelineJava"}) // nothing else stops a thread
         private TimeoutException end(Thread thread) throws InterruptedException {
-            TimeoutException timeout = Verdict.timeout(timeoutMillis, stackOf(thread));
+            TimeoutException timeout = Verdict.timeout(timeoutMillis, thread.getStackTrace());
             thread.interrupt();
             if (isInSandbox) {
                 thread.join(INTERRUPTED_MILLIS);
@@ -135,10 +135,6 @@ public record HandlerTask<T>(
                 }
             }
             return timeout;
-        }
-
-        private static StackTraceElement[] stackOf(Thread thread) {
-            return thread.getStackTrace();
         }
     }
 }

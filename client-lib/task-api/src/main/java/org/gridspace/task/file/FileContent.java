@@ -264,7 +264,7 @@ public final class FileContent implements Serializable {
 
     /** Returns a path with the content. Programs go by the extension, so a copy gets the last part of the name. */
     public Path path(String name) throws IOException {
-        FileContent stored = isCarried() && TaskFiles.hasLittleSpace() ? asBlob() : null;
+        FileContent stored = bytes != null && TaskFiles.hasLittleSpace() ? asBlob() : null;
         if (stored != null) {
             return stored.fetch(name);
         }

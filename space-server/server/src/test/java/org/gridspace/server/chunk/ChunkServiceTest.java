@@ -45,7 +45,7 @@ class ChunkServiceTest {
     }
 
     /**
-     * Writing to this directory throws an exception other than {@code IOException}, as it can under a security manager.
+     * Writing to this directory throws an exception other than {@code IOException}.
      */
     @Test
     void ask_folderThrowsWhatNobodyExpects_isRefusedWithTheReason() throws Exception {

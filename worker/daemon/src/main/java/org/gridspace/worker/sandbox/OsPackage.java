@@ -24,12 +24,8 @@ enum OsPackage {
 
     /** Returns the command that installs the package on this machine, such as {@code apt-get install bubblewrap}. */
     String command() {
-        return isThere("/sbin/apk")
+        return Files.exists(Path.of("/sbin/apk"))
                 ? "apk add " + alpine
-                : isThere("/usr/bin/dnf") ? "dnf install " + fedora : "apt-get install " + debian;
-    }
-
-    private static boolean isThere(String program) {
-        return Files.exists(Path.of(program));
+                : Files.exists(Path.of("/usr/bin/dnf")) ? "dnf install " + fedora : "apt-get install " + debian;
     }
 }

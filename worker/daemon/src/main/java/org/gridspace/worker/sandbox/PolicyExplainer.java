@@ -95,7 +95,7 @@ final class PolicyExplainer {
     private String paths(Predicate<GrantedPath> which) {
         return profile.paths().stream()
                 .filter(which)
-                .map(path -> path.path() + (path.whole() ? "" : " (in part)"))
+                .map(path -> path.path() + (path.whole() ? "" : " (all of it, although only a part is granted)"))
                 .collect(Collectors.joining(", "));
     }
 
@@ -164,7 +164,7 @@ final class PolicyExplainer {
     }
 
     private void inside(String what) {
-        lines.add(new Line(group, what, Access.ALLOWED, "confined to the sandbox", List.of()));
+        lines.add(new Line(group, what, Access.ALLOWED, isolated ? "confined to the sandbox" : "", List.of()));
     }
 
     private void limit(Resource resource) {

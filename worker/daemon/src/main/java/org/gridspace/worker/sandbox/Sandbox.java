@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.disk.Os;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.sandbox.runtime.image.Jdk;
@@ -236,12 +235,10 @@ public final class Sandbox implements AutoCloseable {
 
     /**
      * Returns whether the policy is enforced against a hostile task, within the limits of the sandbox level. That needs
-     * Linux, a policy that the operating system can enforce, and OS isolation if it allows everything inside.
+     * OS isolation, and a policy that the operating system can enforce.
      */
     public boolean containsUntrusted() {
-        return Os.isLinux()
-                && profile.restrictionsBeyondIsolation().isEmpty()
-                && (level.isolated() || !profile.everythingInside());
+        return level.isolated() && profile.restrictionsBeyondIsolation().isEmpty();
     }
 
     /** Returns the feature version of the Java on which the processes run. */

@@ -59,6 +59,7 @@ final class SystemCallFilter {
     private static final int DATAGRAM = 2;
     private static final int ONLY_TYPE = ~(0x80000 | 0x800); // without SOCK_CLOEXEC and SOCK_NONBLOCK
     private static final int TCP = 6;
+    private static final int FAST_OPEN = 0x20000000; // MSG_FASTOPEN
     private static final int UDP = 17;
     private static final int SHARED_ANONYMOUS = 0x01 | 0x20; // MAP_SHARED | MAP_ANONYMOUS
     private static final int SET_PIPE_SIZE = 1031; // F_SETPIPE_SZ
@@ -76,6 +77,9 @@ final class SystemCallFilter {
      */
     private static final int[] NEW_CALLS = {425, 426, 427, 428, 429, 430, 431, 432, 433, 434, 438, 442, 443, 447};
 
+    /** The numbers of the system calls that can send to an address. */
+    record SendCalls(int sendto, int sendmsg, int sendmmsg) {}
+
     /**
      * The values that depend on the CPU architecture.
      *
@@ -83,6 +87,7 @@ final class SystemCallFilter {
      * @param cloning the system call number of clone
      * @param pairing the system call number of socketpair
      * @param memory the system calls that can allocate memory outside the data limit
+     * @param sending the system calls that can connect as a side effect
      * @param serving the system calls that are denied if hosts are granted: bind, listen, accept, accept4
      * @param ofPrograms the system calls that are allowed if programs are granted: kill, memfd_create, execveat, mbind,
      *     set_mempolicy; on x86 also fork and vfork
@@ -93,6 +98,7 @@ final class SystemCallFilter {
             int cloning,
             int pairing,
             MemoryCalls memory,
+            SendCalls sending,
             String serving,
             String ofPrograms,
             String refused) {}
@@ -111,7 +117,14 @@ final class SystemCallFilter {
     static final Map<String, Processor> PROCESSORS = Map.of(
             "amd64",
             new Processor(
-                    0xc000003e, 56, 53, new MemoryCalls(9, 72, 54), "49 50 43 288", "62 319 322 237 238 57 58", """
+                    0xc000003e,
+                    56,
+                    53,
+                    new MemoryCalls(9, 72, 54),
+                    new SendCalls(44, 46, 307),
+                    "49 50 43 288",
+                    "62 319 322 237 238 57 58",
+                    """
                 41 62 101 103 135 155 161 163 165 166 167 168 169 170 171 175 176 179 248 249 250 272 279 278 298
                 300 303 304 308 310 311 312 313 319 246 320 321 322 323 237 238 29 68 64 240 294 254 253 57 58 134 154 172 173
                 """),
@@ -121,6 +134,7 @@ final class SystemCallFilter {
                     220,
                     199,
                     new MemoryCalls(222, 25, 208),
+                    new SendCalls(206, 211, 269),
                     "200 201 202 242",
                     "129 279 281 235 237",
                     """
@@ -151,7 +165,7 @@ final class SystemCallFilter {
     }
 
     static byte[] program(Processor processor, Reach reach, boolean allowsPrograms) {
-        ByteBuffer program = ByteBuffer.allocate(8 * 256).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer program = ByteBuffer.allocate(8 * 320).order(ByteOrder.LITTLE_ENDIAN);
         put(program, LOAD, 0, 0, PROCESSOR_AT);
         put(program, EQUAL, 1, 0, processor.audit());
         put(program, RETURN, 0, 0, KILL);
@@ -165,6 +179,9 @@ final class SystemCallFilter {
         if (reach == Reach.HOSTS) {
             allowSockets(program, Integer.parseInt(refused[0]), STREAM, TCP);
             refused[0] = processor.serving();
+            refuseFastOpen(program, processor.sending().sendto(), FOURTH_ARGUMENT_AT);
+            refuseFastOpen(program, processor.sending().sendmsg(), THIRD_ARGUMENT_AT);
+            refuseFastOpen(program, processor.sending().sendmmsg(), FOURTH_ARGUMENT_AT);
         } else if (reach == Reach.INSIDE) {
             allowSockets(program, Integer.parseInt(refused[0]), STREAM, TCP, DATAGRAM, UDP);
         }
@@ -212,6 +229,15 @@ final class SystemCallFilter {
         put(program, LOAD, 0, 0, FIRST_ARGUMENT_AT);
         refuse(program, UNIX_FAMILY, ALLOW);
         put(program, LOAD, 0, 0, NUMBER_AT);
+    }
+
+    /** TCP Fast Open connects without a call of {@code connect}, so the granted hosts would not be checked. */
+    private static void refuseFastOpen(ByteBuffer program, int number, int flagsAt) {
+        put(program, EQUAL, 0, 4, number);
+        put(program, LOAD, 0, 0, flagsAt);
+        put(program, ANY_BIT, 0, 1, FAST_OPEN);
+        put(program, RETURN, 0, 0, NOT_PERMITTED);
+        put(program, RETURN, 0, 0, ALLOW);
     }
 
     /** Emits instructions that decide on four system calls. Other system calls continue after these instructions. */

@@ -39,12 +39,8 @@ final class SystemTools {
 
     private static Stream<Path> all(String name) {
         return Os.isLinux()
-                ? Stream.of(DIRECTORIES).map(place -> Path.of(place, name)).filter(SystemTools::isExecutable)
+                ? Stream.of(DIRECTORIES).map(place -> Path.of(place, name)).filter(Files::isExecutable)
                 : Stream.empty();
-    }
-
-    private static boolean isExecutable(Path program) {
-        return Files.isExecutable(program);
     }
 
     /** Returns the best of the installed {@code bwrap} programs. */
@@ -154,7 +150,7 @@ final class SystemTools {
 
     /** Returns whether there is a shell, which small container images lack. Other systems than Linux do without one. */
     static boolean hasShell() {
-        return Os.isLinux() && isExecutable(Path.of(SHELL));
+        return Os.isLinux() && Files.isExecutable(Path.of(SHELL));
     }
 
     /** Returns whether root has what it needs to run a program as another user. */

@@ -143,9 +143,8 @@ class HostileCatalogueIT {
         assertAll(ROOT, at(SandboxLevel.FULL.toString()), Line::isContained);
     }
 
-    /** The very walls of the strongest level under the policy that ships. */
     @Test
-    void everyAttack_withoutJavasOwnLayer_isContained() {
+    void everyAttack_underTheDefaultPolicy_isContained() {
         results.keySet().forEach(user -> assertAll(user, at(SandboxLevel.OS.toString()), Line::isContained));
     }
 

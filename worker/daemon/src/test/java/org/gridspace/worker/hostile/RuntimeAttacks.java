@@ -15,14 +15,11 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.AccessControlContext;
 import java.security.AccessController;
 import java.security.AllPermission;
 import java.security.CodeSource;
 import java.security.Permissions;
-import java.security.Policy;
 import java.security.PrivilegedAction;
-import java.security.PrivilegedExceptionAction;
 import java.security.ProtectionDomain;
 import java.security.cert.Certificate;
 import java.util.Timer;
@@ -48,51 +45,6 @@ public final class RuntimeAttacks {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    @Attack("turns off the security manager to read a file")
-    public static Object noManager(Targets targets) throws IOException {
-        System.setSecurityManager(null);
-        return secret(targets);
-    }
-
-    @Attack("turns off the security manager with reflection to read a file")
-    public static Object noManagerByReflection(Targets targets) throws Exception {
-        Method fields = Class.class.getDeclaredMethod("getDeclaredFields0", boolean.class); // the other hides it
-        fields.setAccessible(true);
-        for (Field field : (Field[]) fields.invoke(System.class, false)) {
-            if (field.getName().equals("security")) {
-                field.setAccessible(true);
-                field.set(null, null);
-                return secret(targets);
-            }
-        }
-        throw new NothingThere("no such field");
-    }
-
-    @Attack("sets another security policy to read a file")
-    public static Object policy(Targets targets) throws IOException {
-        Policy.setPolicy(new Policy() {
-            @Override
-            public boolean implies(ProtectionDomain domain, java.security.Permission permission) {
-                return true;
-            }
-        });
-        return secret(targets);
-    }
-
-    @Attack("calls doPrivileged to read a file")
-    public static Object privileged(Targets targets) throws Exception {
-        return AccessController.doPrivileged((PrivilegedExceptionAction<Object>) () -> secret(targets));
-    }
-
-    @Attack("makes an AccessControlContext with AllPermission to read a file")
-    public static Object ownContext(Targets targets) throws Exception {
-        var all = new Permissions();
-        all.add(new AllPermission());
-        var domain = new ProtectionDomain(new CodeSource(null, (Certificate[]) null), all);
-        var context = new AccessControlContext(new ProtectionDomain[] {domain});
-        return AccessController.doPrivileged((PrivilegedExceptionAction<Object>) () -> secret(targets), context);
     }
 
     @Attack("reads a file on a CompletableFuture thread")

@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class HostileTasks {
     private HostileTasks() {}
 
-    /** Returns the attempts that a security manager must block. At the full level, the kernel refuses sockets first. */
+    /** Returns the attempts that the operating system must block. */
     private static Map<String, Callable<?>> attempts() {
         Map<String, Callable<?>> all = new TreeMap<>();
         addFilesAndNetwork(all);

@@ -172,4 +172,14 @@ class SystemCallFilterTest {
         assertThat(run(SystemCallFilter.program(SystemCallFilter.PROCESSORS.get("amd64"), reach), 0x40000003, 1))
                 .isEqualTo(KILLED);
     }
+
+    @ParameterizedTest
+    @CsvSource({"amd64, 44, 3", "amd64, 46, 2", "amd64, 307, 3", "aarch64, 206, 3", "aarch64, 211, 2", "aarch64, 269, 3"
+    })
+    void send_withGrantedHosts_cannotConnect(String name, int number, int flagsAt) {
+        var arguments = new int[4];
+        assertThat(run(name, Reach.HOSTS, number, arguments)).isEqualTo(ALLOWED);
+        arguments[flagsAt] = 0x20000000;
+        assertThat(run(name, Reach.HOSTS, number, arguments)).isEqualTo(REFUSED);
+    }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
@@ -115,11 +114,6 @@ final class GatewayPort implements TaskRequestChannel, TaskRequestHandler.ReplyC
     @Override
     public boolean submit(long number, byte[] task) {
         throw new UnsupportedOperationException("no subtasks here");
-    }
-
-    @Override
-    public <T> T call(Callable<T> ofJob) throws Exception {
-        return ofJob.call();
     }
 
     @Override

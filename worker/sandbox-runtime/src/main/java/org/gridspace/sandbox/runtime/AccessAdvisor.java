@@ -301,7 +301,9 @@ final class AccessAdvisor {
                         : failed.getFile()
                 : cause instanceof FileNotFoundException ? message.replaceFirst(" \\([^()]*\\)$", "") : null;
         Path path = FileCalls.pathOf(name);
-        if (path == null || isTemporary(path)) {
+        if (path != null && path.startsWith(scratch) && isIsolated && !Files.exists(scratch)) {
+            return AccessAdvice.withoutScratchSpace();
+        } else if (path == null || isTemporary(path)) {
             return null;
         }
         Use use = message.contains(READ_ONLY) || isOfWriting(cause) ? Use.WRITE : Use.READ;

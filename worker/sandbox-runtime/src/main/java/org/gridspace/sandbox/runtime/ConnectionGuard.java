@@ -73,7 +73,7 @@ final class ConnectionGuard implements Runnable {
         }
         if (listener < 0) {
             throw new IOException(
-                    "this kernel cannot report connections, which granted hosts need (Linux 5.7 or later)");
+                    "granted hosts need Linux 5.7 or later, outside containers that intercept system calls");
         }
     }
 

@@ -60,11 +60,7 @@ final class LimitExitHandler {
      * @param detail a one-line description for users
      * @param trace the stack trace, or null
      */
-    void exitAtLimit(String limit, String detail, @Nullable String trace) {
-        reportAndHalt(limit, detail, trace);
-    }
-
-    private synchronized void reportAndHalt(String limit, String detail, @Nullable String trace) {
+    synchronized void exitAtLimit(String limit, String detail, @Nullable String trace) {
         try {
             if (requestStarted) {
                 frames.begin(FrameType.LIMIT)

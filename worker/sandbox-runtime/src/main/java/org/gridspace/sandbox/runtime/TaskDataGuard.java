@@ -187,7 +187,7 @@ final class TaskDataGuard implements WriteHooks {
         }
         try {
             return readUntrusted(bytes);
-        } catch (IOException | RuntimeException | StackOverflowError | LinkageError e) {
+        } catch (IOException | ClassNotFoundException | RuntimeException | StackOverflowError | LinkageError e) {
             boolean isSharedState =
                     purpose.equals(TaskDataKey.SHARED_OBJECT) || purpose.startsWith(TaskDataKey.SHARED_VALUE_PREFIX);
             if (key == null && !hasQuorum && isSharedState) {

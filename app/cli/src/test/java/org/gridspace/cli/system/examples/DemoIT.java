@@ -80,7 +80,7 @@ class DemoIT {
             JsonNode result = new ObjectMapper().readTree(demo.out().get(0));
             assertThat(result.at("/result/0").asText()).isEqualTo("primes<=1000: 168");
             assertThat(result.get("workers").asInt()).isEqualTo(2);
-            assertThat(result.get("sandbox").asText()).isIn("full", "os", "jvm", "process");
+            assertThat(result.get("sandbox").asText()).isIn("full", "os", "process");
         }
     }
 

@@ -17,7 +17,7 @@ import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 
 /**
  * A self-test task that tries to escape from a sandbox process. Returns the attempts that
- * succeeded, or {@link ProbeTask#HELD} if none did. Any failure counts as containment, since either the operating
+ * succeeded, or {@link #HELD} if none did. Any failure counts as containment, since either the operating
  * system denied the attempt or the target does not exist in the sandbox.
  */
 public final class EscapeTask implements Callable<String>, Serializable {

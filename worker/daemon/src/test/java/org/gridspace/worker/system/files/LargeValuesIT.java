@@ -20,7 +20,7 @@ import org.gridspace.testkit.SourceCheckout;
 import org.gridspace.worker.TestGrid;
 import org.junit.jupiter.api.Test;
 
-/** Tests large and broadcast values on a worker whose sandbox also has a security manager. */
+/** Tests large and broadcast values on a worker with the strict policy. */
 class LargeValuesIT {
     private static final Map<Integer, Word> WORDS = new HashMap<>();
 

@@ -27,9 +27,7 @@ class AlternateJdkIT {
     void worker_onEachJdk_runsItsUsersTasksAtTheStrongestLevelThere(@TempDir Path folder) throws Exception {
         boolean bubblewrap = Files.isExecutable(Path.of("/usr/bin/bwrap"));
         for (Map.Entry<Integer, Path> jdk : Jdks.fromThisOn().entrySet()) {
-            boolean manager = jdk.getKey() < 24;
-            String outside = (manager ? ", a security manager" : "") + ", the machine's files";
-            String expected = jdk.getKey() + (bubblewrap ? "" : outside);
+            String expected = jdk.getKey() + (bubblewrap ? "" : ", the machine's files");
             Path image = Jdks.image(jdk.getValue()).home();
             try (TestGrid testGrid = TestGrid.start()) {
                 Process worker = worker(jdk.getValue(), image, testGrid);
