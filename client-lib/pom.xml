@@ -95,53 +95,6 @@
               </filters>
             </configuration>
           </execution>
-          <!-- The jar that a Jini client without the Gridspace jars downloads. -->
-          <execution>
-            <id>download</id>
-            <phase>package</phase>
-            <goals><goal>shade</goal></goals>
-            <configuration>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <shadedArtifactAttached>true</shadedArtifactAttached>
-              <shadedClassifierName>dl</shadedClassifierName>
-              <artifactSet>
-                <includes>
-                  <include>${project.groupId}:${project.artifactId}</include>
-                  <include>${project.groupId}:gridspace-river</include>
-                </includes>
-              </artifactSet>
-              <filters>
-                <filter>
-                  <!-- A client without the Outrigger jars needs these two classes. -->
-                  <artifact>${project.groupId}:gridspace-river</artifact>
-                  <includes>
-                    <include>com/sun/jini/outrigger/AdminIterator.class</include>
-                    <include>com/sun/jini/outrigger/JavaSpaceAdmin.class</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>${project.groupId}:${project.artifactId}</artifact>
-                  <includes>
-                    <include>META-INF/licenses/kryo.txt</include>
-                    <include>org/gridspace/client/**</include>
-                    <include>org/gridspace/codec/**</include>
-                    <include>org/gridspace/common/**</include>
-                    <include>org/gridspace/discovery/Peer.class</include>
-                    <include>org/gridspace/entry/**</include>
-                    <include>org/gridspace/failure/**</include>
-                    <include>org/gridspace/jeri/**</include>
-                    <include>org/gridspace/keys/**</include>
-                    <include>org/gridspace/disk/UserFolder.class</include>
-                    <include>org/gridspace/task/heap/HeapFailure*.class</include>
-                    <include>org/gridspace/task/heap/MemoryOrder.class</include>
-                    <include>org/gridspace/vocabulary/**</include>
-                    <include>org/gridspace/wire/**</include>
-                    <include>org/gridspace/shaded/kryo/**</include>
-                  </includes>
-                </filter>
-              </filters>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>

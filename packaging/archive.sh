@@ -10,7 +10,7 @@ trap 'rm -rf "$stage"' EXIT
 
 mkdir -p "$stage/$name"/{bin,examples,testing}
 cp "$root/gridspace" "$root/gridspace.cmd" "$root/packaging/share-classes.sh" "$stage/$name/bin/"
-cp -a "$dist/lib" "$dist/codebase" "$dist/peers" "$dist/policy" "$dist/runtime-image" "$dist/tools" "$stage/$name/"
+cp -a "$dist/lib" "$dist/peers" "$dist/policy" "$dist/runtime-image" "$dist/tools" "$stage/$name/"
 cp -r "$root/README.md" "$root/CHANGELOG.md" "$root/CONTRIBUTING.md" "$root/LICENSE" "$root/NOTICE" "$root/docs" "$stage/$name/"
 cp "$root/examples/README.md" "$stage/$name/examples/"
 for page in "$root"/examples/*/README.md; do cp -r "${page%/*}" "$stage/$name/examples/"; done

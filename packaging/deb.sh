@@ -27,7 +27,7 @@ doc=$stage/usr/share/doc/gridspace
 install -D "$root/gridspace" "$share/bin/gridspace"
 install "$here/debian/as-node" "$share/bin/"
 install -D "$here/debian/gridspace" "$stage/usr/bin/gridspace"
-cp -a "$dist"/{lib,codebase,peers,policy,runtime-image,tools} "$share/"
+cp -a "$dist"/{lib,peers,policy,runtime-image,tools} "$share/"
 install -D -m 644 "$here/debian/node.conf" "$stage/etc/gridspace/node.conf"
 mkdir "$stage/etc/gridspace/consumers"
 install -D -m 644 -t "$stage/usr/lib/systemd/system" "$here"/debian/gridspace{,-console,-consumer@}.service

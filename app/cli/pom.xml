@@ -196,21 +196,6 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The classes that Jini clients without the Gridspace jars download. Not on the class path. -->
-            <id>codebase</id>
-            <phase>package</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>-c</argument>
-                <argument>rm -rf "$1/codebase" &amp;&amp; mkdir -p "$1/codebase" &amp;&amp; cp "$0"/gridspace-client-*-dl.jar "$1/codebase/"</argument>
-                <argument>${maven.multiModuleProjectDirectory}/client-lib/target</argument>
-                <argument>${project.build.directory}/dist</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
             <!-- The POMs of the artifacts that applications depend on. gridspace new installs them and their jars into the local Maven
                  repository. -->
             <id>poms-for-programs</id>

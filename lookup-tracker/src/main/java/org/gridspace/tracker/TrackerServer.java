@@ -1,6 +1,7 @@
 package org.gridspace.tracker;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
@@ -11,13 +12,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import net.jini.core.lookup.ServiceRegistrar;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.discovery.CodebaseJar;
 import org.gridspace.discovery.FoundMember;
 import org.gridspace.discovery.GridMember;
 import org.gridspace.discovery.GridNetwork;
@@ -30,6 +29,7 @@ import org.gridspace.discovery.RiverLogging;
 import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.keys.CertificateService;
 import org.gridspace.keys.Identity;
+import org.gridspace.river.codebase.Codebase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,16 +168,21 @@ public final class TrackerServer implements AutoCloseable {
     private static LocalHttp http(TrackerConfig config, Deque<CloseAction> closeActions) throws IOException {
         LocalHttp http = LocalHttp.start(config.host(), config.httpPort(), config.identity());
         closeActions.push(http::close);
-        for (CodebaseJar jar : jars()) {
-            closeActions.push(jar.publish(http)::close);
-        }
+        closeActions.push(publishProxyClasses(http)::close);
         return http;
     }
 
-    private static List<CodebaseJar> jars() throws IOException {
-        return Stream.of(CodebaseJar.gridspace(), CodebaseJar.reggie())
-                .flatMap(Optional::stream)
-                .toList();
+    /** A Jini service on an older Java, such as Outrigger, downloads the proxy classes of the lookup service. */
+    private static Codebase publishProxyClasses(LocalHttp http) throws IOException {
+        String path = "/codebase/reggie-dl.jar";
+        try (InputStream jar = TrackerServer.class.getResourceAsStream("/org/gridspace" + path)) {
+            http.serve(
+                    path,
+                    LocalHttp.Page.of(
+                            "application/java-archive",
+                            Objects.requireNonNull(jar).readAllBytes()));
+        }
+        return Codebase.announce("com.sun.jini.reggie.", URI.create(http.uri() + path));
     }
 
     private static List<FoundMember> members(ServiceRegistrar registrar) throws IOException {

@@ -78,7 +78,7 @@ class DeadEntriesTest {
         tracker = TrackerServer.start(
                 new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("shop"), false, Identity.ANONYMOUS));
         GridNetwork network = GridNetwork.loopback(Identity.ANONYMOUS, tracker.address());
-        host = SpaceHost.start(new SpaceHostConfig("shop", network, 0, 0));
+        host = SpaceHost.start(new SpaceHostConfig("shop", network, 0));
         assertThat(host.awaitRegistered(LONG)).isTrue();
         remote = new RemoteSpace(host.address(), null, Identity.ANONYMOUS);
         space = remote.typed();

@@ -72,7 +72,7 @@ class DestroyTest {
     private SpaceHostConfig config(String name, String directory, int replicas) {
         var storage =
                 new StorageConfig(folder.resolve(directory), Durability.ASYNC, replicas, StorageConfig.REPLACE_AFTER);
-        return new SpaceHostConfig(name, network, 0, 0, false, storage);
+        return new SpaceHostConfig(name, network, 0, false, storage);
     }
 
     private SpaceHost start(SpaceHostConfig config) throws Exception {
@@ -124,7 +124,7 @@ class DestroyTest {
 
     @Test
     void destroy_withoutYesOrATerminal_changesNothing_andWithYesTellsTheConsole() throws Exception {
-        SpaceHost shop = start(new SpaceHostConfig("shop", network, 0, 0));
+        SpaceHost shop = start(new SpaceHostConfig("shop", network, 0));
         SpacePoller console = watching("shop");
 
         Ran unconfirmed = run("destroy", "shop");
@@ -141,9 +141,9 @@ class DestroyTest {
     @Test
     void destroy_ofANameThatTwoSpacesHave_changesNothing() throws Exception {
         TrackerServer elsewhere = kept(TrackerServer.start(TrackerConfig.loopback()));
-        SpaceHost one = start(new SpaceHostConfig("shop", network, 0, 0));
+        SpaceHost one = start(new SpaceHostConfig("shop", network, 0));
         SpaceHost other =
-                start(new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, elsewhere.address()), 0, 0));
+                start(new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, elsewhere.address()), 0));
 
         Ran refused =
                 run("destroy", "shop", "--yes", "--tracker", elsewhere.address().toString());
@@ -155,7 +155,7 @@ class DestroyTest {
 
     @Test
     void stop_ofAHost_isNotTakenForADestruction() throws Exception {
-        SpaceHost shop = start(new SpaceHostConfig("shop", network, 0, 0));
+        SpaceHost shop = start(new SpaceHostConfig("shop", network, 0));
         SpacePoller console = watching("shop");
 
         shop.close();

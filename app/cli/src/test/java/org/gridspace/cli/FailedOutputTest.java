@@ -35,7 +35,7 @@ class FailedOutputTest {
         tracker = TrackerServer.start(
                 new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("shop"), false, Identity.ANONYMOUS));
         host = SpaceHost.start(
-                new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0));
+                new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0));
         assertThat(host.awaitRegistered(LONG)).isTrue();
     }
 

@@ -42,7 +42,7 @@ abstract class JsonCommandFixture {
                 new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("shop"), false, Identity.ANONYMOUS));
         for (String name : List.of("shop", "copy")) {
             SpaceHost host = SpaceHost.start(
-                    new SpaceHostConfig(name, GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0));
+                    new SpaceHostConfig(name, GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0));
             hosts.add(host);
             assertThat(host.awaitRegistered(LONG)).isTrue();
             spaces.put(name, new RemoteSpace(host.address(), null, Identity.ANONYMOUS));

@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.gridspace.testkit.PreviousRelease;
+import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Checks that the commands and options of the previous release still exist, because users' scripts rely on them. */
+/** Checks that the commands and options of the previous release still exist, unless the changelog says that they are gone. */
 @Timeout(1_800) // may have to build the previous release first
 class PreviousCommandLineIT {
     @Test
@@ -24,6 +26,8 @@ class PreviousCommandLineIT {
                             "gridspace space --data",
                             "gridspace verify processes --faults",
                             "gridspace consume --one-at-a-time");
+            String changelog = Files.readString(SourceCheckout.file("CHANGELOG.md"));
+            previous.removeIf(word -> word.contains(" --") && changelog.contains("`" + word + "` is gone"));
             assertThat(words(GridspaceCommand.class)).containsAll(previous);
         }
     }

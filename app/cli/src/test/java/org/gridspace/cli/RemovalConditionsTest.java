@@ -63,7 +63,7 @@ class RemovalConditionsTest {
         tracker = TrackerServer.start(
                 new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("shop"), false, Identity.ANONYMOUS));
         host = SpaceHost.start(
-                new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0));
+                new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0));
         assertThat(host.awaitRegistered(LONG)).isTrue();
         remote = new RemoteSpace(host.address(), null, Identity.ANONYMOUS);
         space = remote.typed();

@@ -59,7 +59,7 @@ public final class SecuredGrid {
     }
 
     RemoteSpace host(String space) throws Exception {
-        SpaceHost host = closing(SpaceHost.start(new SpaceHostConfig(space, network(admin), 0, 0)));
+        SpaceHost host = closing(SpaceHost.start(new SpaceHostConfig(space, network(admin), 0)));
         assertThat(host.awaitRegistered(TIMEOUT)).isTrue();
         var proxy = new RemoteSpace(host.address(), null, admin);
         closing(proxy.client());

@@ -46,7 +46,7 @@ class SecuredMetricsTest {
         grid = new SecuredGrid("lab", folder);
         MetricsToken token = MetricsToken.in(Files.writeString(folder.resolve("token"), TOKEN));
         GridNetwork network = grid.network(grid.admin());
-        SpaceHost host = grid.closing(SpaceHost.start(new SpaceHostConfig("render", network, 0, 0)));
+        SpaceHost host = grid.closing(SpaceHost.start(new SpaceHostConfig("render", network, 0)));
         var spaces = new HostMetrics();
         MetricsServer own = grid.closing(MetricsServer.start(
                 GridNetwork.LOOPBACK,

@@ -54,7 +54,7 @@ class SpaceTimeLagTest {
         tracker = TrackerServer.start(
                 new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("shop"), false, Identity.ANONYMOUS));
         GridNetwork network = GridNetwork.loopback(Identity.ANONYMOUS, tracker.address());
-        host = SpaceHost.start(new SpaceHostConfig("shop", network, 0, 0), RestoredSpaceState.of(info, engine));
+        host = SpaceHost.start(new SpaceHostConfig("shop", network, 0), RestoredSpaceState.of(info, engine));
         assertThat(host.awaitRegistered(LONG)).isTrue();
         remote = new RemoteSpace(host.address(), null, Identity.ANONYMOUS);
     }

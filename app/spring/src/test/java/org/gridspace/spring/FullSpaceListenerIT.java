@@ -135,7 +135,7 @@ class FullSpaceListenerIT {
 
         public static void main(String[] args) throws Exception {
             GridNetwork network = GridNetwork.loopback(Identity.ANONYMOUS, TrackerAddress.parse(args[0]));
-            SpaceHost host = SpaceHost.start(new SpaceHostConfig("shop", network, 0, 0));
+            SpaceHost host = SpaceHost.start(new SpaceHostConfig("shop", network, 0));
             while (System.in.read() >= 0) {
                 // Waits for the test to end.
             }

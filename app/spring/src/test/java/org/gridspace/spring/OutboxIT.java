@@ -294,8 +294,8 @@ class OutboxIT {
         public static void main(String[] args) throws Exception {
             GridNetwork network = GridNetwork.loopback(Identity.ANONYMOUS, TrackerAddress.parse(args[0]));
             StorageConfig storage = StorageConfig.in(Path.of(args[2]), Durability.ASYNC);
-            SpaceHost host = SpaceHost.start(
-                    new SpaceHostConfig("billing", network, Integer.parseInt(args[1]), 0, false, storage));
+            SpaceHost host =
+                    SpaceHost.start(new SpaceHostConfig("billing", network, Integer.parseInt(args[1]), false, storage));
             System.in.readAllBytes();
             host.close();
         }

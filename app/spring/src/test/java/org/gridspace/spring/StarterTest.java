@@ -297,7 +297,7 @@ class StarterTest {
             try (TrackerServer tracker = TrackerServer.start(new TrackerConfig(
                     GridNetwork.LOOPBACK, port, 0, null, groups, false, Identity.ANONYMOUS.asPrivate()))) {
                 var config =
-                        new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0);
+                        new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0);
                 for (int id = 1; id <= 2; id++) {
                     try (SpaceHost host = SpaceHost.start(config)) {
                         await().atMost(LONG)

@@ -100,7 +100,7 @@ class SecretsStayHomeIT {
         program = ReadmeProgram.read(folder).withSource(SOURCE);
         tracker = TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("secrets"), false));
         GridNetwork network = GridNetwork.loopback(tracker.address());
-        space = SpaceHost.start(new SpaceHostConfig("secrets", network, 0, 0));
+        space = SpaceHost.start(new SpaceHostConfig("secrets", network, 0));
         worker = WorkerNode.start(WorkerConfig.of(network, SourceCheckout.file("policy/worker.policy"))
                 .withSlots(1)
                 .withSecret(folder.resolve("lender/local")));

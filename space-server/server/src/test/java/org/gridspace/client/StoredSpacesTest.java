@@ -68,7 +68,7 @@ class StoredSpacesTest {
     private SpaceHost open(Path directory) throws Exception {
         var storage = StorageConfig.in(directory, Durability.FSYNC);
         return SpaceHost.start(
-                new SpaceHostConfig("stored", GridNetwork.loopback(tracker.address()), 0, 0, false, storage));
+                new SpaceHostConfig("stored", GridNetwork.loopback(tracker.address()), 0, false, storage));
     }
 
     @ParameterizedTest
@@ -171,7 +171,7 @@ class StoredSpacesTest {
     })
     void anotherSpace_beginsWithWhatAnEarlierReleaseHasLeft(String name, String source) throws Exception {
         unpack(name);
-        var config = new SpaceHostConfig("another", GridNetwork.loopback(tracker.address()), 0, 0);
+        var config = new SpaceHostConfig("another", GridNetwork.loopback(tracker.address()), 0);
         RestoreSource restoring = RestoreSource.from(folder.resolve(source), "stored", null);
         try (SpaceHost host = SpaceHost.start(config, restoring.seed())) {
             var space = new RemoteSpace(host.address());

@@ -49,7 +49,7 @@ class UntrustedWorkerIT {
                 "without bubblewrap a worker takes no other owner's tasks");
         tracker = TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("lent"), false));
         GridNetwork network = GridNetwork.loopback(tracker.address());
-        space = SpaceHost.start(new SpaceHostConfig("lent", network, 0, 0));
+        space = SpaceHost.start(new SpaceHostConfig("lent", network, 0));
         worker = WorkerNode.start(WorkerConfig.of(network, SourceCheckout.file("policy/worker.policy"))
                 .withSlots(2)
                 .withSecret(homes.resolve("lender/local")));

@@ -193,7 +193,7 @@ final class NodeOptions {
     private NodeConfig.@Nullable SpaceSettings hosting() {
         String name = space;
         if (name != null) {
-            UsageErrors.validate(() -> new SpaceHostConfig(name, GridNetwork.loopback(Identity.ANONYMOUS), 0, 0));
+            UsageErrors.validate(() -> new SpaceHostConfig(name, GridNetwork.loopback(Identity.ANONYMOUS), 0));
         }
         var hosting = new NodeConfig.SpaceSettings(
                 name,

@@ -1,7 +1,6 @@
 package org.gridspace.cli.command;
 
 import java.io.IOException;
-import java.net.URI;
 import java.util.List;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -29,17 +28,7 @@ final class ServedSpace implements AutoCloseable {
     ServedSpace(SpaceHostConfig config, SpaceHost host) {
         this.host = host;
         this.config = new SpaceHostConfig(
-                config.name(),
-                config.network(),
-                host.address().port(),
-                host.http().map(ServedSpace::portOf).orElse(0),
-                config.callsListeners(),
-                config.storage());
-    }
-
-    /** {@link URI#getPort} fails for a host name with an underscore. */
-    private static int portOf(URI uri) {
-        return HostPort.parse(uri.getAuthority()).port();
+                config.name(), config.network(), host.address().port(), config.callsListeners(), config.storage());
     }
 
     List<LocalReplica> localReplicas() {

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "Serve the space NAME and register it with every tracker that is specified"
                     + " or discovered. Once the space is registered, or is listening while"
                     + " no tracker is running yet, the command prints:",
-            "READY space NAME HOST:PORT [http://HOST:PORT]",
+            "READY space NAME HOST:PORT",
             "The command exits with code 0 when an administrator destroys the space, or later if the host still"
                     + " has replicas of other spaces."
         })
@@ -62,14 +62,6 @@ public final class SpaceCommand extends BaseCommand {
             defaultValue = "0",
             description = "Port of the space; 0 selects 4234, or any free port on loopback. Default: ${DEFAULT-VALUE}.")
     private int port;
-
-    @Option(
-            names = "--http",
-            paramLabel = "PORT",
-            defaultValue = "0",
-            description = "HTTP port from which Jini clients download the proxy classes; 0"
-                    + " selects 4232, or any free port on loopback. Default: ${DEFAULT-VALUE}.")
-    private int http;
 
     @Option(
             names = "--call-listeners",
@@ -135,13 +127,8 @@ public final class SpaceCommand extends BaseCommand {
             err().println("gridspace: other machines cannot reach this space unless you specify --host ADDRESS");
             err().flush();
         }
-        SpaceHostConfig config = UsageErrors.validate(() -> new SpaceHostConfig(
-                name,
-                grid,
-                PortValidator.check("--port", port),
-                PortValidator.check("--http", http),
-                callsListeners,
-                keeping));
+        SpaceHostConfig config = UsageErrors.validate(
+                () -> new SpaceHostConfig(name, grid, PortValidator.check("--port", port), callsListeners, keeping));
         SpaceHost host = start(config, restoring(keeping));
         ServedSpace served = CloseOnShutdown.of(new ServedSpace(config, host)).get();
         ServiceLifecycle.logVersion("space " + name);
@@ -158,8 +145,7 @@ public final class SpaceCommand extends BaseCommand {
             return ExitCode.DONE.number();
         }
         SpaceAddress at = host.address();
-        String page = host.http().map(uri -> " " + uri).orElse("");
-        return ServiceLifecycle.serve(out(), "space " + name + " " + HostPort.text(at.host(), at.port()) + page, () -> {
+        return ServiceLifecycle.serve(out(), "space " + name + " " + HostPort.text(at.host(), at.port()), () -> {
             if (pages != null) {
                 out().println("Web console: " + pages.unlockedUri());
                 out().flush();
@@ -238,8 +224,7 @@ public final class SpaceCommand extends BaseCommand {
         try {
             return SpaceHost.start(config, seed);
         } catch (BindException e) {
-            throw new CommandFailedException(
-                    ExitCode.TAKEN, e.getMessage() + " (now --port " + port + " --http " + http + ")", e);
+            throw new CommandFailedException(ExitCode.TAKEN, e.getMessage() + " (now --port " + port + ")", e);
         }
     }
 }

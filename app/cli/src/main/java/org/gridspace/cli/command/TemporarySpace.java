@@ -24,7 +24,7 @@ final class TemporarySpace implements AutoCloseable {
     /** Starts the space, which registers with the trackers of {@code network} in the background. */
     static TemporarySpace start(GridNetwork network) throws IOException, SpaceNameTakenException {
         return new TemporarySpace(
-                SpaceHost.start(new SpaceHostConfig("run-" + UUID.randomUUID(), network, 0, 0)), network.identity());
+                SpaceHost.start(new SpaceHostConfig("run-" + UUID.randomUUID(), network, 0)), network.identity());
     }
 
     /** Waits until a tracker lists the space, which can take a while on a busy machine. */

@@ -314,7 +314,6 @@ final class NodeServices implements AutoCloseable {
                     wantedSpace,
                     network,
                     settings.port(),
-                    0,
                     false,
                     storage == null ? null : storage.withProvisionalName(name())));
             try {

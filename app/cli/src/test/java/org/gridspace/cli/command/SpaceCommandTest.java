@@ -41,7 +41,6 @@ class SpaceCommandTest {
                         "shop",
                         GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()),
                         0,
-                        0,
                         false,
                         same.byDefaultIn(usual)))) {
             assertThat(host.awaitRegistered(Duration.ofMinutes(2))).isTrue();

@@ -10,7 +10,7 @@ import org.gridspace.testkit.SourceCheckout;
  */
 public final class Unpacked {
     private static final String COPY = """
-            cp -a "$0/lib" "$0/policy" "$0/runtime-image" "$0/codebase" .
+            cp -a "$0/lib" "$0/policy" "$0/runtime-image" .
             mkdir bin
             cp -p "$1" bin/
             chmod -R go=rX .

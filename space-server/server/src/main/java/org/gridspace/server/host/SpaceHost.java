@@ -5,7 +5,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.BindException;
 import java.net.InetAddress;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -22,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.common.DaemonThreads;
-import org.gridspace.discovery.CodebaseJar;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
@@ -70,7 +67,6 @@ public final class SpaceHost implements AutoCloseable {
     private static final Duration TRACKER_TIMEOUT = Duration.ofMillis(1_500);
 
     private final SpaceAddress address;
-    private final @Nullable URI http;
     private final HostedSpace space;
     private final Deque<CloseStep> closeSteps;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -85,11 +81,9 @@ public final class SpaceHost implements AutoCloseable {
         void close() throws IOException;
     }
 
-    private SpaceHost(
-            HostedSpace space, @Nullable URI http, @Nullable ReplicaHost replicas, Deque<CloseStep> closeSteps) {
+    private SpaceHost(HostedSpace space, @Nullable ReplicaHost replicas, Deque<CloseStep> closeSteps) {
         this.space = space;
         this.address = space.address();
-        this.http = http;
         this.replicas = replicas;
         this.closeSteps = closeSteps;
     }
@@ -190,7 +184,7 @@ public final class SpaceHost implements AutoCloseable {
      */
     public static SpaceHost adopt(SpaceServer server, GridNetwork network) throws IOException {
         var config = new SpaceHostConfig(
-                server.address().name(), network, server.address().port(), 0);
+                server.address().name(), network, server.address().port());
         Deque<CloseStep> closeSteps = new ArrayDeque<>();
         try {
             return start(config, server.address().spaceId(), null, closeSteps, registration -> {
@@ -284,10 +278,6 @@ public final class SpaceHost implements AutoCloseable {
         if (storage != null && storage.replicas() > 1) {
             attributes.put(ReplicaReconciler.WANTED, Integer.toString(storage.replicas()));
         }
-        URI http = downloads(config, closeSteps);
-        if (http != null) {
-            attributes.put("http", http.toString());
-        }
 
         var started = new CompletableFuture<SpaceHost>();
         HostedSpace space = HostedSpace.start(
@@ -300,7 +290,7 @@ public final class SpaceHost implements AutoCloseable {
         closeSteps.push(space::close);
         String place = HostPort.text(space.address().host(), space.address().port());
         LOG.log(Level.INFO, "Space " + config.name() + " (" + id + ") at " + place); // `verify processes` reads this
-        var host = new SpaceHost(space, http, replicas, closeSteps);
+        var host = new SpaceHost(space, replicas, closeSteps);
         if (replicas != null) {
             closeSteps.push(replicas::close); // while the space's thread is still running
             closeSteps.push(space::unregister);
@@ -331,18 +321,6 @@ public final class SpaceHost implements AutoCloseable {
             LOG.log(Level.INFO, "this host keeps running for its replicas of other spaces");
             replicas.whenLastGuestIsGone(this::close);
         }
-    }
-
-    private static @Nullable URI downloads(SpaceHostConfig config, Deque<CloseStep> closeSteps) throws IOException {
-        Optional<CodebaseJar> jar = CodebaseJar.gridspace();
-        if (jar.isEmpty()) {
-            return null;
-        }
-        LocalHttp downloads = LocalHttp.start(
-                config.network().host(), config.httpPort(), config.network().identity());
-        closeSteps.push(downloads::close);
-        closeSteps.push(jar.get().publish(downloads)::close);
-        return downloads.uri();
     }
 
     private static SpaceServer serve(
@@ -447,14 +425,6 @@ public final class SpaceHost implements AutoCloseable {
      */
     public void updateAttributes(Map<String, String> attributes) {
         space.registration().updateAttributes(Map.copyOf(attributes));
-    }
-
-    /**
-     * Returns the URI from which the space's proxy can be downloaded, or empty if it is not served, as in a build
-     * without the proxy jar.
-     */
-    public Optional<URI> http() {
-        return Optional.ofNullable(http);
     }
 
     /** Waits for the first registration with a tracker. */

@@ -37,7 +37,7 @@ final class ProductSubject implements Subject {
     }
 
     private static SpaceHost host(TrackerServer tracker, String name) throws Exception {
-        SpaceHost host = SpaceHost.start(new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, 0));
+        SpaceHost host = SpaceHost.start(new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0));
         if (!host.awaitRegistered(Duration.ofSeconds(20))) {
             throw new AssertionError(name + " isn't registered");
         }

@@ -33,7 +33,6 @@ class RestartedHostTest {
                     "kept",
                     GridNetwork.loopback(tracker.address()),
                     0,
-                    0,
                     false,
                     StorageConfig.in(directory, Durability.FSYNC));
             ServerTransaction transaction = manager.begin();

@@ -33,7 +33,7 @@ class AdminAfterRestartTest {
     private SpaceHost start(TrackerServer tracker) throws Exception {
         var storage = StorageConfig.in(directory, Durability.ASYNC);
         SpaceHost host = SpaceHost.start(
-                new SpaceHostConfig("render", GridNetwork.loopback(tracker.address()), 0, 0, false, storage));
+                new SpaceHostConfig("render", GridNetwork.loopback(tracker.address()), 0, false, storage));
         assertThat(host.awaitRegistered(PATIENCE)).isTrue();
         return host;
     }

@@ -47,8 +47,8 @@ class ConsumerLeaderChangeTest {
     private SpaceHost start(TrackerServer tracker, String name, int replicas) throws Exception {
         var storage =
                 new StorageConfig(directory.resolve(name), Durability.FSYNC, replicas, StorageConfig.REPLACE_AFTER);
-        SpaceHost host = SpaceHost.start(
-                new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, 0, false, storage));
+        SpaceHost host =
+                SpaceHost.start(new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, false, storage));
         opened.add(host);
         return host;
     }

@@ -19,8 +19,8 @@ class DefaultSpaceSelectionTest {
     void search_besideTheTemporarySpaceOfAProgram_selectsTheOtherSpace() throws Exception {
         try (TrackerServer tracker = TrackerServer.start(TrackerConfig.loopback())) {
             GridNetwork network = GridNetwork.loopback(tracker.address());
-            try (SpaceHost temporary = SpaceHost.start(new SpaceHostConfig("run-" + UUID.randomUUID(), network, 0, 0));
-                    SpaceHost shop = SpaceHost.start(new SpaceHostConfig("shop", network, 0, 0));
+            try (SpaceHost temporary = SpaceHost.start(new SpaceHostConfig("run-" + UUID.randomUUID(), network, 0));
+                    SpaceHost shop = SpaceHost.start(new SpaceHostConfig("shop", network, 0));
                     GridSearch search = GridSearch.open(network, new WaitLimit(PATIENCE, PATIENCE, PATIENCE))) {
                 assertThat(temporary.awaitRegistered(PATIENCE)).isTrue();
                 assertThat(shop.awaitRegistered(PATIENCE)).isTrue();

@@ -81,7 +81,7 @@ class DemandRegistrationTest {
 
     @Test
     void inMemorySpace_whenTasksArrive_changesItsRegistration() throws Exception {
-        try (SpaceHost host = SpaceHost.start(new SpaceHostConfig("memory", network, 0, 0))) {
+        try (SpaceHost host = SpaceHost.start(new SpaceHostConfig("memory", network, 0))) {
             assertThat(demandOf("memory")).isEqualTo(SpaceDemand.NONE);
 
             submit(host, 3);
@@ -103,8 +103,7 @@ class DemandRegistrationTest {
 
     @Test
     void durableSpace_afterARestart_registersWithTheRecoveredTasks(@TempDir Path directory) throws Exception {
-        var config =
-                new SpaceHostConfig("durable", network, 0, 0, false, StorageConfig.in(directory, Durability.FSYNC));
+        var config = new SpaceHostConfig("durable", network, 0, false, StorageConfig.in(directory, Durability.FSYNC));
         try (SpaceHost host = SpaceHost.start(config)) {
             submit(host, 3);
         }

@@ -37,7 +37,7 @@ class HeapGrowthTest {
         var storage = new StorageConfig(folder, Durability.ASYNC, 1, StorageConfig.REPLACE_AFTER);
         try (TrackerServer tracker = TrackerServer.start(TrackerConfig.loopback());
                 SpaceHost host = SpaceHost.start(new SpaceHostConfig(
-                        "docs", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0, false, storage));
+                        "docs", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, false, storage));
                 SpaceClient client = SpaceClient.connect(host.address(), Identity.ANONYMOUS)) {
             TypedSpace space = SpaceClients.typed(client);
             space.writeAll(Collections.nCopies(20, new Page(new byte[100_000])), TypedSpace.FOREVER);

@@ -54,7 +54,7 @@ class ReplacedHostTest {
     private SpaceHost host(String name, int replicas) throws Exception {
         var storage =
                 new StorageConfig(directory.resolve(name), Durability.ASYNC, replicas, StorageConfig.REPLACE_AFTER);
-        SpaceHost host = SpaceHost.start(new SpaceHostConfig(name, network, 0, 0, false, storage));
+        SpaceHost host = SpaceHost.start(new SpaceHostConfig(name, network, 0, false, storage));
         hosts.put(name, host);
         return host;
     }

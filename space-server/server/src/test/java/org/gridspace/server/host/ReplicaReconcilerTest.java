@@ -33,7 +33,7 @@ class ReplicaReconcilerTest {
 
     private SpaceHost start(GridNetwork network, String name, int replicas) throws Exception {
         var storage = new StorageConfig(folder.resolve(name), Durability.ASYNC, replicas, StorageConfig.REPLACE_AFTER);
-        return SpaceHost.start(new SpaceHostConfig(name, network, 0, 0, false, storage));
+        return SpaceHost.start(new SpaceHostConfig(name, network, 0, false, storage));
     }
 
     @Test

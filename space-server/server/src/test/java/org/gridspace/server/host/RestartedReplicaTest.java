@@ -47,8 +47,7 @@ class RestartedReplicaTest {
                 new StorageConfig(directory.resolve(name), Durability.FSYNC, replicas, StorageConfig.REPLACE_AFTER);
         hosts.put(
                 name,
-                SpaceHost.start(
-                        new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, 0, false, storage)));
+                SpaceHost.start(new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, false, storage)));
         return hosts.get(name);
     }
 

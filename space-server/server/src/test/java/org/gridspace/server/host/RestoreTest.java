@@ -60,7 +60,7 @@ class RestoreTest {
 
     private SpaceHostConfig kept(String name, String data) {
         return new SpaceHostConfig(
-                name, network, 0, 0, false, StorageConfig.in(directory.resolve(data), Durability.FSYNC));
+                name, network, 0, false, StorageConfig.in(directory.resolve(data), Durability.FSYNC));
     }
 
     private static void write(SpaceHost host, String... names) throws Exception {
@@ -94,7 +94,7 @@ class RestoreTest {
     @Test
     void backup_ofASpaceInMemory_beginsAKeptOneThatIsThereAfterARestart() throws Exception {
         Path backup;
-        try (SpaceHost host = SpaceHost.start(new SpaceHostConfig("render", network, 0, 0))) {
+        try (SpaceHost host = SpaceHost.start(new SpaceHostConfig("render", network, 0))) {
             write(host, "a", "b");
             backup = backup(host);
             write(host, "later");
@@ -164,7 +164,6 @@ class RestoreTest {
                 "render",
                 network,
                 PortReservations.reserve(),
-                0,
                 false,
                 kept("render", "data").storage());
         var started = new CountDownLatch(1);
@@ -201,7 +200,7 @@ class RestoreTest {
                     .hasMessageContaining("the directory is used by another process (pid ");
         }
         try (SpaceHost again = SpaceHost.start(
-                new SpaceHostConfig("again", network, 0, 0),
+                new SpaceHostConfig("again", network, 0),
                 RestoreSource.from(data, "again", null).seed())) {
             assertThat(take(again, 10)).contains("b");
         }

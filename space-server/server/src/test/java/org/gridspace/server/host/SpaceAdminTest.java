@@ -51,7 +51,7 @@ class SpaceAdminTest {
     @BeforeEach
     void start() throws Exception {
         tracker = TrackerServer.start(TrackerConfig.loopback());
-        host = SpaceHost.start(new SpaceHostConfig("render", GridNetwork.loopback(tracker.address()), 0, 0));
+        host = SpaceHost.start(new SpaceHostConfig("render", GridNetwork.loopback(tracker.address()), 0));
         assertThat(host.awaitRegistered(PATIENCE)).isTrue();
         space = (JavaSpace05) items(tracker)[0].service;
         admin = (JavaSpaceAdmin) ((Administrable) space).getAdmin();

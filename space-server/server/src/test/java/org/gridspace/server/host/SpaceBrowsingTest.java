@@ -50,7 +50,7 @@ class SpaceBrowsingTest {
     @BeforeEach
     void start() throws Exception {
         tracker = TrackerServer.start(TrackerConfig.loopback());
-        host = SpaceHost.start(new SpaceHostConfig("render", GridNetwork.loopback(tracker.address()), 0, 0));
+        host = SpaceHost.start(new SpaceHostConfig("render", GridNetwork.loopback(tracker.address()), 0));
         assertThat(host.awaitRegistered(Duration.ofSeconds(20))).isTrue();
         space = (JavaSpace05) found().service;
     }

@@ -7,12 +7,6 @@ import static org.awaitility.Awaitility.await;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.rmi.server.RMIClassLoader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +54,7 @@ class SpaceHostTest {
     }
 
     private SpaceHostConfig named(String name) {
-        return new SpaceHostConfig(name, network, 0, 0);
+        return new SpaceHostConfig(name, network, 0);
     }
 
     private static SpaceHost registered(SpaceHostConfig config) throws Exception {
@@ -111,20 +105,6 @@ class SpaceHostTest {
     }
 
     @Test
-    void http_proxyJar_isServedAndNamedInTheAnnotation() throws Exception {
-        try (SpaceHost host = registered(named("render"))) {
-            URI jar = URI.create(host.http().orElseThrow() + "/codebase/gridspace-dl.jar");
-            HttpResponse<byte[]> answer =
-                    HttpClient.newHttpClient().send(HttpRequest.newBuilder(jar).build(), BodyHandlers.ofByteArray());
-            assertThat(answer.statusCode()).isEqualTo(200);
-            // The tracker in this process may have announced the same jar first.
-            assertThat(RMIClassLoader.getClassAnnotation(RemoteSpace.class))
-                    .isIn(jar.toString(), tracker.http() + "/codebase/gridspace-dl.jar");
-        }
-        assertThat(RMIClassLoader.getClassAnnotation(String.class)).isNull();
-    }
-
-    @Test
     void start_nameTakenByALivingSpace_namesTheHolder() throws Exception {
         try (SpaceHost holder = registered(named("render"))) {
             assertThatThrownBy(() -> SpaceHost.start(named("render")))
@@ -163,7 +143,7 @@ class SpaceHostTest {
         try (var dead = org.gridspace.discovery.GridMember.join(network, info, "no proxy");
                 GridDiscovery discovery = GridDiscovery.open(network)) {
             assertThat(dead.awaitRegistered(PATIENCE)).isTrue();
-            try (SpaceHost host = SpaceHost.start(new SpaceHostConfig("render", network, port, 0))) {
+            try (SpaceHost host = SpaceHost.start(new SpaceHostConfig("render", network, port))) {
                 assertThat(discovery.awaitSpace("render", PATIENCE))
                         .hasValueSatisfying(found -> assertThat(found.address().spaceId())
                                 .isEqualTo(host.address().spaceId()));
@@ -204,10 +184,7 @@ class SpaceHostTest {
     void start_portTaken_namesHostAndPort() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(GridNetwork.LOOPBACK))) {
             int port = taken.getLocalPort();
-            assertThatThrownBy(() -> SpaceHost.start(new SpaceHostConfig("render", network, port, 0)))
-                    .isInstanceOf(BindException.class)
-                    .hasMessageContaining("127.0.0.1:" + port);
-            assertThatThrownBy(() -> SpaceHost.start(new SpaceHostConfig("render", network, 0, port)))
+            assertThatThrownBy(() -> SpaceHost.start(new SpaceHostConfig("render", network, port)))
                     .isInstanceOf(BindException.class)
                     .hasMessageContaining("127.0.0.1:" + port);
         }
@@ -221,7 +198,7 @@ class SpaceHostTest {
     void start_noTracker_servesAndRegistersLater() throws Exception {
         int port = PortReservations.reserve();
         GridNetwork later = GridNetwork.loopback(new TrackerAddress(GridNetwork.LOOPBACK, port));
-        try (SpaceHost host = SpaceHost.start(new SpaceHostConfig("render", later, 0, 0))) {
+        try (SpaceHost host = SpaceHost.start(new SpaceHostConfig("render", later, 0))) {
             assertThat(host.awaitRegistered(Duration.ZERO)).isFalse();
             RemoteSpace proxy = new RemoteSpace(host.address());
             assertThat(proxy.readIfExists(null, null, 0)).isNull();
@@ -237,8 +214,8 @@ class SpaceHostTest {
     @Test
     void start_twoOfANameBeforeThereIsATracker_areToldApartWhenItComes() throws Exception {
         int port = PortReservations.reserve();
-        var config = new SpaceHostConfig(
-                "render", GridNetwork.loopback(new TrackerAddress(GridNetwork.LOOPBACK, port)), 0, 0);
+        var config =
+                new SpaceHostConfig("render", GridNetwork.loopback(new TrackerAddress(GridNetwork.LOOPBACK, port)), 0);
         try (SpaceHost first = SpaceHost.start(config);
                 SpaceHost second = SpaceHost.start(config);
                 TrackerServer late =

@@ -46,8 +46,8 @@ class StoredNameTest {
                 false,
                 PROVISIONAL,
                 false);
-        SpaceHost host = SpaceHost.start(
-                new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, 0, false, storage));
+        SpaceHost host =
+                SpaceHost.start(new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, false, storage));
         assertThat(host.awaitRegistered(PATIENCE)).isTrue();
         return host;
     }

@@ -144,7 +144,7 @@ class StrangerIT {
     private List<String> start(Class<?> program, List<String> flags, String... jars) throws Exception {
         try (TrackerServer tracker = TrackerServer.start(TrackerConfig.loopback());
                 SpaceHost host =
-                        SpaceHost.start(new SpaceHostConfig("render", GridNetwork.loopback(tracker.address()), 0, 0))) {
+                        SpaceHost.start(new SpaceHostConfig("render", GridNetwork.loopback(tracker.address()), 0))) {
             assertThat(host.awaitRegistered(Duration.ofSeconds(20))).isTrue();
             before.with(new RemoteSpace(host.address()));
             List<String> command = new ArrayList<>();

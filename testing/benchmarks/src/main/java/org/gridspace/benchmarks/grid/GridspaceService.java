@@ -65,7 +65,7 @@ public final class GridspaceService {
                 .address();
         String address = delay.isZero() ? GridNetwork.LOOPBACK : DISTANT_ADDRESS;
         SpaceHost host = SpaceHost.start(
-                new SpaceHostConfig("bench", new GridNetwork(List.of(tracker), groups, address, false), 0, 0));
+                new SpaceHostConfig("bench", new GridNetwork(List.of(tracker), groups, address, false), 0));
         if (!delay.isZero()) {
             DelayProxy proxy = DelayProxy.start(
                     new InetSocketAddress(address, host.address().port()), delay);

@@ -26,7 +26,7 @@ public final class DurableHost {
                 Path.of(args[2]), Durability.valueOf(args[3]), Integer.parseInt(args[4]), StorageConfig.REPLACE_AFTER);
         try {
             host.complete(GridspaceServer.start(
-                    args[0], network -> new SpaceHostConfig(args[1], network, 0, 0, false, storage)));
+                    args[0], network -> new SpaceHostConfig(args[1], network, 0, false, storage)));
         } catch (Exception e) {
             out.println("@failed " + e);
             throw e;

@@ -20,7 +20,7 @@ public final class GridspaceServer {
 
     /** Starts the space and returns when it is registered. The space keeps running in the background. */
     public static void main(String[] args) throws IOException, SpaceNameTakenException, InterruptedException {
-        start(args[0], network -> new SpaceHostConfig("bench", network, 0, 0));
+        start(args[0], network -> new SpaceHostConfig("bench", network, 0));
     }
 
     /** Starts a host, and waits until it is registered with the lookup service at a {@code jini://} address. */

@@ -61,7 +61,7 @@ public final class TlsPeer implements BenchmarkPeer {
         TrackerAddress tracker = TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, groups, false))
                 .address();
         SpaceHost.start(
-                new SpaceHostConfig("bench", new GridNetwork(List.of(tracker), groups, SERVER_ADDRESS, false), 0, 0));
+                new SpaceHostConfig("bench", new GridNetwork(List.of(tracker), groups, SERVER_ADDRESS, false), 0));
         ProcessCredentials.folder().orElseThrow().tracker(new HostPort(tracker.host(), tracker.port()));
     }
 }

@@ -34,8 +34,8 @@ public final class HostsProgram {
             String name = args[i];
             Durability durability = hosts.size() % 2 == 0 ? Durability.ASYNC : Durability.FSYNC;
             var storage = new StorageConfig(Path.of(args[1]).resolve(name), durability, 1, StorageConfig.REPLACE_AFTER);
-            hosts.add(SpaceHost.start(
-                    new SpaceHostConfig(name, network, Integer.parseInt(args[i + 1]), 0, false, storage)));
+            hosts.add(
+                    SpaceHost.start(new SpaceHostConfig(name, network, Integer.parseInt(args[i + 1]), false, storage)));
         }
         for (SpaceHost host : hosts) {
             if (!host.awaitLeader(TIMEOUT) || !host.awaitRegistered(TIMEOUT)) {

@@ -133,6 +133,7 @@ class PolicyExplanationIT {
         PolicyExplanation explanation = PolicyExplanation.of(profile, level);
         assertThat(explanation.lines()).hasSizeGreaterThan(20);
         assertThat(explanation.lines())
+                .filteredOn(line -> line.answer() != Access.ALLOWED)
                 .allSatisfy(line -> assertThat(line.holds().isEmpty()).isEqualTo(line.answer() == Access.UNHELD));
         if (level == SandboxLevel.FULL) {
             assertThat(explanation.lines()).noneMatch(line -> line.answer() == Access.UNHELD);

@@ -98,7 +98,7 @@ class SandboxIT {
                     .isEqualTo(FriendlyTasks.parallelStream());
             assertThat(returned(sandboxProcess.run(Invoke.task(FriendlyTasks.class, "library"))))
                     .asString()
-                    .startsWith("1,234.50 17");
+                    .startsWith("1,234.50 " + Runtime.version().feature());
         }
     }
 

@@ -171,7 +171,7 @@ class LocalConsoleIT {
                     Set.of(Role.USER),
                     new HostPort(here, tracker.address().port()));
             var other = new SpaceAddress(here, PortReservations.reserve(), UUID.randomUUID(), "other");
-            try (var host = SpaceHost.start(new SpaceHostConfig("render", network, 0, 0));
+            try (var host = SpaceHost.start(new SpaceHostConfig("render", network, 0));
                     var ofGrid = ConsoleServer.start(here, 0, new GridSpaceDirectory(network), admin);
                     var ofOther = ConsoleServer.start(
                             here, 0, new SingleSpaceDirectory(other, admin, new GridSpaceDirectory(network)), admin);

@@ -64,7 +64,7 @@ final class WatchedGrid implements AutoCloseable {
     }
 
     SpaceAddress startSpace() throws Exception {
-        SpaceHost host = kept(SpaceHost.start(new SpaceHostConfig("docs", network(admin), 0, 0)));
+        SpaceHost host = kept(SpaceHost.start(new SpaceHostConfig("docs", network(admin), 0)));
         assertThat(host.awaitRegistered(Duration.ofMinutes(1))).isTrue();
         return host.address();
     }

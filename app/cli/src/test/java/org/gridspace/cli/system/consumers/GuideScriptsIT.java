@@ -159,7 +159,7 @@ class GuideScriptsIT extends ShopWithCommands {
     void drafts_areCopiedToTheArchive() throws Exception {
         run(ORDER.formatted("A-1", "Elm") + ORDER.formatted("A-2", "Oak").replace("OPEN", "DRAFT"));
         try (SpaceHost archive = SpaceHost.start(
-                new SpaceHostConfig("archive", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0))) {
+                new SpaceHostConfig("archive", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0))) {
             assertThat(archive.awaitRegistered(LONG)).isTrue();
 
             run(languages.blockAfter("## Load and export entries"));

@@ -57,8 +57,8 @@ class HistoryFailoverIT {
     private SpaceHost host(String name, int replicas) throws Exception {
         var storage =
                 new StorageConfig(directory.resolve(name), Durability.ASYNC, replicas, StorageConfig.REPLACE_AFTER);
-        hosts.add(SpaceHost.start(
-                new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, 0, false, storage)));
+        hosts.add(
+                SpaceHost.start(new SpaceHostConfig(name, GridNetwork.loopback(tracker.address()), 0, false, storage)));
         return hosts.get(hosts.size() - 1);
     }
 

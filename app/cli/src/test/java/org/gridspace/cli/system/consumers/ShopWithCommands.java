@@ -46,7 +46,7 @@ abstract class ShopWithCommands {
 
     void startSpace() throws Exception {
         host = SpaceHost.start(
-                new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0, 0));
+                new SpaceHostConfig("shop", GridNetwork.loopback(Identity.ANONYMOUS, tracker.address()), 0));
         assertThat(host.awaitRegistered(LONG)).isTrue();
         space = new RemoteSpace(host.address(), null, Identity.ANONYMOUS).typed();
         space.read(DONE, Duration.ZERO);

@@ -267,7 +267,7 @@ class EachIT {
         try (TrackerServer tracker =
                         TrackerServer.start(new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of(""), false));
                 SpaceHost space =
-                        SpaceHost.start(new SpaceHostConfig("main", GridNetwork.loopback(tracker.address()), 0, 0));
+                        SpaceHost.start(new SpaceHostConfig("main", GridNetwork.loopback(tracker.address()), 0));
                 WorkerNode worker = WorkerNode.start(WorkerConfig.of(
                                 GridNetwork.loopback(tracker.address()), SourceCheckout.file("policy/programs.policy"))
                         .withSlots(2))) {

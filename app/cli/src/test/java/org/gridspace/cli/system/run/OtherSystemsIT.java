@@ -34,7 +34,7 @@ class OtherSystemsIT {
                 LAUNCHER,
                 Files.createDirectory(folder.resolve("bin")).resolve("gridspace"),
                 StandardCopyOption.COPY_ATTRIBUTES);
-        for (String part : List.of("lib", "policy", "runtime-image", "codebase")) {
+        for (String part : List.of("lib", "policy", "runtime-image")) {
             Files.createSymbolicLink(folder.resolve(part), Launched.DIST.resolve(part));
         }
     }

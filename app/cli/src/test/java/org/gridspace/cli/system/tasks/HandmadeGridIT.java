@@ -78,8 +78,7 @@ class HandmadeGridIT {
     void ready_ofEachService_saysWhereItIs() throws Exception {
         assertThat(grid.tracker().out())
                 .containsExactly("READY tracker - jini://" + grid.trackerAddress() + " " + grid.http());
-        assertThat(grid.space().out().get(0))
-                .matches("READY space render 127\\.0\\.0\\.1:\\d+( http://127\\.0\\.0\\.1:\\d+/?)?");
+        assertThat(grid.space().out().get(0)).matches("READY space render 127\\.0\\.0\\.1:\\d+");
         for (Launched worker : grid.workers()) {
             assertThat(worker.out().get(0))
                     .matches("READY worker \\S+ 127\\.0\\.0\\.1:"

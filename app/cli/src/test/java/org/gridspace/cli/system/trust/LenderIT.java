@@ -174,7 +174,7 @@ class LenderIT {
         Identity admin = Identity.of(authority.own());
         tracker = closing(TrackerServer.start(
                 new TrackerConfig(GridNetwork.LOOPBACK, 0, 0, null, List.of("lab"), false, admin), authority));
-        SpaceHost host = closing(SpaceHost.start(new SpaceHostConfig("render", network(admin), 0, 0)));
+        SpaceHost host = closing(SpaceHost.start(new SpaceHostConfig("render", network(admin), 0)));
         assertThat(host.awaitRegistered(LONG)).isTrue();
         console = closing(ConsoleServer.start(GridNetwork.LOOPBACK, 0, new GridSpaceDirectory(network(admin)), admin));
         Path policy = BuiltDistribution.FOLDER.resolve("policy/worker.policy");
