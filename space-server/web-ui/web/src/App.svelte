@@ -257,8 +257,9 @@
         </span>
       {/if}
       <span class="grow"></span>
-      <button class="ask" onclick={() => (finding = true)} aria-label="Find a job, class, entry or page">
-        <Icon name="find" /><span class="grow words">Find a {onGrid ? 'job or worker' : 'class or entry'}</span>
+      {const invitation = $derived(`Find a ${onGrid ? 'job or worker' : 'class or entry'}`)}
+      <button class="ask" onclick={() => (finding = true)} aria-label={invitation}>
+        <Icon name="find" /><span class="grow words">{invitation}</span>
         <kbd>/</kbd>
       </button>
       <button class="icon" onclick={flip} aria-label="Switch theme"><Icon name="theme" /></button>
