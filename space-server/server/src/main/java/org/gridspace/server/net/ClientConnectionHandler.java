@@ -135,10 +135,31 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         channel.config().setAutoRead(channel.isWritable() && !isThrottled);
-        if (channel.isWritable() && !processing) {
+        if (channel.isWritable()) {
+            channel.eventLoop().execute(this::onWritable); // not now, because a flush is in progress
+        }
+    }
+
+    private void onWritable() {
+        if (!ended) {
+            lastReadNanos = System.nanoTime();
+            attachment.onWritable();
             process();
             loop.flush();
         }
+    }
+
+    @Override
+    public boolean isWritable() {
+        return channel.isWritable();
+    }
+
+    @Override
+    public void eventsQueued() {
+        if (!ended && attachment.waitingEventBytes() > loop.limits().eventBytes()) {
+            drop("the client does not read its events as fast as they occur");
+        }
+        markDirty();
     }
 
     @Override
@@ -184,7 +205,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
         if (hasBacklog && !processing && received.size() < FIRST_CAPACITY) {
             received.trim();
         }
-        return ConnectionBufferLimiter.heldBy(channel, received);
+        return ConnectionBufferLimiter.heldBy(channel, received) + (ended ? 0 : attachment.waitingEventBytes());
     }
 
     @Override
@@ -481,17 +502,6 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
         ByteBuf bytes = channel.alloc().ioBuffer(pendingReplies.size()).writeBytes(pendingReplies.view());
         pendingReplies.reset(FLUSH_THRESHOLD_BYTES);
         channel.write(bytes, channel.voidPromise());
-        if (isUnread(channel, loop.limits().unsentBytes())) {
-            drop("the client is not reading its replies");
-        }
-    }
-
-    /**
-     * Returns whether more than the given number of bytes are waiting for the peer to read them. Returns false for a
-     * closed channel, although it is never writable.
-     */
-    static boolean isUnread(Channel channel, long maxBytes) {
-        return channel.isOpen() && !channel.isWritable() && channel.bytesBeforeWritable() > maxBytes;
     }
 
     private void markDirty() {
@@ -522,7 +532,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
             return;
         }
         long left = idleTimeoutNanos() - (System.nanoTime() - lastReadNanos);
-        if (isThrottled) {
+        if (isThrottled && channel.isWritable()) {
             scheduleIdleCheck(idleTimeoutNanos());
         } else if (left <= 0) {
             closeIdle("the client has sent nothing for twice its session lease");

@@ -9,9 +9,9 @@ import org.gridspace.server.access.ResourceLimit;
  *
  * @param connections maximum number of concurrent connections; further ones are closed
  * @param handshake maximum time from accepting a connection until its session is open
- * @param unsentBytes maximum number of reply bytes queued for a slow reader before its connection is closed
+ * @param eventBytes maximum size of the events that are queued for a slow reader before its connection is closed
  */
-public record ConnectionLimits(int connections, Duration handshake, int unsentBytes) {
+public record ConnectionLimits(int connections, Duration handshake, int eventBytes) {
     /** Maximum number of unauthenticated connections, and also of connections without a session. */
     static final int MAX_PENDING = 1024;
 
@@ -35,7 +35,7 @@ public record ConnectionLimits(int connections, Duration handshake, int unsentBy
         return Math.max(48L << 20, Runtime.getRuntime().maxMemory() / 8);
     }
 
-    /** Returns the default limits: 16,384 connections, 10 s for the handshake and 64 MiB of unsent replies. */
+    /** Returns the default limits: 16,384 connections, 10 s for the handshake and 64 MiB of unsent events. */
     public static ConnectionLimits standard() {
         return new ConnectionLimits(16_384, Duration.ofSeconds(10), 64 << 20);
     }

@@ -14,6 +14,14 @@ public interface ReplyChannel {
     /** Sends a reply. Does nothing once the connection is closed. */
     void send(Reply reply);
 
+    /** Returns whether the connection can take more replies. If not, it calls {@link SessionConnection#onWritable} when it can. */
+    default boolean isWritable() {
+        return true;
+    }
+
+    /** Called when {@link SessionConnection#waitingEventBytes} has grown. */
+    default void eventsQueued() {}
+
     /** Called when the connection has been attached to a session. */
     default void attached() {}
 

@@ -13,8 +13,8 @@ import org.gridspace.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the replies of one connection in order. A reply with entries that are on disk waits for them, and later replies wait
- * behind it. Confined to the service's thread.
+ * Sends the replies of one connection in order. A reply waits until the connection can take it and its entries have been read
+ * from disk, and later replies wait behind it. Confined to the service's thread.
  */
 final class ReplyQueue {
     /** The size up to which replies are read together, and from which further requests wait. */
@@ -24,11 +24,13 @@ final class ReplyQueue {
     private final ValueReader reader;
     private final Queue<Waiting> waiting = new ArrayDeque<>(0);
     private long waitingBytes;
+    private long eventBytes;
     private boolean isReading;
     private boolean hasThrottled;
     private boolean isClosed;
 
-    private record Waiting(ValueReader.PendingReply reply, long bytes) {}
+    /** @param eventBytes the memory that an event occupies, or 0 for the reply to a request */
+    private record Waiting(ValueReader.PendingReply reply, long bytes, long eventBytes, boolean isOnDisk) {}
 
     ReplyQueue(ReplyChannel port, ValueReader reader) {
         this.port = port;
@@ -36,18 +38,20 @@ final class ReplyQueue {
     }
 
     void send(Reply reply) {
-        if (isReading) {
-            add(whole -> reply, FoundEntry.OVERHEAD_BYTES);
+        if (isHeldUp()) {
+            add(new Waiting(_ -> reply, FoundEntry.OVERHEAD_BYTES, 0, false));
         } else {
             port.send(reply);
         }
     }
 
     void send(long sequence, Outcome outcome, long nowMillis) {
-        if (outcome instanceof Outcome.Retained found && (isReading || ReplyTranslator.hasHeads(found))) {
-            add(
+        if (outcome instanceof Outcome.Retained found && (isHeldUp() || ReplyTranslator.hasHeads(found))) {
+            add(new Waiting(
                     whole -> ReplyTranslator.of(sequence, outcome, nowMillis, whole),
-                    FoundEntry.OVERHEAD_BYTES + found.bytes());
+                    FoundEntry.OVERHEAD_BYTES + found.bytes(),
+                    0,
+                    ReplyTranslator.hasHeads(found)));
         } else {
             send(ReplyTranslator.of(sequence, outcome, nowMillis, UnaryOperator.identity()));
         }
@@ -55,11 +59,27 @@ final class ReplyQueue {
 
     void send(Completions.Event event) {
         FoundEntry entry = event.entry();
-        if (entry != null && (isReading || entry.stored() != null)) {
-            add(whole -> ReplyTranslator.of(event, whole.apply(entry)), entry.bytes());
+        boolean isOnDisk = entry != null && entry.stored() != null;
+        if (isOnDisk || isHeldUp()) {
+            long bytes = entry == null ? FoundEntry.OVERHEAD_BYTES : entry.bytes();
+            add(new Waiting(
+                    whole -> ReplyTranslator.of(event, entry == null ? null : whole.apply(entry)),
+                    bytes,
+                    isOnDisk ? FoundEntry.OVERHEAD_BYTES : bytes,
+                    isOnDisk));
+            port.eventsQueued();
         } else {
-            send(ReplyTranslator.of(event, entry));
+            port.send(ReplyTranslator.of(event, entry));
         }
+    }
+
+    private boolean isHeldUp() {
+        return isReading || !waiting.isEmpty() || !port.isWritable();
+    }
+
+    /** Returns the memory of the waiting events. Unlike replies, they keep coming while the client's requests wait. */
+    long eventBytes() {
+        return eventBytes;
     }
 
     /** Returns whether further requests must wait until {@link ReplyChannel#resume} is called. */
@@ -72,27 +92,49 @@ final class ReplyQueue {
     void close() {
         isClosed = true;
         waiting.clear();
+        eventBytes = 0;
     }
 
-    private void add(ValueReader.PendingReply reply, long bytes) {
+    /** Sends the replies that the connection can take now. May call back into the service. */
+    void proceed() {
+        sendWaiting();
+        if (hasThrottled && !throttles()) {
+            port.resume();
+        }
+    }
+
+    private void add(Waiting reply) {
         if (!isClosed) {
-            waiting.add(new Waiting(reply, bytes));
-            waitingBytes += bytes;
-            readNext();
+            waiting.add(reply);
+            waitingBytes += reply.bytes;
+            eventBytes += reply.eventBytes;
+            sendWaiting();
         }
     }
 
-    private void readNext() {
-        if (isReading || waiting.isEmpty()) {
-            return;
+    private void sendWaiting() {
+        while (!isReading && !waiting.isEmpty() && port.isWritable()) {
+            if (waiting.element().isOnDisk) {
+                readGroup();
+            } else {
+                port.send(removeNext().apply(UnaryOperator.identity()));
+            }
         }
+    }
+
+    private ValueReader.PendingReply removeNext() {
+        Waiting next = waiting.remove();
+        waitingBytes -= next.bytes;
+        eventBytes -= next.eventBytes;
+        return next.reply;
+    }
+
+    private void readGroup() {
         isReading = true;
         var group = new ArrayList<ValueReader.PendingReply>();
         long before = waitingBytes;
         while (!waiting.isEmpty() && before - waitingBytes < GROUP_BYTES) {
-            Waiting next = waiting.remove();
-            group.add(next.reply);
-            waitingBytes -= next.bytes;
+            group.add(removeNext());
         }
         reader.read(group, before - waitingBytes, this::onRead);
     }
@@ -107,9 +149,6 @@ final class ReplyQueue {
         }
         replies.forEach(port::send);
         isReading = false;
-        readNext();
-        if (hasThrottled && !throttles()) {
-            port.resume();
-        }
+        proceed();
     }
 }

@@ -131,7 +131,7 @@ public final class SessionConnection {
     }
 
     /**
-     * Returns whether many replies wait for the disk, or the member has too many requests in flight or exceeds its rate limit. If so, the caller must not
+     * Returns whether many replies wait for the disk or the socket, or the member has too many requests in flight or exceeds its rate limit. If so, the caller must not
      * pass in another request until {@link ReplyChannel#resume} is called.
      */
     public boolean mustWait() {
@@ -395,6 +395,19 @@ public final class SessionConnection {
     /** Returns whether the connection is attached to a session. */
     public boolean isAttached() {
         return state == State.ATTACHED;
+    }
+
+    /** Sends waiting replies. A client that reads is alive, although its requests may be waiting. */
+    public void onWritable() {
+        if (state == State.ATTACHED) {
+            keepAlive();
+        }
+        replies.proceed();
+    }
+
+    /** Returns the memory of the events that wait for the connection. */
+    public long waitingEventBytes() {
+        return replies.eventBytes();
     }
 
     /** Returns the session lease in milliseconds. Valid once the connection is attached. */

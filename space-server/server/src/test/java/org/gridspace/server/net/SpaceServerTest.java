@@ -43,6 +43,7 @@ import org.gridspace.server.contract.Note;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.log.DirectLog;
 import org.gridspace.server.service.LeadershipListener;
+import org.gridspace.vocabulary.EventKind;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
@@ -443,7 +444,7 @@ class SpaceServerTest {
     }
 
     @Test
-    void slowReader_beyondAllBounds_isClosed() throws Exception {
+    void slowReader_ofMoreRepliesThanAnyBuffer_getsThemAll() throws Exception {
         SpaceServer server = start(new ConnectionLimits(100, Duration.ofSeconds(30), 32 << 20));
         try (var slow = new RawClient(server.address()).greet().open();
                 var writer = new RawClient(server.address()).greet().open()) {
@@ -455,9 +456,30 @@ class SpaceServerTest {
             slow.next(Reply.Census.class); // all reads are now blocked
             writer.send(new Request.Write(2, 0, new NewEntry(blob, fields(1 << 20), Long.MAX_VALUE)));
             writer.next(Reply.Written.class);
-            assertThat(slow.isClosedByServer()).isTrue();
             writer.send(match(3, MatchKind.TAKE, blob, 0));
             writer.next(Reply.Found.class);
+            slow.send(new Request.TakeCensus(201));
+            for (int i = 0; i < 100; i++) {
+                assertThat(slow.next(Reply.Found.class).sequence()).isEqualTo(3 + i);
+            }
+            slow.next(Reply.Census.class);
+        }
+    }
+
+    @Test
+    void slowReader_ofMoreEventsThanTheLimit_isClosed() throws Exception {
+        SpaceServer server = start(new ConnectionLimits(100, Duration.ofSeconds(30), 4 << 20));
+        try (var slow = new RawClient(server.address()).greet().open();
+                var writer = new RawClient(server.address()).greet().open()) {
+            int blob = defineBlob(slow);
+            slow.send(new Request.Register(
+                    3, 0, EventKind.AVAILABLE, List.of(new Template(blob, new byte[] {0})), Long.MAX_VALUE));
+            slow.next(Reply.Registered.class);
+            for (int i = 0; i < 40; i++) {
+                writer.send(new Request.Write(2 + i, 0, new NewEntry(blob, fields(1 << 20), Long.MAX_VALUE)));
+                writer.next(Reply.Written.class);
+            }
+            assertThat(slow.isClosedByServer()).isTrue();
         }
     }
 
