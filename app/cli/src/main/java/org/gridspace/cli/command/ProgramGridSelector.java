@@ -159,8 +159,13 @@ final class ProgramGridSelector implements AutoCloseable {
                 return joined(command, lookup, named, null, err);
             } else if (!mayHaveOwn || preference == Preference.LASTING && hasLastingSpace(lookup)) {
                 return joined(command, lookup, onlySpace(lookup, mayHaveOwn), null, err);
-            } else if (preference == Preference.LASTING && !network.isSpecified()) {
-                requireNoStoppedNode();
+            } else if (preference == Preference.LASTING) {
+                if (!network.isSpecified()) {
+                    requireNoStoppedNode();
+                }
+                err.println(MESSAGE_PREFIX
+                        + "the grid has no space. Starting a temporary one, whose entries end with the program");
+                err.flush();
             }
             CloseOnShutdown<TemporarySpace> own = CloseOnShutdown.of(TemporarySpace.start(network.network()));
             try {

@@ -228,17 +228,18 @@ public final class SpaceServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        if (config.identity().excludes(channel.localAddress(), channel.remoteAddress())) {
-                            channel.close();
-                            return;
-                        }
                         accepted.add(channel);
                         SpaceEventLoop space = Objects.requireNonNull(loop.get());
-                        if (authenticator == null) {
-                            channel.pipeline().addLast(new ClientConnectionHandler(space, channel));
+                        Runnable serve = () -> new ClientConnectionHandler(space, channel).takeOver();
+                        if (config.identity().checksUsersAt(channel.localAddress())) {
+                            LocalUserCheck.admit(
+                                    channel,
+                                    config.identity(),
+                                    authenticator == null ? serve : () -> authenticator.receive(channel, serve));
+                        } else if (authenticator != null) {
+                            authenticator.receive(channel, serve);
                         } else {
-                            authenticator.receive(
-                                    channel, () -> new ClientConnectionHandler(space, channel).takeOver());
+                            channel.pipeline().addLast(new ClientConnectionHandler(space, channel));
                         }
                     }
                 })

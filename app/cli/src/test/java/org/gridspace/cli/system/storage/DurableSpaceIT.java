@@ -71,9 +71,7 @@ class DurableSpaceIT {
         assertThat(count(space, "before")).isEqualTo(199);
         space.write(new Kept(1, "later"), null, Lease.FOREVER);
         assertThat(((Kept) waiting.get(30, TimeUnit.SECONDS)).number).isEqualTo(1);
-        assertThat(again.out().get(0))
-                .isEqualTo(host.out().get(0).replaceFirst(" http.*", "")
-                        + again.out().get(0).replaceFirst(".*(?= http)", ""));
+        assertThat(again.out().get(0)).isEqualTo(host.out().get(0));
     }
 
     private static Entry take(JavaSpace05 space, Kept template) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.gridspace.worker.TestGrid.PATIENCE;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -115,8 +116,19 @@ class SpaceOutageIT {
         return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
 
+    /** The session has a long lease, whatever the test sets for its program, so that it survives a busy machine. */
+    private SpaceClient connectDirectly() throws IOException {
+        String property = "gridspace.timeout.session-lease";
+        String ofProgram = System.setProperty(property, "1m");
+        try {
+            return SpaceClient.connect(server.address());
+        } finally {
+            System.getProperties().compute(property, (_, _) -> ofProgram);
+        }
+    }
+
     private void awaitEntry(Entry template, boolean isPresent) throws Exception {
-        try (SpaceClient direct = SpaceClient.connect(server.address())) {
+        try (SpaceClient direct = connectDirectly()) {
             await().atMost(PATIENCE)
                     .until(() -> direct.read(template, 0).future().get().isPresent() == isPresent);
         }
@@ -338,7 +350,7 @@ class SpaceOutageIT {
         try (Grid grid = connect();
                 GridExecutor pool = grid.executor("cut off", shortLease);
                 GridExecutor unwanted = grid.executor("unwanted", shortLease);
-                SpaceClient direct = SpaceClient.connect(server.address())) {
+                SpaceClient direct = connectDirectly()) {
             List<Future<Long>> squares = submitSquares(pool, 200);
             Future<Long> cancelled = unwanted.submit(OutageTasks.square(2));
             awaitTaskOf(unwanted);
