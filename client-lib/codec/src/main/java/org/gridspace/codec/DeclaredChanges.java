@@ -1,5 +1,7 @@
 package org.gridspace.codec;
 
+import java.io.InvalidClassException;
+import java.io.ObjectInputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -8,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the renamed and removed fields that a class and its superclasses declare. The annotations are found by their names,
@@ -15,7 +18,7 @@ import java.util.Set;
  *
  * @param formerNames the earlier names of each renamed field
  */
-record DeclaredChanges(Map<String, List<String>> formerNames, Set<String> removed) {
+public record DeclaredChanges(Map<String, List<String>> formerNames, Set<String> removed) {
     private static final ClassValue<DeclaredChanges> OF_CLASS = new ClassValue<>() {
         @Override
         protected DeclaredChanges computeValue(Class<?> type) {
@@ -36,6 +39,26 @@ record DeclaredChanges(Map<String, List<String>> formerNames, Set<String> remove
 
     static DeclaredChanges of(Class<?> type) {
         return OF_CLASS.get(type);
+    }
+
+    /**
+     * Finds the place for a stored field of a shared value, whose local class has no such field.
+     *
+     * @return the field's new name, or null if its value may be dropped
+     * @throws InvalidClassException if the class does not declare the change
+     */
+    public static @Nullable String newName(Class<?> type, String stored) throws InvalidClassException {
+        if (Reflection.isJdkClass(type)
+                || AllowList.isGridspaceOrJini(type)
+                || Reflection.declaredMethod(type, "readObject", ObjectInputStream.class)
+                || of(type).removed.contains(stored)) {
+            return null;
+        }
+        return of(type).formerNames.entrySet().stream()
+                .filter(field -> field.getValue().contains(stored))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElseThrow(() -> new InvalidClassException(DroppedValues.refusal(type, stored)));
     }
 
     private static List<String> names(AnnotatedElement element, String annotation) {

@@ -53,14 +53,18 @@ final class DroppedValues {
         if (names.isEmpty()) {
             return;
         }
-        String text = "the stored fields [" + Texts.cleaned(names, MAX_NAMES_LENGTH)
-                + "] need @FormerName or @RemovedFields in " + type.getName()
-                + ", or a program with the class that wrote them";
+        String text = refusal(type, names);
         if (rule == Rule.WARN) {
             warnings.warn("Values are dropped on reading: " + text);
         } else {
             refusal = text;
         }
+    }
+
+    static String refusal(Class<?> type, String names) {
+        return "the stored fields [" + Texts.cleaned(names, MAX_NAMES_LENGTH)
+                + "] need @FormerName or @RemovedFields in " + type.getName()
+                + ", or a program with the class that wrote them";
     }
 
     /** Throws if a value must not be dropped. */

@@ -7,6 +7,7 @@ import java.io.StreamCorruptedException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.gridspace.graph.StreamClassDescriptor.StreamLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ final class ClassDescriptorReader {
     };
 
     private static final int MAX_LEVELS = 1_000;
+
+    /** The conversions that Java makes without a cast although they can lose digits, as pairs of type codes. */
+    private static final Set<String> ROUNDING = Set.of("IF", "JF", "JD");
 
     private final Input in;
     private final ClassLoader loader;
@@ -103,7 +107,7 @@ final class ClassDescriptorReader {
                 || kind == SerializationKind.CUSTOM;
     }
 
-    private StreamLevel stage(@Nullable ClassLayout layout) {
+    private StreamLevel stage(@Nullable ClassLayout layout) throws InvalidClassException {
         String owner = StringEncoding.read(in);
         HierarchyLevel level = layout == null
                 ? null
@@ -128,13 +132,32 @@ final class ClassDescriptorReader {
         return null;
     }
 
-    private static SerializedField slot(HierarchyLevel level, String name, char kind) {
+    private static SerializedField slot(HierarchyLevel level, String name, char kind) throws InvalidClassException {
+        SerializedField local = slot(level, name);
+        boolean isChecked = ChangedFields.RULE.isBound() && !ClassLayout.isJdk(level.owner());
+        if (local == null && isChecked) {
+            local = slot(level, ChangedFields.RULE.get().newName(level.owner(), name));
+        }
+        if (local == null) {
+            return SerializedField.unknown(name, kind);
+        } else if ((local.isPrimitive() ? local.type() : 'L') == kind) {
+            return local;
+        } else if (isChecked && (!level.owner().isRecord() || ROUNDING.contains("" + kind + local.type()))) {
+            throw new InvalidClassException(
+                    level.owner().getName(),
+                    "the field " + local.name()
+                            + " was stored with another type; use a program with the class that wrote it");
+        }
+        return SerializedField.unknown(local.name(), kind); // a record's constructor converts the value, or throws
+    }
+
+    private static @Nullable SerializedField slot(HierarchyLevel level, @Nullable String name) {
         for (SerializedField slot : level.slots()) {
-            if (slot.name().equals(name) && (slot.isPrimitive() ? slot.type() : 'L') == kind) {
+            if (slot.name().equals(name)) {
                 return slot;
             }
         }
-        return SerializedField.unknown(name, kind);
+        return null;
     }
 
     private @Nullable Class<?> find(String name) {

@@ -8,6 +8,8 @@ import java.io.NotSerializableException;
 import java.io.ObjectInputFilter;
 import java.io.OutputStream;
 import java.lang.invoke.SerializedLambda;
+import org.gridspace.codec.DeclaredChanges;
+import org.gridspace.graph.ChangedFields;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.WriteHooks;
@@ -52,7 +54,7 @@ public final class SharedValueFormat {
     public static @Nullable Object read(byte[] bytes, ClassLoader loader, ReadHooks hooks)
             throws IOException, ClassNotFoundException {
         return ObjectGraph.isGraph(bytes)
-                ? ObjectGraph.read(bytes, loader, hooks)
+                ? readGraph(() -> ObjectGraph.read(bytes, loader, hooks))
                 : StoredValueInput.read(bytes, loader, info -> ObjectInputFilter.Status.ALLOWED, hooks);
     }
 
@@ -60,7 +62,7 @@ public final class SharedValueFormat {
     public static @Nullable Object readUntrusted(byte[] bytes, ResultAllowList allowed)
             throws IOException, ClassNotFoundException {
         if (ObjectGraph.isGraph(bytes)) {
-            return ObjectGraph.readUntrusted(new ByteArrayInputStream(bytes), bytes.length, allowed);
+            return readGraph(() -> ObjectGraph.readUntrusted(new ByteArrayInputStream(bytes), bytes.length, allowed));
         }
         var filter = new SerialStreamFilter(allowed, bytes.length);
         try {
@@ -68,6 +70,20 @@ public final class SharedValueFormat {
         } catch (InvalidClassException e) {
             filter.throwRefusal();
             throw e;
+        }
+    }
+
+    /** Refuses to drop a stored field, because the value may be stored again, for example with its neighbors in a map. */
+    @SuppressWarnings("checkstyle:IllegalCatch") // a scoped operation declares only one checked exception
+    public static @Nullable Object readGraph(ScopedValue.CallableOp<@Nullable Object, Exception> reading)
+            throws IOException, ClassNotFoundException {
+        try {
+            return ScopedValue.where(ChangedFields.RULE, (type, stored) -> DeclaredChanges.newName(type, stored))
+                    .call(reading);
+        } catch (IOException | ClassNotFoundException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IOException(e);
         }
     }
 

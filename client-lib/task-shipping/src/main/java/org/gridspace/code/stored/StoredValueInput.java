@@ -5,14 +5,17 @@ import java.io.InvalidClassException;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectStreamClass;
+import java.io.ObjectStreamField;
 import java.io.Serializable;
 import java.lang.reflect.Modifier;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.codec.ClassFilterInfo;
+import org.gridspace.codec.DeclaredChanges;
 import org.gridspace.codec.HashingCostGuard;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.travel.LoaderObjectInputStream;
@@ -88,7 +91,24 @@ final class StoredValueInput extends LoaderObjectInputStream {
     @Override
     protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
         Class<?> standIn = STAND_INS.get(description.getName());
-        return standIn == null ? super.resolveClass(description) : standIn;
+        if (standIn != null) {
+            return standIn;
+        }
+        Class<?> type = super.resolveClass(description);
+        for (ObjectStreamField field : description.getFields()) {
+            if (!declares(type, field.getName()) && DeclaredChanges.newName(type, field.getName()) != null) {
+                throw new InvalidClassException(
+                        type.getName(),
+                        "@FormerName does not apply to shared values that were stored as Serializable; keep the name "
+                                + field.getName());
+            }
+        }
+        return type;
+    }
+
+    private static boolean declares(Class<?> type, String field) {
+        return Arrays.stream(type.getDeclaredFields())
+                .anyMatch(each -> each.getName().equals(field));
     }
 
     /**

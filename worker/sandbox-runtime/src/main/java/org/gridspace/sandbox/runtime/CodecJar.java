@@ -34,10 +34,7 @@ final class CodecJar {
         }
     }
 
-    /**
-     * Loads all classes of the codec jar. Loading them later, with the job's code on the stack, would use the job's
-     * permissions and fail.
-     */
+    /** Loads all classes of the codec jar. */
     static void load() {
         ClassLoader loader = CodecJar.class.getClassLoader();
         File file = jar(CodecJar.class.getProtectionDomain().getCodeSource());

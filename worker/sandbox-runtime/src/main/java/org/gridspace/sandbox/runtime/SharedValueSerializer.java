@@ -2,10 +2,9 @@ package org.gridspace.sandbox.runtime;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.ObjectInputStream;
 import org.gridspace.code.stored.SharedValueFormat;
 import org.gridspace.graph.ObjectGraph;
-import org.gridspace.travel.LoaderObjectInputStream;
+import org.gridspace.graph.ReadHooks;
 import org.gridspace.travel.ResultHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +23,8 @@ final class SharedValueSerializer {
         if (ObjectGraph.isGraph(bytes) || ResultHeader.isPresentIn(bytes)) {
             int head = ResultHeader.isPresentIn(bytes) ? ResultHeader.BYTES : 0;
             var graph = new ByteArrayInputStream(bytes, head, bytes.length - head);
-            return ObjectGraph.read(graph, program, program.readHooks());
+            return SharedValueFormat.readGraph(() -> ObjectGraph.read(graph, program, program.readHooks()));
         }
-        try (ObjectInputStream in = new LoaderObjectInputStream(bytes, program)) {
-            return in.readObject();
-        }
+        return SharedValueFormat.read(bytes, program, ReadHooks.TRUSTING);
     }
 }
