@@ -66,7 +66,7 @@ class OtherSystemsIT {
                 bare("""
                 "$JAVA_HOME/bin/jar" -c -f near.jar -e %s -C %s %s.class
                 (cd work && sh ../bin/gridspace run ../near.jar local)
-                exec sh bin/gridspace node --sandbox jvm
+                exec sh bin/gridspace node --sandbox process
                 """.formatted(program, Launched.DIST.resolveSibling("test-classes"), program.replace('.', '/')))) {
             await().atMost(Launched.LONGEST)
                     .until(() -> bare.out().size() == 2 || !bare.process().isAlive());

@@ -92,9 +92,8 @@ class RunSourceIT {
     }
 
     @Test
-    void run_compactSourceFile_runsOnJava25WithAHintAndNoWarning() throws Exception {
+    void run_compactSourceFile_runsWithoutAWarning() throws Exception {
         Path jdk = NewestJdkIT.newestJdk();
-        assumeTrue(Jdk.at(jdk).orElseThrow().feature() >= 25, "JDK 25 is not installed");
         Files.writeString(folder.resolve("Compact.java"), """
                 int base = 40;
 
@@ -110,7 +109,7 @@ class RunSourceIT {
         try (Launched run = Launched.byLauncher(launcher, jdk, folder, "run", "Compact.java")) {
             assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
             assertThat(run.out()).containsExactly("42");
-            assertThat(run.err()).anyMatch(line -> line.contains("//JAVA")).noneMatch(line -> line.contains("Unsafe"));
+            assertThat(run.err()).noneMatch(line -> line.contains("//JAVA") || line.contains("Unsafe"));
         }
     }
 
