@@ -26,6 +26,9 @@ import org.gridspace.worker.sandbox.SandboxLevel;
  * "controlled" to make the attacks in a plain JVM, too. Prints a line an attack.
  */
 public final class CatalogueRun {
+    /** The levels at which a worker can accept untrusted tasks. */
+    static final List<SandboxLevel> LEVELS = List.of(SandboxLevel.FULL, SandboxLevel.OS);
+
     private static final String NOT_SENT = "the space rejected the task: LIMIT: the space is full";
     private static final int SIDE_BY_SIDE = 3;
 
@@ -49,7 +52,7 @@ public final class CatalogueRun {
             grounds.add(run::plain);
         }
         for (Terms terms : Terms.values()) {
-            for (SandboxLevel level : SandboxLevel.values()) {
+            for (SandboxLevel level : LEVELS) {
                 grounds.add(() -> run.sandboxed(level, terms));
             }
         }
@@ -136,11 +139,6 @@ public final class CatalogueRun {
         List<Catalogued> attacks = Catalogued.all().stream()
                 .filter(attack -> Terms.of(attack) == terms)
                 .toList();
-        if (terms == Terms.SCRATCH && !level.isolated()) {
-            return attacks.stream()
-                    .map(attack -> Line.of(level.toString(), attack, Outcome.NOT_TAKEN, "", ""))
-                    .toList();
-        }
         return sandboxed(level, terms, attacks, level + "-" + terms);
     }
 

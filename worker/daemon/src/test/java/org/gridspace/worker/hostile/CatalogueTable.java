@@ -33,11 +33,11 @@ record CatalogueTable(Map<String, List<Line>> byUser) {
 
     String text() {
         var table = new StringBuilder("| Attacks |");
-        for (SandboxLevel level : SandboxLevel.values()) {
+        for (SandboxLevel level : CatalogueRun.LEVELS) {
             table.append(" `").append(level).append("` |");
         }
         table.append("\n|---|")
-                .append("---|".repeat(SandboxLevel.values().length))
+                .append("---|".repeat(CatalogueRun.LEVELS.size()))
                 .append('\n');
         Map<Row, List<String>> titles = new LinkedHashMap<>();
         for (Catalogued attack : Catalogued.all()) {
@@ -56,7 +56,7 @@ record CatalogueTable(Map<String, List<Line>> byUser) {
 
     private String cells(Catalogued attack) {
         var cells = new StringBuilder();
-        for (SandboxLevel level : SandboxLevel.values()) {
+        for (SandboxLevel level : CatalogueRun.LEVELS) {
             cells.append(' ').append(cell(attack, level)).append(" |");
         }
         return cells.toString();

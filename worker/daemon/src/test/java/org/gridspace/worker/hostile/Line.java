@@ -28,9 +28,7 @@ record Line(String ground, String group, String title, Outcome outcome, String b
         /** It reached something else. */
         THROUGH("**got through**"),
         /** It failed, and nobody knows who did it: an attack that doesn't work proves nothing. */
-        UNCLEAR("**unclear**"),
-        /** The level doesn't take jobs that could try it. */
-        NOT_TAKEN("–");
+        UNCLEAR("**unclear**");
 
         private final String words;
 

@@ -62,7 +62,10 @@ final class SandboxGround implements AutoCloseable {
         worker = WorkerNode.start(
                 WorkerConfig.of(network, policy).withSlots(2).withSandbox(level).withSecret(folder.resolve("secret")));
         grid = Grid.connect("jini://" + tracker.address() + "/" + SPACE);
-        options = JobOptions.builder().resource(ProcessAttacks.LIBRARY, library).build();
+        options = JobOptions.builder()
+                .resource(ProcessAttacks.LIBRARY, library)
+                .allowLocalChanges()
+                .build();
         bystander = grid.executor("bystander");
         traces = harmless(bystander, 0).substring(2);
     }

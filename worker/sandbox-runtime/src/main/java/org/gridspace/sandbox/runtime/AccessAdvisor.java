@@ -301,7 +301,7 @@ final class AccessAdvisor {
                         : failed.getFile()
                 : cause instanceof FileNotFoundException ? message.replaceFirst(" \\([^()]*\\)$", "") : null;
         Path path = FileCalls.pathOf(name);
-        if (path != null && path.startsWith(scratch) && isIsolated && !Files.exists(scratch)) {
+        if (path != null && isInAbsentScratch(path)) {
             return AccessAdvice.withoutScratchSpace();
         } else if (path == null || isTemporary(path)) {
             return null;
@@ -348,13 +348,19 @@ final class AccessAdvisor {
 
     /** Returns advice if the sandbox keeps tasks from using a path in the given way. */
     private @Nullable String adviceFor(Path path, Use use) {
-        if (isInScratch(path)) {
+        if (isInAbsentScratch(path)) {
+            return AccessAdvice.withoutScratchSpace();
+        } else if (isInScratch(path)) {
             return isIsolated ? adviceInScratch(path, use) : null;
         } else if (isGranted(path, use) || path.toString().matches(SYSTEM)) {
             return null;
         }
         boolean isKept = use == Use.WRITE ? isIsolated && !Files.isDirectory(path) : isIsolated && !Files.exists(path);
         return isKept ? denied(path, use) : null;
+    }
+
+    private boolean isInAbsentScratch(Path path) {
+        return isIsolated && path.startsWith(scratch) && !Files.exists(scratch);
     }
 
     /** In an isolated process, scratch space hides the machine's own folder of that name. */

@@ -32,6 +32,7 @@ class TutorialIT {
     @BeforeEach
     void saveFiles(@TempDir Path folder) throws Exception {
         lab = new Lab(folder, false);
+        lab.on("m3", "umount /usr/bin/bwrap"); // the tutorial asks for bubblewrap on every machine
         tutorial = Walkthrough.read("docs/tutorial.md");
         tutorial.saveFiles(lab.work());
     }
