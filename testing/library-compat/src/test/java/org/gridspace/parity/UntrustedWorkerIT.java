@@ -92,7 +92,9 @@ class UntrustedWorkerIT {
         assertThat(answers.get("mapped url")).contains("[1, ", "acceptResults(\"java.net.URL\")", "1 / 3]");
         assertThat(answers.get("url")).contains("TaskFailed", "acceptResults(\"java.net.URL\")");
         assertThat(answers).containsEntry("checkpoint", "false");
-        assertThat(answers.get("subtask")).as("a refused subtask that has changed shared state").contains("TaskFailed", "idempotent()");
+        assertThat(answers.get("subtask"))
+                .as("a refused subtask that has changed shared state")
+                .contains("TaskFailed", "idempotent()");
     }
 
     @Test

@@ -75,7 +75,8 @@ class EachRightIT {
                         "notify: watch",
                         "transactions:",
                         "submit-jobs: task",
-                        "run-jobs:", "read-jobs:");
+                        "run-jobs:",
+                        "read-jobs:");
 
         await().atMost(Launched.LONGEST).until(() -> {
             Launched shares = start("admin", "shares" + options);

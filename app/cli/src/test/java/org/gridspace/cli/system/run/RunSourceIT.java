@@ -1,7 +1,6 @@
 package org.gridspace.cli.system.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +15,6 @@ import java.util.stream.Stream;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.cli.system.Unpacked;
 import org.gridspace.cli.system.release.NewestJdkIT;
-import org.gridspace.sandbox.runtime.image.Jdk;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
