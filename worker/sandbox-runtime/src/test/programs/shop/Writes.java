@@ -1,15 +1,24 @@
 package shop;
 
 import java.io.StringWriter;
+import java.security.MessageDigest;
+import java.text.SimpleDateFormat;
 import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.GregorianCalendar;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.graphs.Graph;
 import org.gridspace.task.StageTask;
 
@@ -19,6 +28,8 @@ import org.gridspace.task.StageTask;
  */
 public class Writes {
     private static final Graph SHARED = new Graph();
+    private static final CRC32 TOTAL = new CRC32();
+    private static final CRC32 SCRATCH = new CRC32();
     private static int[] table;
     private static String best;
 
@@ -274,6 +285,89 @@ public class Writes {
 
     public static Callable<?> ownLazyField() {
         return () -> table()[1];
+    }
+
+    public static Callable<?> calendarMoved() {
+        Calendar due = new GregorianCalendar(2020, 0, 1);
+        return Executors.callable(() -> due.roll(Calendar.MONTH, 2)); // calendarMoved: `due`
+    }
+
+    public static Callable<?> checksumUpdated() {
+        var sum = new CRC32();
+        return () -> {
+            sum.update(new byte[] {1}); // checksumUpdated: `sum`
+            return 1;
+        };
+    }
+
+    public static Callable<?> staticChecksumUpdated() {
+        return Executors.callable(() -> TOTAL.update(7)); // staticChecksumUpdated: the static field `TOTAL`
+    }
+
+    public static Callable<?> digestUpdated() throws Exception {
+        var digest = MessageDigest.getInstance("SHA-256");
+        return Executors.callable(() -> digest.update(new byte[] {1})); // digestUpdated: `digest`
+    }
+
+    public static Callable<?> streamBuilderFilled() {
+        Stream.Builder<String> found = Stream.builder();
+        return Executors.callable(() -> found.accept("a")); // streamBuilderFilled: `found`
+    }
+
+    public static Callable<?> calendarAsked() {
+        Calendar due = new GregorianCalendar(2020, 0, 1);
+        return () -> due.get(Calendar.DAY_OF_WEEK);
+    }
+
+    public static Callable<?> calendarAsATool() {
+        Calendar calendar = new GregorianCalendar();
+        return () -> {
+            calendar.setTime(new Date(0));
+            return String.format("%tY", calendar);
+        };
+    }
+
+    private static void feed(int value) {
+        SCRATCH.reset();
+        SCRATCH.update(value);
+    }
+
+    public static Callable<?> checksumAsATool() {
+        return () -> {
+            feed(7);
+            return SCRATCH.getValue();
+        };
+    }
+
+    public static Callable<?> digestAsATool() throws Exception {
+        var digest = MessageDigest.getInstance("SHA-256");
+        return () -> {
+            byte[] hash = new byte[32];
+            digest.update(new byte[] {1});
+            digest.digest(hash, 0, 32);
+            return hash;
+        };
+    }
+
+    public static Callable<?> formatAsATool() {
+        var format = new SimpleDateFormat();
+        return () -> {
+            format.applyPattern("yyyy");
+            return format.format(new Date(0));
+        };
+    }
+
+    public static Callable<?> matcherAsATool() {
+        var matcher = Pattern.compile("a").matcher("");
+        return () -> matcher.reset("banana").replaceAll("o");
+    }
+
+    public static Callable<?> lockReleased() {
+        var lock = new ReentrantLock();
+        return Executors.callable(() -> {
+            lock.lock();
+            lock.unlock();
+        });
     }
 
     static Callable<?> listInALibraryWrapper() {

@@ -1,11 +1,13 @@
 package org.gridspace.code;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.gridspace.code.ReachableCode.Method;
 import org.gridspace.code.TrackedVariable.Relation;
 import org.gridspace.code.TrackedVariable.Result;
 import org.gridspace.travel.VariableUse;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * A method call, for the {@linkplain TrackedVariable analysis of a variable}. The task's own methods are analyzed. Other
@@ -60,8 +62,17 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
         }
         boolean isView = receiver != Relation.NONE || !hasReceiver && isRelated && owner.startsWith("java/util/");
         return new Result(
-                new VariableUsage(use, null),
+                new VariableUsage(use, null, isRelated && (receiver == Relation.NONE || mayRead())),
                 isView && (!MethodNames.isCreating(name) || sharesElements()) ? Relation.PART : Relation.NONE);
+    }
+
+    /** Returns whether the call may deliver something of its object, as its result or through an argument. */
+    private boolean mayRead() {
+        boolean isWriting = MethodNames.isWriting(name) || MethodNames.isRunning(name);
+        if (isResultUsed && !(isWriting && descriptor.endsWith(")L" + owner + ";"))) {
+            return true;
+        }
+        return !isWriting && Stream.of(Type.getArgumentTypes(descriptor)).anyMatch(type -> type.getSort() >= Type.ARRAY);
     }
 
     /** Returns whether the call makes a new collection or array of the same elements. */

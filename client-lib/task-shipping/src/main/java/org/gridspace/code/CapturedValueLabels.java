@@ -69,7 +69,7 @@ final class CapturedValueLabels {
 
     private void add(String place, VariableUsage usage, String label) {
         String where = place.startsWith(REDUCER) ? " in the reducer of a mapping" : "";
-        entries.addAll(List.of(place, usage.use().name(), label + where));
+        entries.addAll(List.of(place, usage.total().name(), label + where));
     }
 
     private void addField(String place, Field field, String name) {

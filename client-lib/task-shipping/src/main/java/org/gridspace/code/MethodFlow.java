@@ -111,11 +111,11 @@ final class MethodFlow extends BasicInterpreter {
         }
         Site inner = found.site();
         boolean isInLambda = inner != null && inner.method().node().name.startsWith("lambda$");
-        usage = usage.or(new VariableUsage(use, isInLambda ? inner : new Site(method, instruction)));
+        usage = usage.or(new VariableUsage(use, isInLambda ? inner : new Site(method, instruction), found.isRead()));
     }
 
     private void note(AbstractInsnNode instruction, VariableUse use) {
-        note(instruction, new VariableUsage(use, null));
+        note(instruction, new VariableUsage(use, null, false));
     }
 
     @Override
@@ -193,9 +193,7 @@ final class MethodFlow extends BasicInterpreter {
         if (relationOf(array) != Relation.NONE) {
             note(instruction, VariableUse.WRITE);
         } else if (relationOf(value) == Relation.SAME && libraryDepth == 0) {
-            note(
-                    instruction,
-                    isVariableArgument(instruction) ? VariableUse.CALL : VariableUse.WRITE); // The trail ends.
+            note(instruction, isVariableArgument(instruction) ? VariableUsage.UNKNOWN : VariableUsage.ANY);
         }
         return super.ternaryOperation(instruction, array, index, value);
     }
@@ -233,7 +231,7 @@ final class MethodFlow extends BasicInterpreter {
                 }
                 return new Tracked("lambda" + method.node().instructions.indexOf(dynamic), Relation.NONE, dynamic);
             } else if (isRelated && !ClassShippingRules.isJdk(dynamic.bsm.getOwner())) {
-                note(instruction, VariableUse.WRITE); // A call in a dynamic language.
+                note(instruction, VariableUsage.ANY); // A call in a dynamic language.
             }
         }
         return plain;

@@ -43,7 +43,7 @@ final class VariableFlow implements TrackedVariable {
     private static final int MAX_RUNS_FOR_LIBRARY = 100;
 
     private static final int MAX_NESTING = 40;
-    private static final Result TOO_FAR = new Result(new VariableUsage(VariableUse.WRITE, null), Relation.NONE);
+    private static final Result TOO_FAR = new Result(VariableUsage.ANY, Relation.NONE);
 
     private final ReachableCode code;
     private final @Nullable String field;
@@ -109,13 +109,13 @@ final class VariableFlow implements TrackedVariable {
             usage = start.get();
             for (String source : List.copyOf(sources.keySet())) {
                 for (Method user : code.usersOf(source)) {
-                    if (usage.use().compareTo(enough) >= 0) {
+                    if (usage.reaches(enough)) {
                         return usage;
                     }
                     usage = isRunByTheTask(user) ? usage.or(follow(user)) : usage;
                 }
             }
-        } while (sources.size() > known && usage.use().compareTo(enough) < 0);
+        } while (sources.size() > known && !usage.reaches(enough));
         return usage;
     }
 

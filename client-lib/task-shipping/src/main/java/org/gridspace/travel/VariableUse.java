@@ -14,12 +14,20 @@ public enum VariableUse {
     CALL(Change.LIBRARY),
 
     /** The code stores into the value, or calls a method that is meant to change it. */
-    WRITE(Change.INCIDENTAL);
+    WRITE(Change.INCIDENTAL),
+
+    /** The code changes the value and never reads the outcome, so the change can only be meant for the program. */
+    ONLY_WRITE(Change.INCIDENTAL);
 
     private final Change least;
 
     VariableUse(Change least) {
         this.least = least;
+    }
+
+    /** Returns whether this use explains every change that another one does. */
+    public boolean covers(VariableUse other) {
+        return explains(other.least);
     }
 
     /** Returns whether the program may have intended a change, given this use. */

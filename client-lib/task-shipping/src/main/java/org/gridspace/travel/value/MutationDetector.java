@@ -140,7 +140,7 @@ public final class MutationDetector {
 
         @Override
         boolean start() {
-            if (before != null && !GraphSnapshot.isConstant(before) && canCarryResults(before)) {
+            if (before != null && canCarryResults(before, use)) {
                 snapshot = GraphSnapshot.of(before, this);
             }
             return snapshot != null || !field.isFinal();
@@ -150,7 +150,7 @@ public final class MutationDetector {
         @SuppressWarnings("ReferenceEquality")
         public boolean includes(Object object) {
             VariableUse direct = object == before ? null : values.get(object);
-            return (direct == null || direct.compareTo(use) < 0) && super.includes(object);
+            return (direct == null || !direct.covers(use)) && super.includes(object);
         }
 
         @Override
@@ -309,7 +309,7 @@ public final class MutationDetector {
         if (each.before instanceof ProcessValue supplier) {
             suppliers.put(supplier.id(), each);
         }
-        if (each.before != null && !GraphSnapshot.isConstant(each.before) && canCarryResults(each.before)) {
+        if (each.before != null && canCarryResults(each.before, use)) {
             values.put(each.before, use);
         }
         if (!settled.contains(label)) {
@@ -330,7 +330,7 @@ public final class MutationDetector {
         List<Object> mutable = new ArrayList<>();
         for (int i = 0; i < elements.size(); i++) {
             Object element = elements.get(i);
-            if (element != null && !GraphSnapshot.isConstant(element) && canCarryResults(element)) {
+            if (element != null && canCarryResults(element, use)) {
                 mutable.add(element);
             }
         }
@@ -374,13 +374,13 @@ public final class MutationDetector {
     private @Nullable String changeOfBroadcast(PerProcessValueCache.Entry entry) {
         BroadcastCopy copy = entry.broadcastCopy();
         Object value = copy == null ? null : copy.value();
-        if (copy == null || value == null || !canCarryResults(value)) {
+        if (copy == null || value == null || !canCarryResults(value, VariableUse.QUERY)) {
             return null;
         }
         Watched variable = suppliers.get(entry.id());
         String label = variable == null ? "of the class " + value.getClass().getTypeName() : "in " + variable.label;
         Change change = copy.afterUse(label);
-        boolean isWritten = variable != null && variable.use == VariableUse.WRITE;
+        boolean isWritten = variable != null && variable.use.covers(VariableUse.WRITE);
         return change == Change.DATA || change == Change.LIBRARY && isWritten
                 ? CHANGES + "the broadcast value " + label + BROADCAST_REMEDY
                 : null;
@@ -400,7 +400,7 @@ public final class MutationDetector {
                 if (!each.isIn(received) && !changed.contains(each.label)) {
                     changed.add(each.label);
                 }
-            } else if (each.snapshot != null && each.snapshot.size() > maxObjects && each.use != VariableUse.WRITE) {
+            } else if (each.snapshot != null && each.snapshot.size() > maxObjects && !each.use.covers(VariableUse.WRITE)) {
                 settled.add(each.label);
             }
         }
@@ -409,14 +409,15 @@ public final class MutationDetector {
     }
 
     /**
-     * Returns whether threads typically pass results to each other through such an object. Iterators and random number
-     * generators, for example, do not qualify.
+     * Returns whether a task may pass results to its program through an object. Most objects of the JDK, such as iterators,
+     * calendars and checksums, are also tools whose outcome the task reads itself. They qualify only if it does not.
      */
-    private static boolean canCarryResults(Object value) {
-        if (TaskRandomSeeder.isGenerator(value.getClass())) {
-            return false; // GeneratorCopies watches those that tasks share
+    private static boolean canCarryResults(Object value, VariableUse use) {
+        if (GraphSnapshot.isConstant(value) || TaskRandomSeeder.isGenerator(value.getClass())) {
+            return false; // GeneratorCopies watches the generators that tasks share
         }
-        return value instanceof Collection
+        return use == VariableUse.ONLY_WRITE
+                || value instanceof Collection
                 || value instanceof Map
                 || value instanceof CharSequence
                 || value instanceof Number
