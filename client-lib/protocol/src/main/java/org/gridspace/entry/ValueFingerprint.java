@@ -33,7 +33,7 @@ public final class ValueFingerprint {
     private static final int VIEW = 0x6f;
     private static final int OBJECT = 0x70;
     private static final int RECORD = 0x71;
-    private static final int SERIALIZED = 0x72;
+    static final int SERIALIZED = 0x72;
 
     private static final int MAX_DEPTH = 2 * 256;
     private static final int[] ARRAY_ELEMENT_BYTES = {1, 1, 2, 2, 4, 8, 4, 8};

@@ -19,8 +19,8 @@ public enum Comparison {
     /** The field is greater than or equal to the value. */
     AT_LEAST,
     /**
-     * Always satisfied; the value is ignored. Matches are ordered by the field instead of by a range, with null fields
-     * last.
+     * Always satisfied. Matches are ordered by the field instead of by a range, with null fields last. The value is empty,
+     * or has what a {@link SortKey} needs.
      */
     ORDER;
 

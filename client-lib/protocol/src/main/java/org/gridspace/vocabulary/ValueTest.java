@@ -6,6 +6,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.EnumRanks;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.Numbers;
+import org.gridspace.entry.SqlDates;
 import org.gridspace.entry.ValueFingerprint;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValueTest {
     private final byte[] wanted;
+    private final boolean isDate;
     private final boolean isNumeric;
     private final boolean isNumber;
     private final @Nullable ValueFingerprint composite;
@@ -22,7 +24,8 @@ public final class ValueTest {
 
     /** @param typeName the declared type of the field; numbers of different types are equal only in a numeric one */
     public ValueTest(String typeName, byte[] wanted) {
-        this.wanted = wanted;
+        this.isDate = typeName.equals(SqlDates.FIELD_TYPE);
+        this.wanted = isDate ? SqlDates.sortKey(wanted) : wanted;
         this.isNumeric = Numbers.isNumeric(typeName);
         this.isNumber = isNumeric && Numbers.isNumber(wanted, 0, wanted.length);
         this.composite =
@@ -45,6 +48,8 @@ public final class ValueTest {
             return Optional.of(true);
         } else if (composite != null) {
             return composite.isEqual(bytes, start, end);
+        } else if (isDate) {
+            return Optional.of(Arrays.equals(SqlDates.asDate(bytes, start, end), wanted));
         }
         return Optional.of(
                 isNumber && Numbers.isNumber(bytes, start, end)
@@ -64,6 +69,10 @@ public final class ValueTest {
                     && !Double.isNaN(Numbers.floor(bytes, start))
                     && !Double.isNaN(Numbers.floor(wanted, 0))
                     && comparison.accepts(Numbers.compare(bytes, start, wanted, 0));
+        }
+        byte[] date = isDate ? SqlDates.asDate(bytes, start, end) : null;
+        if (date != null) {
+            return comparison.isMet(date, 0, date.length, wanted);
         }
         return constants == null ? comparison.isMet(bytes, start, end, wanted) : constants.contains(bytes, start, end);
     }

@@ -59,7 +59,7 @@ final class ContentsOrder {
         EntryType type = entry.type();
         int index = fieldIndexes.computeIfAbsent(type, this::fieldIndexIn);
         byte[] value = index < 0 ? null : PackedFields.unpack(entry.fields(), type.fieldCount())[index];
-        return new Keyed(value == null || key == null ? value : key.apply(value), entry);
+        return new Keyed(key == null ? value : value == null ? key.ofNull() : key.apply(value), entry);
     }
 
     /** Returns the index of the field in a subclass or another version of the queried class, or -1 if it is missing. */

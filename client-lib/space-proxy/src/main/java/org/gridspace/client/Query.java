@@ -144,7 +144,7 @@ public final class Query<T> {
 
     /**
      * Returns a query that finds the entry with the lowest value in a field first, and the oldest among equal values.
-     * Entries come last if the field is null, or if their version of the class lacks it. This order replaces that of a
+     * Entries come last if the field is null. If their version of the class lacks it, it counts as null or 0. This order replaces that of a
      * range condition and of an earlier call.
      *
      * <p>The order applies to reads, takes, claims and {@link TypedSpace#contents(Query)}. It has no effect on
@@ -162,10 +162,7 @@ public final class Query<T> {
                     + fieldType.getTypeName() + " have no order in a space; use a number, a string, an enum or a time");
         }
         var conditions = new ArrayList<>(template.unordered().conditions());
-        conditions.add(
-                fieldType.isEnum()
-                        ? new Condition(index, Comparison.ORDER, QueryValueEncoder.constants(fieldType, any -> true))
-                        : Condition.orderBy(index));
+        conditions.add(QueryValueEncoder.order(index, fieldType));
         return new Query<>(this, values, conditions, groupField, groupLimit);
     }
 

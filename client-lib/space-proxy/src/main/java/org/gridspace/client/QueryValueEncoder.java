@@ -1,6 +1,7 @@
 package org.gridspace.client;
 
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -10,6 +11,7 @@ import org.gridspace.codec.ValueBounds;
 import org.gridspace.entry.EnumRanks;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
+import org.gridspace.vocabulary.SortKey;
 
 /**
  * Validates and encodes the values that a query compares with one field.
@@ -62,8 +64,18 @@ record QueryValueEncoder(Class<?> entryClass, int index, String name, Class<?> t
                 index, comparison, isLower ? ValueBounds.lowerBound(encoded) : ValueBounds.upperBound(encoded));
     }
 
+    /** Returns the condition that orders matches by a field, with what its {@link SortKey} needs to know about the type. */
+    static Condition order(int index, Class<?> type) {
+        if (type.isEnum()) {
+            return new Condition(index, Comparison.ORDER, constants(type, any -> true));
+        }
+        return type.isPrimitive()
+                ? new Condition(index, Comparison.ORDER, Query.CODEC.encode(Array.get(Array.newInstance(type, 1), 0)))
+                : Condition.orderBy(index);
+    }
+
     /** Encodes the {@linkplain EnumRanks list} of an enum's constants that pass a test. */
-    static byte[] constants(Class<?> type, Predicate<Enum<?>> test) {
+    private static byte[] constants(Class<?> type, Predicate<Enum<?>> test) {
         return EnumRanks.encode(Arrays.stream(type.getEnumConstants())
                 .filter(each -> test.test((Enum<?>) each))
                 .map(Query.CODEC::encode)

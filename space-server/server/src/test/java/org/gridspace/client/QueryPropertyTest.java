@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.Time;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -60,6 +62,12 @@ class QueryPropertyTest extends ConsumerRig {
                     "-1.50", "-1.5", "0", "0.00", "1", "1.0", "1.00", "1E+1", "10")
             .map(BigDecimal::new)
             .toList();
+    private static final List<Date> SQL_DATES = List.of(
+            new java.sql.Date(0),
+            new Time(1_499),
+            new Timestamp(-1_500),
+            new Timestamp(1_500),
+            Timestamp.from(Instant.ofEpochSecond(1, 500_000_001)));
     private static final ZonedDateTime NOON = ZonedDateTime.parse("2027-01-01T12:00+01:00[Europe/Paris]");
     private static final List<Object> OF_EACH_TAG = List.of(
             true,
@@ -131,6 +139,10 @@ class QueryPropertyTest extends ConsumerRig {
     record Texts(int id, String value) implements Row {}
 
     record Times(int id, OffsetDateTime value) implements Row {}
+
+    record Dates(int id, Date value) implements Row {}
+
+    record Letters(int id, char value) implements Row {}
 
     record Anything(int id, Object value) implements Row {}
 
@@ -207,12 +219,19 @@ class QueryPropertyTest extends ConsumerRig {
                         null,
                         false),
                 new Case(
+                        "date",
+                        Dates.class,
+                        Arrays.asList(null, new Date(-1_501), new Date(0), new Date(1_499), new Date(1_501)),
+                        id -> new Dates(id, nth(SQL_DATES, id)),
+                        false),
+                new Case(
                         "object",
                         Anything.class,
                         List.of(1, 1L, 1.0, "1", '1', true, NewLevel.LOW, List.of("1"), Set.of("1")),
                         null,
                         true),
                 new Case("new primitive", Ints.class, List.of(-1, 0, 1), Bare::new, true),
+                new Case("new character", Letters.class, List.of('a', 'b', 'c'), Bare::new, true),
                 new Case("rename", Renamed.class, List.of(-1, 0, 1), id -> new Named(id, id % 2), true));
     }
 
@@ -332,11 +351,10 @@ class QueryPropertyTest extends ConsumerRig {
             assertThat(ids(space.contents(query.orderBy("value")).toList()))
                     .as(text)
                     .isEqualTo(taken(query));
-            if (all.type() != Ints.class) { // an entry that lacks the field comes last
-                assertThat(taken(all.orderBy("value")))
-                        .as(text)
-                        .isEqualTo(ids(stored.stream().sorted(order).toList()));
-            }
+            assertThat(taken(all.orderBy("value")))
+                    .as(text)
+                    .isEqualTo(ids(stored.stream().sorted(order).toList()))
+                    .isEqualTo(ids(space.contents(all.orderBy("value")).toList()));
         }
         if (removes) {
             space.remove(query);

@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import org.gridspace.entry.EnumValues;
 import org.gridspace.entry.Numbers;
 import org.gridspace.entry.PackedFields;
+import org.gridspace.entry.SqlDates;
 import org.gridspace.entry.ValueFingerprint;
 import org.gridspace.vocabulary.ValueTest;
 
@@ -79,6 +80,10 @@ public class FieldHash {
     private static long value(byte[] fields, int start, int end, long seed) {
         if (Numbers.isNumber(fields, start, end)) {
             return mix(mix(seed ^ Numbers.hash(fields, start), K1) ^ seed, K0);
+        }
+        byte[] date = SqlDates.asDate(fields, start, end);
+        if (date != null) {
+            return bytes(date, 0, date.length, seed);
         }
         long fingerprint =
                 ValueTest.isComposite(fields, start, end) ? ValueFingerprint.hash(fields, start, end, seed) : 0;

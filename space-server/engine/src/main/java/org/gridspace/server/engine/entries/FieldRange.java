@@ -66,9 +66,9 @@ record FieldRange(
     /** Like {@link #of}, for a template of the given type that compares by value. */
     static @Nullable FieldRange byValue(List<Condition> conditions, TypeNode type) {
         FieldRange plain = of(conditions);
-        SortKey key = plain == null || plain.field < 0
+        SortKey key = plain == null
                 ? null
-                : SortKey.of(type.fieldType(plain.field), plain.field, conditions);
+                : SortKey.of(plain.field < 0 ? "" : type.fieldType(plain.field), plain.field, conditions);
         if (key == null) {
             return plain;
         }
@@ -91,9 +91,9 @@ record FieldRange(
             return fields;
         }
         int at = offsetIn(fields);
-        int start = PackedFields.valueStart(fields, at);
+        int start = field < 0 ? -1 : PackedFields.valueStart(fields, at);
         return PackedFields.pack(new byte[][] {
-            start < 0 ? null : key.apply(Arrays.copyOfRange(fields, start, PackedFields.next(fields, at)))
+            start < 0 ? key.ofNull() : key.apply(Arrays.copyOfRange(fields, start, PackedFields.next(fields, at)))
         });
     }
 
@@ -167,7 +167,7 @@ record FieldRange(
 
     /** Returns the offset of the entry's value in the range's field, or -1 if that field is null or missing. */
     int valueStart(byte[] fields) {
-        return field < 0 ? -1 : PackedFields.valueStart(fields, at(fields));
+        return field < 0 && key == null ? -1 : PackedFields.valueStart(fields, at(fields));
     }
 
     /** Returns the end offset of the entry's value, which must not be null. */
