@@ -1,5 +1,6 @@
 package org.gridspace.cli.command;
 
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -82,12 +83,15 @@ final class LazyGridUriProperties extends Properties implements AutoCloseable {
         }
     }
 
+    /** Returns the grid, or empty if nothing has read the property. */
+    Optional<ProgramGridSelector> selected() {
+        synchronized (lock) {
+            return Optional.ofNullable(grid);
+        }
+    }
+
     @Override
     public void close() {
-        synchronized (lock) {
-            if (grid != null) {
-                grid.close();
-            }
-        }
+        selected().ifPresent(ProgramGridSelector::close);
     }
 }

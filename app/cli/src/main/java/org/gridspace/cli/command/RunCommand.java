@@ -317,6 +317,9 @@ public final class RunCommand extends BaseCommand implements ExampleRunningComma
                                         + " nor Grid.connect() without an address; for another grid, use `gridspace console`");
             }
             ConsoleStay.PROCESS.awaitEnter();
+            if (exitCode == 0 && !isTemporary && property.selected().isPresent()) {
+                property.selected().get().requireNothingLost();
+            }
             return exitCode;
         }
     }

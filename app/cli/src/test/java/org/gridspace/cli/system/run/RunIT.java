@@ -111,6 +111,37 @@ class RunIT {
     }
 
     @Test
+    void run_whileTheOnlyHostIsStopped_failsIfEntriesAreLeftUnlessATemporarySpaceIsAskedFor() throws Exception {
+        grid.space().signal("TERM");
+        grid.space().awaitExit(PATIENCE);
+        Files.writeString(folder.resolve("Checkout.java"), """
+                import org.gridspace.client.*;
+
+                record Order(int number) {}
+
+                void main(String[] args) throws Exception {
+                    try (var grid = org.gridspace.grid.Grid.connect()) {
+                        grid.typedSpace().write(new Order(1), TypedSpace.FOREVER);
+                        if (args[0].equals("take")) {
+                            grid.typedSpace().take(Query.of(Order.class), TypedSpace.FOREVER);
+                        }
+                    }
+                }
+                """);
+        String tracker = "--tracker=" + grid.trackerAddress();
+
+        try (Launched left = Launched.gridspaceIn(folder, List.of(), "run", tracker, "Checkout.java", "leave");
+                Launched taken = Launched.gridspaceIn(folder, List.of(), "run", tracker, "Checkout.java", "take");
+                Launched asked = Launched.gridspaceIn(
+                        folder, List.of(), "run", tracker, "--temporary-space", "Checkout.java", "leave")) {
+            assertThat(left.awaitExit(PATIENCE)).as("%s", left.err()).isOne();
+            assertThat(String.join("\n", left.err())).contains("are lost", "1 of Checkout$Order", "--temporary-space");
+            assertThat(taken.awaitExit(PATIENCE)).as("%s", taken.err()).isZero();
+            assertThat(asked.awaitExit(PATIENCE)).as("%s", asked.err()).isZero();
+        }
+    }
+
+    @Test
     void run_whileTheNodeIsStopped_failsUnlessATemporarySpaceIsAskedFor() throws Exception {
         Path home = Files.createDirectory(folder.resolve("stopped"));
         Files.writeString(home.resolve("node.conf"), "space = shop\n");
