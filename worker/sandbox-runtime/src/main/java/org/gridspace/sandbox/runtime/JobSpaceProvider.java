@@ -100,7 +100,6 @@ final class JobSpaceProvider implements Supplier<JobSpace> {
     private synchronized PipeSpaceFactory spaces() {
         PipeSpaceFactory made = spaces;
         if (made == null) {
-            CodecJar.load();
             made = new PipeSpaceFactory();
             spaces = made;
         }

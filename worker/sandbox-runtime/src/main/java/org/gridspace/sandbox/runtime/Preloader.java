@@ -2,34 +2,31 @@ package org.gridspace.sandbox.runtime;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.security.CodeSource;
-import java.util.Enumeration;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /** Preloads the classes that a sandbox process and its first task need. Stateless. */
 final class Preloader {
-    private static final String PACKAGE_PREFIX = "org/gridspace/";
+    private static final String CODEC_JAR = "codec.jar";
     private static final String SUFFIX = ".class";
 
     private static boolean isComplete; // Guarded by the class.
 
     private Preloader() {}
 
-    /** Loads every class of the runtime. */
-    private static void preload(CodeSource own) throws Exception {
-
-        String path = own.getLocation().toURI().getPath();
-        try (ZipFile jar = new ZipFile(new File(path))) {
-            for (Enumeration<? extends ZipEntry> entries = jar.entries(); entries.hasMoreElements(); ) {
-                String name = entries.nextElement().getName();
-                if (name.startsWith(PACKAGE_PREFIX) && name.endsWith(SUFFIX) && !name.endsWith("-info.class")) {
-                    Class.forName(
-                            name.substring(0, name.length() - SUFFIX.length()).replace('/', '.'));
+    private static void loadAll(Path file) throws IOException, ClassNotFoundException {
+        try (ZipFile jar = new ZipFile(file.toFile())) {
+            for (ZipEntry entry : Collections.list(jar.entries())) {
+                String name = entry.getName();
+                if (name.endsWith(SUFFIX) && !name.endsWith("-info.class")) {
+                    String type = name.substring(0, name.length() - SUFFIX.length());
+                    Class.forName(type.replace('/', '.'), false, Preloader.class.getClassLoader());
                 }
             }
         }
@@ -43,11 +40,16 @@ final class Preloader {
         if (!isComplete) {
             isComplete = true;
             try {
-                preload(Preloader.class.getProtectionDomain().getCodeSource());
-            } catch (Exception e) { // Any failure means that a class is missing.
+                Path runtime = Path.of(Preloader.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toURI());
+                loadAll(runtime);
+                loadAll(runtime.resolveSibling(CODEC_JAR));
+            } catch (IOException | URISyntaxException e) {
                 throw new ClassNotFoundException("cannot load the sandbox runtime", e);
             }
-            CodecJar.load();
         }
     }
 

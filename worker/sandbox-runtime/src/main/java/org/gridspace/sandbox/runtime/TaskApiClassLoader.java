@@ -60,7 +60,6 @@ final class TaskApiClassLoader extends ClassLoader {
             return platform.loadClass(name);
         }
         if ((name.startsWith(SHARED) || name.startsWith(SYNCHRONIZERS)) && !usesSharedObjects) {
-            CodecJar.load();
             SharedHeapBridge.install(door);
             usesSharedObjects = true;
         }
