@@ -46,7 +46,7 @@ final class PeerCache {
     private long writtenNanos;
 
     PeerCache(GridNetwork network) {
-        this.folder = defaultFolder();
+        this.folder = UserFolder.gridspaceDirectory().resolve(FOLDER);
         Stream<String> grids = network.trackers().isEmpty()
                 ? network.groups().stream().map(group -> "group " + group)
                 : network.trackers().stream()
@@ -57,10 +57,6 @@ final class PeerCache {
                 ? ""
                 : HexFormat.of().formatHex(keys.authority().getPublicKey().getEncoded());
         names = grids.map(grid -> hash(authority + grid)).sorted().toList();
-    }
-
-    private static Path defaultFolder() {
-        return UserFolder.gridspaceDirectory().resolve(FOLDER);
     }
 
     private static String hash(String text) {

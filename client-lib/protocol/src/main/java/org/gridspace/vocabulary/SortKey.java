@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param constants the order of an enum, or null for other values
  * @param zero the value that the program reads in place of a null or missing field, or null if it reads null
  */
-public record SortKey(@Nullable EnumRanks constants, @Nullable ByteBuffer zero) {
+public record SortKey(
+        @Nullable EnumRanks constants, @Nullable ByteBuffer zero) {
     /** Returns the key for the order of a field, or null if its values need none. */
     public static @Nullable SortKey of(String typeName, int field, List<Condition> conditions) {
         Condition order = Condition.firstOrder(conditions);

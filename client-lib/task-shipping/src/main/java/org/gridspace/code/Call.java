@@ -72,7 +72,8 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
         if (isResultUsed && !(isWriting && descriptor.endsWith(")L" + owner + ";"))) {
             return true;
         }
-        return !isWriting && Stream.of(Type.getArgumentTypes(descriptor)).anyMatch(type -> type.getSort() >= Type.ARRAY);
+        return !isWriting
+                && Stream.of(Type.getArgumentTypes(descriptor)).anyMatch(type -> type.getSort() >= Type.ARRAY);
     }
 
     /** Returns whether the call makes a new collection or array of the same elements. */

@@ -400,7 +400,9 @@ public final class MutationDetector {
                 if (!each.isIn(received) && !changed.contains(each.label)) {
                     changed.add(each.label);
                 }
-            } else if (each.snapshot != null && each.snapshot.size() > maxObjects && !each.use.covers(VariableUse.WRITE)) {
+            } else if (each.snapshot != null
+                    && each.snapshot.size() > maxObjects
+                    && !each.use.covers(VariableUse.WRITE)) {
                 settled.add(each.label);
             }
         }

@@ -78,12 +78,7 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
         this.attachment = loop.service().connect(this);
     }
 
-    @Override
-    public void channelActive(ChannelHandlerContext context) {
-        enter();
-    }
-
-    /** Starts handling a connection that is already active. */
+    /** Starts handling a connection that has been accepted. */
     void takeOver() {
         channel.pipeline().addLast(this);
         enter();

@@ -25,6 +25,10 @@ final class LocalUserCheck {
 
     /** Closes the channel, or runs {@code serve} on its event loop. Nothing is read from the channel until then. */
     static void admit(Channel channel, Identity identity, Runnable serve) {
+        if (!identity.checksUsersAt(channel.localAddress())) {
+            serve.run();
+            return;
+        }
         channel.config().setAutoRead(false);
         var unused = CompletableFuture.supplyAsync(
                         () -> identity.excludes(channel.localAddress(), channel.remoteAddress()), THREAD)

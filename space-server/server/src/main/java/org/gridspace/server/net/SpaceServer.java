@@ -231,16 +231,10 @@ public final class SpaceServer implements AutoCloseable {
                         accepted.add(channel);
                         SpaceEventLoop space = Objects.requireNonNull(loop.get());
                         Runnable serve = () -> new ClientConnectionHandler(space, channel).takeOver();
-                        if (config.identity().checksUsersAt(channel.localAddress())) {
-                            LocalUserCheck.admit(
-                                    channel,
-                                    config.identity(),
-                                    authenticator == null ? serve : () -> authenticator.receive(channel, serve));
-                        } else if (authenticator != null) {
-                            authenticator.receive(channel, serve);
-                        } else {
-                            channel.pipeline().addLast(new ClientConnectionHandler(space, channel));
-                        }
+                        LocalUserCheck.admit(
+                                channel,
+                                config.identity(),
+                                authenticator == null ? serve : () -> authenticator.receive(channel, serve));
                     }
                 })
                 .bind(InetAddress.getByName(config.host()), config.port())

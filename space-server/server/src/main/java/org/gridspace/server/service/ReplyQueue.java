@@ -46,12 +46,13 @@ final class ReplyQueue {
     }
 
     void send(long sequence, Outcome outcome, long nowMillis) {
-        if (outcome instanceof Outcome.Retained found && (isHeldUp() || ReplyTranslator.hasHeads(found))) {
+        boolean isOnDisk = outcome instanceof Outcome.Retained found && ReplyTranslator.hasHeads(found);
+        if (outcome instanceof Outcome.Retained found && (isOnDisk || isHeldUp())) {
             add(new Waiting(
                     whole -> ReplyTranslator.of(sequence, outcome, nowMillis, whole),
                     FoundEntry.OVERHEAD_BYTES + found.bytes(),
                     0,
-                    ReplyTranslator.hasHeads(found)));
+                    isOnDisk));
         } else {
             send(ReplyTranslator.of(sequence, outcome, nowMillis, UnaryOperator.identity()));
         }
