@@ -116,6 +116,7 @@ install_packages() {
       need /usr/sbin/slurmctld 'slurmctld slurmd slurm-client munge'
     fi
     [ -z "$wants_database" ] || ls /usr/lib/postgresql/*/bin/initdb > /dev/null 2>&1 || missing="$missing postgresql"
+    [ -z "$wants_database" ] || need /usr/sbin/mariadbd mariadb-server
     need busybox busybox # simulates a system without the GNU tools
     need deb-systemd-helper init-system-helpers # dependencies of the Debian package
     need adduser adduser
@@ -135,7 +136,7 @@ install_packages() {
   fi
   DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends $missing > /dev/null ||
     echo "Could not install$missing. Tests that need them fail or are skipped."
-  for server in openssh-server:ssh munge:munge slurmctld:slurmctld slurmd:slurmd postgresql:postgresql; do
+  for server in openssh-server:ssh munge:munge slurmctld:slurmctld slurmd:slurmd postgresql:postgresql mariadb-server:mariadb; do
     case "$missing " in *" ${server%:*} "*) systemctl disable "${server#*:}" > /dev/null 2>&1 || true ;; esac
   done
   [ -z "${blocks_servers:-}" ] || { rm /usr/sbin/policy-rc.d && trap - EXIT INT TERM; }
@@ -218,7 +219,7 @@ case " $* " in *' --guest '* | *' --release '* | *' Guest'*'IT '*) wants_guest=y
 case " $* " in *' --all '* | *' --release '* | *' ReleaseIT '* | *' ManualSiteIT '*) wants_manual=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' ReleaseIT '*) wants_signing=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' SshIT '* | *' SlurmIT '* | *' TutorialIT '*) wants_cluster=yes ;; esac
-case " $* " in *' --all '* | *' --release '* | *' OutboxIT '*) wants_database=yes ;; esac
+case " $* " in *' --all '* | *' --release '* | *' Outbox'*'IT '*) wants_database=yes ;; esac
 case " $* " in *' --all '* | *' --release '* | *' KubernetesIT '*) install_kubernetes kubernetes ;; esac
 case " $* " in *' --guest '* | *' --release '* | *' GuestDockerIT '* | *' GuestKubernetesIT '*)
   install_kubernetes containers kubernetes-node=1.34.3 coredns docker-compose ;;

@@ -1,46 +1,29 @@
 package org.gridspace.spring;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.Write;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.UncategorizedSQLException;
 
-/** Inserts a row for each call, and wakes the relay once that row is committed. Thread-safe. */
+/**
+ * Inserts a row for each call, and wakes the relay once that row is committed. A call joins a transaction only if its manager has
+ * reported that it has begun on the outbox's connection, and not yet that it has ended. Any other call commits by itself, or throws if
+ * a transaction may be open. Thread-safe.
+ */
 final class JdbcOutbox implements SpaceOutbox {
     private final OutboxTable table;
     private final OutboxRelay relay;
+    private final ObservedTransactions transactions;
+    private final BoundConnection bound;
 
-    /** Follows one row's transaction. A row that hears of no commit was inserted after it, by an {@code afterCommit} callback. */
-    private final class Waker implements TransactionSynchronization {
-        private final String row;
-        private final byte[] payload;
-        private boolean isCommitted;
-
-        Waker(String row, byte[] payload) {
-            this.row = row;
-            this.payload = payload;
-        }
-
-        @Override
-        public void afterCommit() {
-            isCommitted = true;
-        }
-
-        @Override
-        public void afterCompletion(int status) {
-            if (status == STATUS_COMMITTED && !isCommitted) {
-                table.commitLateRow(row, payload);
-            }
-            if (status != STATUS_ROLLED_BACK) {
-                relay.wake();
-            }
-        }
-    }
-
-    JdbcOutbox(OutboxTable table, OutboxRelay relay) {
+    JdbcOutbox(OutboxTable table, OutboxRelay relay, ObservedTransactions transactions) {
         this.table = table;
         this.relay = relay;
+        this.transactions = transactions;
+        this.bound = new BoundConnection(table.source());
     }
 
     @Override
@@ -54,16 +37,36 @@ final class JdbcOutbox implements SpaceOutbox {
     }
 
     private void insert(byte[] payload) {
-        boolean takesCallbacks = TransactionSynchronizationManager.isSynchronizationActive();
-        boolean hasEnded = TransactionSynchronizationManager.isActualTransactionActive() && !takesCallbacks;
-        if (!hasEnded && (SpringTransactions.isOneOpen() || table.hasTransaction())) {
-            String row = table.insertInTransaction(payload);
-            if (takesCallbacks) { // otherwise a poll finds the row
-                TransactionSynchronizationManager.registerSynchronization(new Waker(row, payload));
-            }
+        ObservedTransaction own = transactions.controlling(bound.holder());
+        if (own != null && !own.isOver()) {
+            table.insertInTransaction(payload);
+            own.onRow(relay::wake);
+        } else if (own == null && bound.hasTransaction()) {
+            throw new IllegalStateException(
+                    "the outbox cannot tell whether the current transaction will commit, because"
+                            + " it has not seen that transaction begin. Use a transaction manager that is a bean of this"
+                            + " application context");
+        } else if (transactions.mayOneBeOpen()) {
+            throw new IllegalStateException("the current transaction does not include the outbox's DataSource, or has"
+                    + " already ended. Call the outbox in a JDBC or JPA transaction on the primary DataSource. After a"
+                    + " commit or rollback, such a transaction needs the propagation REQUIRES_NEW");
         } else {
-            table.insertAlone(payload);
+            insertAlone(own, payload);
             relay.wake();
+        }
+    }
+
+    /** Prefers a connection that the thread holds, because threads that each wait for a second one can exhaust the pool. */
+    private void insertAlone(@Nullable ObservedTransaction ended, byte[] payload) {
+        try {
+            Connection held = ended == null ? bound.idleConnection() : ended.freeConnection();
+            if (held == null) {
+                table.insertAlone(payload);
+            } else {
+                table.insertAlone(held, payload);
+            }
+        } catch (SQLException e) {
+            throw new UncategorizedSQLException("inserting into the outbox " + table, null, e);
         }
     }
 }

@@ -49,6 +49,11 @@ public class OutboxAutoConfiguration {
     @ConditionalOnSingleCandidate(DataSource.class)
     static class WithDatabase {
         @Bean
+        static ObservedTransactions gridspaceObservedTransactions() {
+            return new ObservedTransactions();
+        }
+
+        @Bean
         @DependsOnDatabaseInitialization // a migration may create the table
         OutboxTable gridspaceOutboxTable(
                 DataSource source,
@@ -71,8 +76,8 @@ public class OutboxAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean
-        SpaceOutbox gridspaceOutbox(OutboxTable table, OutboxRelay relay) {
-            return new JdbcOutbox(table, relay);
+        SpaceOutbox gridspaceOutbox(OutboxTable table, OutboxRelay relay, ObservedTransactions transactions) {
+            return new JdbcOutbox(table, relay, transactions);
         }
     }
 

@@ -17,9 +17,7 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.ResultSetExtractor;
-import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Runs the SQL of the outbox. Apart from {@link #insertInTransaction}, each statement commits by itself, so a paused process holds no lock
@@ -44,7 +42,6 @@ final class OutboxTable {
 
     private static final String TEST_PREFIX = "test";
 
-    private final BoundConnection bound;
     private final DataSource source;
     private final String name;
     private final String idPrefix;
@@ -58,8 +55,7 @@ final class OutboxTable {
 
     /** @param isOfATest whether this instance relays only its own rows, which all others then leave alone */
     OutboxTable(DataSource source, String name, boolean isOfATest) {
-        this.bound = new BoundConnection(source);
-        this.source = bound.source();
+        this.source = new BoundConnection(source).source();
         this.name = name;
         this.idPrefix = isOfATest ? TEST_PREFIX + UUID.randomUUID().toString().substring(0, 8) : "";
         this.from =
@@ -120,49 +116,33 @@ final class OutboxTable {
         }
     }
 
-    /** Returns whether the calling thread has a transaction of this table's data source. */
-    boolean hasTransaction() {
-        return bound.hasTransaction();
+    DataSource source() {
+        return source;
     }
 
-    /**
-     * Inserts a row, and returns its ID.
-     *
-     * @throws IllegalStateException if the row would not commit and roll back with the current transaction
-     */
-    String insertInTransaction(byte[] payload) {
+    /** Inserts a row on the connection of the current transaction. */
+    void insertInTransaction(byte[] payload) {
         var sql = new JdbcTemplate(source);
-        if (!hasTransaction()
-                || Boolean.TRUE.equals(sql.execute((ConnectionCallback<Boolean>) Connection::getAutoCommit))) {
-            throw new IllegalStateException("the current transaction does not include the outbox's DataSource, or has"
-                    + " already committed. Call the outbox in a JDBC or JPA transaction on the primary DataSource");
+        if (Boolean.TRUE.equals(sql.execute((ConnectionCallback<Boolean>) Connection::getAutoCommit))) {
+            throw new IllegalStateException(
+                    "the connection of the current transaction is in auto-commit mode, so a"
+                            + " rollback would not undo this call of the outbox. Call it before the commit, or in a new transaction");
         }
-        return insert(sql, payload);
+        insert(sql, payload);
     }
 
-    /** Commits a row that was inserted after the innermost transaction's commit. A pool without auto-commit would discard it. */
-    void commitLateRow(String id, byte[] payload) {
-        if (bound.isFree()) {
-            onBoundConnection(sql -> id); // turning auto-commit on is a commit
-        } else {
-            new JdbcTemplate(source).update("DELETE FROM " + name + " WHERE id = ?", id);
-            insertAlone(payload);
-        }
-    }
-
-    /** Prefers the connection that the thread holds, because threads that each wait for a second one can exhaust the pool. */
     void insertAlone(byte[] payload) {
-        if (bound.isFree()) {
-            onBoundConnection(sql -> insert(sql, payload));
-        } else {
-            alone(sql -> insert(sql, payload));
-        }
+        alone(sql -> insert(sql, payload));
     }
 
-    private String insert(JdbcTemplate sql, byte[] payload) {
+    /** @param held a connection without a transaction, which its last one may have left read-only */
+    void insertAlone(Connection held, byte[] payload) throws SQLException {
+        autoCommitting(held, sql -> insert(sql, payload));
+    }
+
+    private int insert(JdbcTemplate sql, byte[] payload) {
         String id = idPrefix + UUID.randomUUID().toString().substring(idPrefix.length());
-        sql.update("INSERT INTO " + name + " (id, state, payload) VALUES (?, 'waiting', ?)", id, payload);
-        return id;
+        return sql.update("INSERT INTO " + name + " (id, state, payload) VALUES (?, 'waiting', ?)", id, payload);
     }
 
     /** Returns the position up to which the oldest rows after a position should be in memory at once, or {@link #NONE} if there are none. */
@@ -243,19 +223,12 @@ final class OutboxTable {
         }
     }
 
-    private void onBoundConnection(Function<JdbcTemplate, String> statement) {
-        new JdbcTemplate(source).execute((ConnectionCallback<String>) connection -> autoCommitting(
-                DataSourceUtils.getTargetConnection(connection), statement)); // without the transaction's timeout
-    }
-
     private static <T> T autoCommitting(Connection connection, Function<JdbcTemplate, T> statement)
             throws SQLException {
         boolean autoCommits = connection.getAutoCommit();
         connection.setAutoCommit(true);
         try {
-            if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
-                connection.setReadOnly(false);
-            }
+            connection.setReadOnly(false);
             return statement.apply(new JdbcTemplate(new SingleConnectionDataSource(connection, true)));
         } finally {
             if (!autoCommits) {

@@ -21,7 +21,7 @@ import org.gridspace.client.Write;
  *
  * <p>This bean exists if {@code gridspace.outbox.enabled} is true and the application has a {@code DataSource}. Its methods throw
  * Spring's {@code DataAccessException} if the database fails, and {@link IllegalStateException} if the current transaction does not
- * include that {@code DataSource}.
+ * include that {@code DataSource}, or if its transaction manager is not a bean.
  */
 @PublicApi
 public interface SpaceOutbox {

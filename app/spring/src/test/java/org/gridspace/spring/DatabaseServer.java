@@ -65,15 +65,35 @@ record DatabaseServer(Process process, String url) implements AutoCloseable {
                     folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("postgres"));
             user.addAll(List.of("setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"));
         }
-        Process init = in(folder, user, programs + "/initdb -D data -U test -A scram-sha-256 --pwfile=password -N")
-                .redirectErrorStream(true)
-                .start();
-        List<String> output = init.inputReader().lines().toList();
-        assertThat(init.waitFor()).as("%s", output).isZero();
+        run(in(folder, user, programs + "/initdb -D data -U test -A scram-sha-256 --pwfile=password -N"));
         int port = PortReservations.reserve();
         return start(
                 in(folder, user, programs + "/postgres -D data -F -h 127.0.0.1 -c unix_socket_directories= -p " + port),
                 "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test&password=" + password);
+    }
+
+    /** Skips the test unless Debian's package is installed. */
+    static DatabaseServer mariaDb(Path folder) throws IOException, InterruptedException {
+        assumeTrue(new File("/usr/sbin/mariadbd").exists(), "the package mariadb-server is not installed");
+        String password = UUID.randomUUID().toString();
+        Path setup = Files.writeString(folder.resolve("setup.sql"), """
+                CREATE DATABASE shop;
+                GRANT ALL ON shop.* TO test@'127.0.0.1' IDENTIFIED BY '%s';
+                """.formatted(password));
+        String options = " --no-defaults --datadir=" + folder.resolve("data") + " --user="
+                + System.getProperty("user.name") + " --skip-name-resolve --innodb-flush-log-at-trx-commit=0";
+        run(in(folder, List.of(), "/usr/bin/mariadb-install-db" + options + " --skip-test-db"));
+        int port = PortReservations.reserve();
+        String server = " --socket=socket --bind-address=127.0.0.1 --port=" + port + " --init-file=" + setup;
+        return start(
+                in(folder, List.of(), "/usr/sbin/mariadbd" + options + server),
+                "jdbc:mariadb://127.0.0.1:" + port + "/shop?user=test&password=" + password);
+    }
+
+    private static void run(ProcessBuilder builder) throws IOException, InterruptedException {
+        Process process = builder.redirectErrorStream(true).start();
+        List<String> output = process.inputReader().lines().toList();
+        assertThat(process.waitFor()).as("%s", output).isZero();
     }
 
     private static ProcessBuilder in(Path folder, List<String> user, String line) {

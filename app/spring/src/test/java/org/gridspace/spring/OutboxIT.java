@@ -33,9 +33,6 @@ import org.gridspace.testkit.PortReservations;
 import org.gridspace.testkit.ShortLivedJvm;
 import org.gridspace.tracker.TrackerConfig;
 import org.gridspace.tracker.TrackerServer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,28 +89,6 @@ class OutboxIT {
     void boot4_throughKills_appliesEachCommittedCallOnce(String database, String transactions) throws Exception {
         useBoot4();
         check(start(database), transactions);
-    }
-
-    @Nested
-    class TransactionsOfPostgres extends OutboxTransactionsTest {
-        private static DatabaseServer database;
-
-        @BeforeAll
-        static void startDatabase(@TempDir Path data) throws Exception {
-            database = DatabaseServer.postgres(data);
-        }
-
-        @AfterAll
-        static void stopDatabase() {
-            if (database != null) {
-                database.close();
-            }
-        }
-
-        @Override
-        String url() {
-            return database.url();
-        }
     }
 
     private DatabaseServer start(String database) throws Exception {

@@ -66,8 +66,9 @@ public class OutboxRelayTest {
             var table = new OutboxTable(source, "gridspace_outbox", false);
             table.prepare(OutboxProperties.Initialization.EMBEDDED);
             relay = new OutboxRelay(table, GridConnection.to("test", grid, false), times);
-            outbox = new JdbcOutbox(table, relay);
-            transactions = new TransactionTemplate(new JdbcTransactionManager(source));
+            var observed = new ObservedTransactions();
+            outbox = new JdbcOutbox(table, relay, observed);
+            transactions = new TransactionTemplate(observed.observe(new JdbcTransactionManager(source)));
             instances.add(this);
         }
 

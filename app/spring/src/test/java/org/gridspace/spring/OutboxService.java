@@ -24,7 +24,7 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
-import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** An instance of the service in {@link OutboxIT}. It reads commands from its input, and confirms each one with a line. */
@@ -45,7 +45,7 @@ class OutboxService {
         int id;
     }
 
-    private record Storage(PlatformTransactionManager transactions, IntConsumer insert) {}
+    private record Storage(AbstractPlatformTransactionManager transactions, IntConsumer insert) {}
 
     @Bean
     static ObservedDatabase dataSource() {
@@ -85,6 +85,7 @@ class OutboxService {
         try (var context = Applications.of(OutboxService.class).run(args)) {
             ObservedDatabase source = context.getBean(ObservedDatabase.class);
             Storage storage = args[0].equals("JPA") ? jpa(source) : jdbc(source);
+            context.getBean(ObservedTransactions.class).observe(storage.transactions);
             var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (String line = input.readLine(); line != null; line = input.readLine()) {
                 String[] words = line.split(" ", -1);

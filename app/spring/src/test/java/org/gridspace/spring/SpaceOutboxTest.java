@@ -142,6 +142,27 @@ class SpaceOutboxTest {
         }
     }
 
+    static class WithManager {
+        @Bean
+        static JdbcTransactionManager manager(DataSource source) {
+            return new JdbcTransactionManager(source);
+        }
+    }
+
+    @Test
+    void calls_underTheManagerOfABeanOrOfATemplateBean_joinItsTransactions() {
+        try (var context = Applications.of(Applications.InMemory.class, Service.class, WithManager.class)
+                .properties(ENABLED)
+                .run()) {
+            SpaceOutbox outbox = context.getBean(SpaceOutbox.class);
+            new TransactionTemplate(context.getBean(JdbcTransactionManager.class))
+                    .executeWithoutResult(status -> outbox.write(new Mail("ada")));
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> outbox.write(new Mail("bob")));
+
+            awaitMails(context, "ada", "bob");
+        }
+    }
+
     @Test
     void directChanges_inATransaction_throwUnlessTheyAreImmediate() {
         try (var context = start()) {
