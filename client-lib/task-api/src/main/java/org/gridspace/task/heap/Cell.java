@@ -87,8 +87,13 @@ public final class Cell extends HeapObject implements Woven {
      * caller must set it again.
      */
     public @Nullable Object value() {
+        return UnreadableSharedValue.require(stored(), "Run the same release in all processes");
+    }
+
+    /** Like {@link #value()}, but returns an {@link UnreadableSharedValue} if this process cannot read the value. */
+    public @Nullable Object stored() {
         SharedMemory.read(this);
-        return value;
+        return UnreadableSharedValue.retry(value);
     }
 
     /**
@@ -244,6 +249,7 @@ public final class Cell extends HeapObject implements Woven {
         ObjectNode shared = node;
         if (shared != null
                 && element != null
+                && !(element instanceof UnreadableSharedValue)
                 && (element.getClass().isArray() || !SlotCodec.hasFixedEncoding(element))) {
             own(ValueWatcher.class, () -> {
                         shared.heap.endActions.add(this::checkValues);

@@ -546,7 +546,6 @@ final class LocalHeap {
     }
 
     byte[] write(Object value, UnpublishedNodes unpublished) {
-        ProcessLocalTypes.check(value);
         return unpublished.collect(() -> port.write(value));
     }
 

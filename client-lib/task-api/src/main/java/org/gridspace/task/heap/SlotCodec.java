@@ -43,10 +43,21 @@ final class SlotCodec {
         } else if (value instanceof HeapObject object) {
             ObjectNode node = heap.resolver().nodeOf(object, unpublished);
             return reference(node.number, node.fields.type());
-        } else if (value instanceof String text) {
-            return text(text);
         } else if (value.getClass().isArray()) {
             return HeapReference.toArray(heap.resolver().numberOfArray(value, unpublished));
+        } else if (value instanceof SeparateValues list) {
+            return list.isPlain() ? value(List.copyOf(list), known, unpublished) : list.write(heap, unpublished);
+        }
+        ProcessLocalTypes.check(value);
+        return writeCopy(value, known, unpublished);
+    }
+
+    /** Like {@link #write}, but copies an array instead of sharing it. */
+    byte[] writeCopy(Object value, byte[] known, UnpublishedNodes unpublished) {
+        if (value instanceof String text) {
+            return text(text);
+        } else if (value instanceof UnreadableSharedValue placeholder) {
+            return placeholder.slotIn(heap);
         }
         byte[] box = box(value);
         return box == null ? value(value, known, unpublished) : box;
@@ -120,14 +131,19 @@ final class SlotCodec {
     /** Returns whether a value always has the same encoding, because it is immutable or is encoded as a reference. */
     static boolean hasFixedEncoding(@Nullable Object value) {
         return value == null
+                || isPlain(value)
                 || value instanceof HeapObject
-                || value instanceof String
                 || value instanceof Enum
                 || value.getClass().isArray()
+                || ProcessLocalTypes.isGridSynchronizer(value.getClass());
+    }
+
+    /** Returns whether a value is a string or a boxed primitive. */
+    static boolean isPlain(Object value) {
+        return value instanceof String
                 || value instanceof Number && value.getClass().getName().startsWith("java.lang.")
                 || value instanceof Boolean
-                || value instanceof Character
-                || ProcessLocalTypes.isGridSynchronizer(value.getClass());
+                || value instanceof Character;
     }
 
     private static byte[] reference(long number, String type) {

@@ -245,7 +245,9 @@ final class UpdateApplier {
             }
             heap.dirtyMarker().lentValues().beforeUpdate(node, field);
             if (!isChangedHere(node, field)) {
-                Object value = heap.slotCodec().read(slot);
+                Object value = node.object instanceof Cell cell
+                        ? SeparateValues.read(heap, slot, node.mustReload ? null : cell.known())
+                        : heap.slotCodec().read(slot);
                 if (value != null || slot.length == 0) {
                     put(node, field, value);
                 }

@@ -1,7 +1,6 @@
 package org.gridspace.task.heap;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -81,7 +80,7 @@ final class ValueWatcher {
     private byte @Nullable [] serialize(Object value) {
         try {
             return new ReferencedSharedObjects()
-                    .writing(() -> heap.write(List.of(value), UnpublishedNodes.forComparison(heap)));
+                    .writing(() -> heap.write(value, UnpublishedNodes.forComparison(heap)));
         } catch (RuntimeException e) {
             return null;
         }

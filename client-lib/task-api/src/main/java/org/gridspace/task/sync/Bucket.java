@@ -3,7 +3,10 @@ package org.gridspace.task.sync;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.gridspace.task.heap.Cell;
+import org.gridspace.task.heap.SeparateValues;
+import org.gridspace.task.heap.UnreadableSharedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,22 +48,59 @@ final class Bucket {
     /** Returns the child cells, or null if the cell has not been split. */
     @SuppressWarnings("unchecked") // only malicious code stores other types, which fail on use
     static @Nullable List<Cell> parts(Cell cell) {
-        return cell.value() instanceof List<?> list && list.size() == PARTS + 1
+        return cell.stored() instanceof List<?> list && list.size() == PARTS + 1
                 ? (List<Cell>) list.subList(0, PARTS)
                 : null;
     }
 
-    /** Returns the current keys and values of a cell. */
+    /** Returns the current keys and values of a cell, with placeholders for those that cannot be read. */
     @SuppressWarnings("unchecked") // every element is an Object
     static List<Object> entries(Cell cell) {
-        return cell.value() instanceof List<?> list && list.size() % 2 == 0 ? (List<Object>) list : List.of();
+        Object stored = UnreadableSharedValue.require(
+                cell.stored(),
+                "An earlier release has stored the value together with other mappings. Put one of them again with"
+                        + " this release and the classes that wrote them, or clear the map");
+        return stored instanceof List<?> list && list.size() % 2 == 0 ? (List<Object>) list : List.of();
+    }
+
+    /** Returns a stored key or value, or throws if it is a placeholder. */
+    static @Nullable Object readable(@Nullable Object stored) {
+        return UnreadableSharedValue.require(
+                stored,
+                "The mapping stays in the map. Read it with the classes that wrote it, or discard it with put, remove"
+                        + " or ((GridMap<?, ?>) map).removeUnreadable()");
+    }
+
+    static int removeUnreadable(Cell cell) {
+        cell.enter();
+        try {
+            List<Object> before = entries(cell);
+            var entries = new SeparateValues(before);
+            for (int i = entries.size() - 2; i >= 0; i -= 2) {
+                List<Object> mapping = entries.subList(i, i + 2);
+                if (mapping.stream().anyMatch(UnreadableSharedValue.class::isInstance)) {
+                    mapping.clear();
+                }
+            }
+            if (entries.size() < before.size()) {
+                store(cell, entries);
+            }
+            return (before.size() - entries.size()) / 2;
+        } finally {
+            cell.exit();
+        }
+    }
+
+    private static void store(Cell cell, List<Object> entries) {
+        cell.value(entries.isEmpty() ? null : new SeparateValues(entries));
     }
 
     static void clear(Cell cell, Consumer<Object> removedKeys) {
         cell.enter();
         try {
-            List<Object> entries = entries(cell);
-            if (!entries.isEmpty()) {
+            boolean isUnreadable = cell.stored() instanceof UnreadableSharedValue;
+            List<Object> entries = isUnreadable ? List.of() : entries(cell);
+            if (isUnreadable || !entries.isEmpty()) {
                 cell.value(null);
             }
             for (int i = 0; i < entries.size(); i += 2) {
@@ -80,11 +120,12 @@ final class Bucket {
         return -1;
     }
 
+    /** Returns the value of a key, which may be a placeholder, or null if there is none. */
     @Nullable
     Object get(Object key) {
         int at = indexOf(key);
-        if (at < 0 && depth > 0 && !KeyHash.isPlain(key)) {
-            requireSameHashes(key);
+        if (at < 0 && !KeyHash.isPlain(key) && !(key instanceof Enum)) {
+            requireComparableKeys(key);
         }
         return at < 0 ? null : before.get(at + 1);
     }
@@ -94,7 +135,7 @@ final class Bucket {
         if (parts(cell) != null || entries(cell) != before && !entries(cell).equals(before)) {
             throw new IllegalStateException("Recursive update");
         }
-        List<Object> entries = new ArrayList<>(before);
+        List<Object> entries = new SeparateValues(before);
         int at = indexOf(key);
         if (value == null && at >= 0) {
             entries.subList(at, at + 2).clear();
@@ -105,12 +146,17 @@ final class Bucket {
             entries.add(key);
             entries.add(value);
         }
-        if (entries.size() > 2 * MOST && (depth + 1) * PART_BITS < Integer.SIZE) {
+        if (entries.size() > 2 * MOST && (depth + 1) * PART_BITS < Integer.SIZE && hasReadableKeys()) {
             cell.value(split(entries));
             cell.number(PARTS); // lets the space tell an inner node from mappings, and so remove an empty map
         } else {
-            cell.value(entries.isEmpty() ? null : List.copyOf(entries));
+            store(cell, entries);
         }
+    }
+
+    /** A key that cannot be read has no hash code, so its bucket cannot be split. */
+    private boolean hasReadableKeys() {
+        return IntStream.range(0, before.size() / 2).noneMatch(i -> before.get(2 * i) instanceof UnreadableSharedValue);
     }
 
     private List<Object> split(List<Object> entries) {
@@ -124,7 +170,7 @@ final class Bucket {
         List<Object> cells = new ArrayList<>();
         for (List<Object> part : parts) {
             var child = new Cell();
-            child.value(part.isEmpty() ? null : List.copyOf(part));
+            store(child, part);
             cells.add(child);
         }
         cells.add(PARTS);
@@ -132,13 +178,14 @@ final class Bucket {
     }
 
     /**
-     * Explains a failed lookup in a bucket that holds a key for which this process would choose another bucket. The
-     * process that stored that key has computed another hash code for it.
+     * Refuses a failed lookup if the bucket has a key that cannot be read, which may be the wanted one. Also refuses it if
+     * this process would choose another bucket for a key, because the writer has computed another hash code.
      */
-    private void requireSameHashes(Object key) {
+    private void requireComparableKeys(Object key) {
         int hash = hash(key);
         for (int i = 0; i < before.size(); i += 2) {
-            if ((hash(before.get(i)) ^ hash) >>> Integer.SIZE - depth * PART_BITS != 0) {
+            readable(before.get(i));
+            if (depth > 0 && (hash(before.get(i)) ^ hash) >>> Integer.SIZE - depth * PART_BITS != 0) {
                 throw KeyHash.refusal(
                         before.get(i),
                         "its hashCode has changed since it was stored, or differs between processes, as that of an enum"

@@ -21,8 +21,9 @@ final class CellValues {
         watch(root, cell, value);
     }
 
+    /** Returns the value, or a placeholder if it {@linkplain Cell#stored cannot be read}. */
     static @Nullable Object of(Cell cell) {
-        return unwrap(cell.value());
+        return unwrap(cell.stored());
     }
 
     /** {@linkplain Cell#watch Watches} the value of a cell that belongs to the queue or reference with that root. */

@@ -7,6 +7,7 @@ import java.util.function.UnaryOperator;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.task.heap.Cell;
+import org.gridspace.task.heap.UnreadableSharedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,10 +47,16 @@ public final class GridAtomicReference<V> implements Serializable {
     }
 
     @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
+    private @Nullable V value() {
+        return (V) UnreadableSharedValue.require(
+                CellValues.of(cell),
+                "The value stays in the reference. Read it with the classes that wrote it, or replace it with set");
+    }
+
     private @Nullable V change(UnaryOperator<@Nullable V> function, boolean returnsNew) {
         cell.enter();
         try {
-            @Nullable V before = (V) CellValues.of(cell);
+            @Nullable V before = value();
             @Nullable V after = function.apply(before);
             CellValues.put(cell, cell, after);
             return returnsNew ? after : before;
@@ -59,21 +66,25 @@ public final class GridAtomicReference<V> implements Serializable {
     }
 
     /** Returns the current value. */
-    @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
     public @Nullable V get() {
         cell.enter();
         try {
-            Object value = CellValues.of(cell);
+            V value = value();
             CellValues.watch(cell, cell, value);
-            return (V) value;
+            return value;
         } finally {
             cell.exit();
         }
     }
 
-    /** Sets the value. */
+    /** Sets the value, even if this program cannot read the previous one. */
     public void set(@Nullable V value) {
-        change(now -> value, false);
+        cell.enter();
+        try {
+            CellValues.put(cell, cell, value);
+        } finally {
+            cell.exit();
+        }
     }
 
     /** Sets the value. Equivalent to {@link #set}. */
@@ -94,7 +105,7 @@ public final class GridAtomicReference<V> implements Serializable {
     public boolean compareAndSet(@Nullable V expected, @Nullable V value) {
         cell.enter();
         try {
-            boolean equal = Objects.equals(CellValues.of(cell), expected);
+            boolean equal = Objects.equals(value(), expected);
             if (equal) {
                 CellValues.put(cell, cell, value);
             }

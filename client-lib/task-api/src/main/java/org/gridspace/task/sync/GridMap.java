@@ -33,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  * contains an array, or another object without its own {@code hashCode}, is refused. A lookup throws {@code
  * IllegalArgumentException} if it meets a key that another process has hashed differently.
  *
+ * <p>A method that needs a key or value that this program cannot read, for example because its class has changed, throws
+ * {@code IllegalArgumentException} and leaves the mapping in the map. Only {@link #put}, {@link #remove(Object)} and
+ * {@link #replace(Object, Object)} discard such a value. They then return a placeholder, whose use as a {@code V} throws
+ * {@code ClassCastException}.
+ *
  * @param <K> the type of the keys
  * @param <V> the type of the values
  */
@@ -89,7 +94,17 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
      * @param returnsNew whether to return the new value instead of the previous one
      */
     private @Nullable V change(Object key, Function<@Nullable V, @Nullable V> function, boolean returnsNew) {
-        return inBucket(key, bucket -> change(bucket, key, function, returnsNew));
+        return inBucket(key, bucket -> change(bucket, key, before -> function.apply(readable(before)), returnsNew));
+    }
+
+    /** Updates a mapping whose value need not be readable, and returns the previous value. */
+    private @Nullable V overwrite(Object key, Function<@Nullable V, @Nullable V> function) {
+        return inBucket(key, bucket -> change(bucket, key, function, false));
+    }
+
+    @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
+    private @Nullable V readable(@Nullable Object value) {
+        return (V) Bucket.readable(value);
     }
 
     /** Applies an operation to the bucket of a key, while holding the bucket's monitor. */
@@ -129,12 +144,11 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     }
 
     @Override
-    @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
     public @Nullable V get(Object key) {
         return inBucket(key, bucket -> {
-            Object value = bucket.get(key);
+            V value = readable(bucket.get(key));
             watch(bucket.cell, key, value);
-            return (V) value;
+            return value;
         });
     }
 
@@ -159,12 +173,12 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     @Override
     public @Nullable V put(K key, V value) {
         Objects.requireNonNull(value);
-        return change(key, before -> value, false);
+        return overwrite(key, before -> value);
     }
 
     @Override
     public @Nullable V remove(Object key) {
-        return change(key, before -> null, false);
+        return overwrite(key, before -> null);
     }
 
     @Override
@@ -190,7 +204,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     @Override
     public @Nullable V replace(K key, V value) {
         Objects.requireNonNull(value);
-        return change(key, before -> before == null ? null : value, false);
+        return overwrite(key, before -> before == null ? null : value);
     }
 
     @Override
@@ -229,6 +243,19 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     @Override
     public void clear() {
         buckets().forEachRemaining(bucket -> Bucket.clear(bucket, root::unwatch));
+    }
+
+    /**
+     * Discards the mappings whose key or value this program cannot read, one hash bucket at a time.
+     *
+     * @return the number of discarded mappings
+     */
+    public int removeUnreadable() {
+        int count = 0;
+        for (Iterator<Cell> buckets = buckets(); buckets.hasNext(); ) {
+            count += Bucket.removeUnreadable(buckets.next());
+        }
+        return count;
     }
 
     @Override
@@ -324,8 +351,10 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
             K key = (K) entries.get(at);
             V value = (V) entries.get(at + 1);
             at += 2;
+            last = null;
+            Bucket.readable(key);
             last = key;
-            watch(bucket, key, givesValues ? value : null);
+            watch(bucket, key, givesValues ? readable(value) : null);
             return new SimpleEntry<>(key, value) {
                 private static final long serialVersionUID = 1L;
 

@@ -14,12 +14,16 @@ import java.util.function.Consumer;
 import org.gridspace.annotation.Internal;
 import org.gridspace.annotation.PublicApi;
 import org.gridspace.task.heap.Cell;
+import org.gridspace.task.heap.UnreadableSharedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A distributed FIFO queue that threads in all processes can use like a
  * {@link java.util.concurrent.LinkedBlockingQueue}. Each process has its own copies of the elements. An element that a
  * process has taken is not restored if that process exits. Thread-safe.
+ *
+ * <p>A method that would return an element that this program cannot read, for example because its class has changed,
+ * throws {@code IllegalArgumentException} and leaves the element in the queue.
  *
  * @param <E> the type of the elements
  */
@@ -125,9 +129,40 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
         }
     }
 
-    @SuppressWarnings("unchecked") // an element of the wrong type fails when the caller uses it
     private @Nullable E next() {
-        return (E) new QueueRingBuffer(cell).remove();
+        var ring = new QueueRingBuffer(cell);
+        E element = readable(ring.first());
+        if (element != null) {
+            ring.removeFirst();
+        }
+        return element;
+    }
+
+    @SuppressWarnings("unchecked") // an element of the wrong type fails when the caller uses it
+    private @Nullable E readable(@Nullable Object element) {
+        return (E) UnreadableSharedValue.require(
+                element,
+                "The element stays in the queue. Take it with the classes that wrote it, or discard it with"
+                        + " ((GridQueue<?>) queue).removeUnreadableHead()");
+    }
+
+    /**
+     * Discards the first element if this program cannot read it.
+     *
+     * @return whether an element was discarded
+     */
+    public boolean removeUnreadableHead() {
+        cell.enter();
+        try {
+            var ring = new QueueRingBuffer(cell);
+            boolean isUnreadable = ring.first() instanceof UnreadableSharedValue;
+            if (isUnreadable) {
+                ring.removeFirst();
+            }
+            return isUnreadable;
+        } finally {
+            cell.exit();
+        }
     }
 
     @Override
@@ -159,11 +194,10 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
     }
 
     @Override
-    @SuppressWarnings("unchecked") // an element of the wrong type fails when the caller uses it
     public @Nullable E peek() {
         cell.enter();
         try {
-            return (E) new QueueRingBuffer(cell).peek();
+            return readable(new QueueRingBuffer(cell).peek());
         } finally {
             cell.exit();
         }
@@ -201,7 +235,7 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
         if (target instanceof GridQueue<?> queue && queue.cell == cell) {
             throw new IllegalArgumentException("cannot drain a queue into itself");
         }
-        return drain(target::add, most);
+        return drain(element -> target.add(readable(element)), most);
     }
 
     @Override
@@ -210,19 +244,18 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
     }
 
     /** Removes each element only after the receiver has accepted it, and returns their number. */
-    @SuppressWarnings("unchecked") // an element of the wrong type fails when the caller uses it
-    private int drain(Consumer<E> receiver, int most) {
+    private int drain(Consumer<Object> receiver, int most) {
         int count = 0;
         while (count < most) {
             cell.enter();
             try {
                 do {
-                    E element = (E) new QueueRingBuffer(cell).first();
+                    Object element = new QueueRingBuffer(cell).first();
                     if (element == null) {
                         return count;
                     }
                     receiver.accept(element);
-                    next();
+                    new QueueRingBuffer(cell).removeFirst();
                     count++;
                 } while (count < most && count % AT_ONCE != 0);
             } finally {
@@ -293,7 +326,6 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
         }
 
         @Override
-        @SuppressWarnings("unchecked") // an element of the wrong type fails when the caller uses it
         public E next() {
             if (!hasNext()) {
                 throw new NoSuchElementException();
@@ -302,7 +334,7 @@ public final class GridQueue<E> extends AbstractQueue<E> implements BlockingQueu
             isNext = false;
             QueueRingBuffer.Slot slot = slots.get(at++);
             CellValues.watch(cell, slot.cell(), slot.element());
-            return (E) slot.element();
+            return Objects.requireNonNull(readable(slot.element()));
         }
 
         @Override

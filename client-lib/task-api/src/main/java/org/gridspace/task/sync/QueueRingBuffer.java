@@ -172,14 +172,11 @@ final class QueueRingBuffer {
         save();
     }
 
-    /** Removes and returns the first element, or returns null if the queue is empty. */
-    @Nullable
-    Object remove() {
-        Object element = first();
-        if (element != null) {
+    /** Removes the first element, if there is one. */
+    void removeFirst() {
+        if (first() != null) {
             remove(cells(first).get(get(Part.HEAD)));
         }
-        return element;
     }
 
     /** Removes the element that is stored in the given cell. */

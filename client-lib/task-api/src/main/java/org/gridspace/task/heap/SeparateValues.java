@@ -1,0 +1,134 @@
+package org.gridspace.task.heap;
+
+import java.nio.ByteBuffer;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.gridspace.vocabulary.heap.HeapReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A list in a {@link Cell} whose elements are serialized separately. An element that this process cannot read appears as
+ * an {@link UnreadableSharedValue}, and one that it has not replaced keeps its stored bytes. Must not be modified after
+ * it has been put into a cell; thread-safe from then on.
+ *
+ * <p>The stored form is a marker, followed by the length and the {@linkplain SlotCodec slot} of each element.
+ */
+public final class SeparateValues extends AbstractList<Object> {
+    /** Differs from the first byte of every serialized value. */
+    private static final byte MARKER = 'L';
+
+    private final List<Element> elements = new ArrayList<>();
+
+    private static final class Element {
+        final Object value;
+        /** The stored form of the value, or of the one that it has replaced. */
+        volatile byte[] slot;
+        /** The heap in which the slot is known to stand for the value, or null. */
+        volatile @Nullable LocalHeap heap;
+
+        Element(Object value, byte[] slot, @Nullable LocalHeap heap) {
+            this.value = value;
+            this.slot = slot;
+            this.heap = heap;
+        }
+
+        byte[] write(LocalHeap target, UnpublishedNodes unpublished) {
+            if (heap == target) {
+                return slot;
+            }
+            byte[] written = target.slotCodec().writeCopy(value, slot, unpublished);
+            if (unpublished.areSent()) {
+                slot = written;
+                heap = HeapReference.hasReferences(written) ? null : target; // new nodes may yet be rolled back
+            }
+            return written;
+        }
+    }
+
+    /** Creates a list with the elements of another. */
+    public SeparateValues(List<Object> others) {
+        if (others instanceof SeparateValues separate) {
+            elements.addAll(separate.elements);
+        } else {
+            addAll(others);
+        }
+    }
+
+    /**
+     * Decodes the slot of a cell, which may hold such a list or any other value.
+     *
+     * @param before the cell's previous value, whose unchanged elements are not deserialized again
+     */
+    static @Nullable Object read(LocalHeap heap, byte[] slot, @Nullable Object before) {
+        if (slot.length < 2 || slot[0] != HeapReference.VALUE || slot[1] != MARKER) {
+            return UnreadableSharedValue.read(heap, slot);
+        }
+        List<Element> known = before instanceof SeparateValues separate ? separate.elements : List.of();
+        var list = new SeparateValues(List.of());
+        ByteBuffer in = ByteBuffer.wrap(HeapReference.serialized(slot)).position(1);
+        while (in.hasRemaining()) {
+            int length = in.getInt();
+            Objects.checkFromIndexSize(in.position(), length, in.limit());
+            var bytes = new byte[length];
+            in.get(bytes);
+            int at = list.size();
+            Element same = at < known.size() ? known.get(at) : null;
+            list.elements.add(
+                    same != null && same.heap == heap && Arrays.equals(same.slot, bytes)
+                            ? same
+                            : new Element(
+                                    Objects.requireNonNull(UnreadableSharedValue.read(heap, bytes)), bytes, heap));
+        }
+        return list;
+    }
+
+    /** Returns whether every process can read all elements, so that they need not be separated. */
+    boolean isPlain() {
+        return elements.stream().allMatch(element -> SlotCodec.isPlain(element.value));
+    }
+
+    byte[] write(LocalHeap heap, UnpublishedNodes unpublished) {
+        List<byte[]> slots =
+                elements.stream().map(each -> each.write(heap, unpublished)).toList();
+        int length = slots.stream().mapToInt(slot -> Integer.BYTES + slot.length).sum();
+        ByteBuffer out = ByteBuffer.allocate(1 + length).put(MARKER);
+        LongStream.Builder references = LongStream.builder();
+        for (byte[] slot : slots) {
+            out.putInt(slot.length).put(slot);
+            HeapReference.allReferencesMatch(slot, node -> {
+                references.add(node);
+                return true;
+            });
+        }
+        return HeapReference.value(out.array(), references.build().toArray());
+    }
+
+    @Override
+    public Object get(int index) {
+        return Objects.requireNonNull(UnreadableSharedValue.retry(elements.get(index).value));
+    }
+
+    @Override
+    public Object set(int index, Object value) {
+        return elements.set(index, new Element(value, elements.get(index).slot, null)).value;
+    }
+
+    @Override
+    public void add(int index, Object value) {
+        elements.add(index, new Element(value, SlotCodec.NULL, null));
+    }
+
+    @Override
+    public Object remove(int index) {
+        return elements.remove(index).value;
+    }
+
+    @Override
+    public int size() {
+        return elements.size();
+    }
+}

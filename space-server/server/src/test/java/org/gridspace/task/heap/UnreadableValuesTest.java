@@ -1,0 +1,188 @@
+package org.gridspace.task.heap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
+
+import java.io.InvalidObjectException;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.gridspace.task.sync.GridAtomicLong;
+import org.gridspace.task.sync.GridAtomicReference;
+import org.gridspace.task.sync.GridMap;
+import org.gridspace.task.sync.GridQueue;
+import org.gridspace.vocabulary.heap.HeapReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests maps, queues and references with values that one process has stored and another cannot read. */
+class UnreadableValuesTest {
+    private static volatile boolean isMissing;
+
+    private final EngineSpace space = new EngineSpace(getClass().getClassLoader());
+    private final EngineSpace.Process writer = space.process();
+    private final EngineSpace.Process reader = space.process();
+
+    record Good(int number) implements Serializable {}
+
+    /** Can be deserialized only while {@link #isMissing} is false. */
+    record Bad(Object content) implements Serializable {
+        private Object readResolve() throws InvalidObjectException {
+            if (isMissing) {
+                throw new InvalidObjectException("Bad has changed");
+            }
+            return this;
+        }
+    }
+
+    @BeforeEach
+    void hideClass() {
+        isMissing = true;
+    }
+
+    @AfterEach
+    void end() {
+        space.close();
+    }
+
+    private static Cell root(EngineSpace.Process process) {
+        return (Cell) process.heap().resolver().root(1, Cell::new);
+    }
+
+    private static GridMap<Object, Object> map(EngineSpace.Process process) {
+        return new GridMap<>(root(process));
+    }
+
+    private static GridQueue<Object> queue(EngineSpace.Process process) {
+        return new GridQueue<>((Cell) process.heap().resolver().root(2, () -> GridQueue.make(10)));
+    }
+
+    private GridMap<Object, Object> mapWithBadValue() {
+        map(writer).put("good", new Good(1));
+        map(writer).put("bad", new Bad("kept"));
+        return map(reader);
+    }
+
+    @Test
+    void map_withAnUnreadableValue_servesTheOtherKeysAndKeepsTheValue() {
+        var map = mapWithBadValue();
+
+        assertThat(map.get("good")).isEqualTo(new Good(1));
+        assertThat(map.keySet()).containsExactlyInAnyOrder("good", "bad");
+        IntStream.range(0, 40).forEach(i -> map.put(new Good(i), new int[] {i})); // splits the bucket
+        assertThat(map.size()).isEqualTo(42);
+        assertThatThrownBy(() -> map.get("bad")).hasMessageContainingAll("Bad", "stays in the map", "remove");
+        assertThatThrownBy(() -> map.merge("bad", 1, (one, other) -> other)).hasMessageContaining("stays");
+        assertThatThrownBy(() -> List.copyOf(map.values())).hasMessageContaining("stays");
+
+        isMissing = false;
+        assertThat(map(space.process()).get("bad")).isEqualTo(new Bad("kept"));
+        assertThat(map.get("bad")).isEqualTo(new Bad("kept"));
+    }
+
+    @Test
+    void map_withAnUnreadableValue_keepsItsSharedObjectsAlive() {
+        map(writer).put("bad", new Bad(new GridAtomicLong(7)));
+
+        map(reader).put("good", new Good(1));
+
+        assertThat(HeapReference.hasReferences(root(reader).node.known[0])).isTrue();
+    }
+
+    @Test
+    void put_overAnUnreadableValue_replacesItAndDoesNotReportItAsAbsent() {
+        assertThat(mapWithBadValue().put("bad", new Good(2))).isInstanceOf(UnreadableSharedValue.class);
+
+        assertThat(map(writer)).containsOnly(entry("good", new Good(1)), entry("bad", new Good(2)));
+    }
+
+    @Test
+    void remove_ofAnUnreadableValue_removesOnlyThat() {
+        assertThat(mapWithBadValue().remove("bad")).isInstanceOf(UnreadableSharedValue.class);
+
+        assertThat(map(writer)).containsOnly(entry("good", new Good(1)));
+    }
+
+    @Test
+    void map_withAnUnreadableKey_refusesOnlyLookupsThatMayMeanIt() {
+        map(writer).put(new Bad("key"), 1);
+        map(writer).put(new Good(1), 2);
+        var map = map(reader);
+
+        IntStream.range(0, 20).forEach(i -> map.put(i, i));
+        assertThat(map.get(new Good(1))).isEqualTo(2);
+        assertThatThrownBy(() -> map.get(new Good(2))).hasMessageContaining("removeUnreadable()");
+        assertThat(map(writer).get(new Bad("key"))).isEqualTo(1);
+
+        assertThat(map.removeUnreadable()).isEqualTo(1);
+        assertThat(map.get(new Good(2))).isNull();
+        assertThat(map(writer)).hasSize(21);
+    }
+
+    private void storeAsEarlierReleases(Object... keysAndValues) {
+        root(writer).enter();
+        root(writer).value(List.of(keysAndValues));
+        root(writer).exit();
+    }
+
+    @Test
+    void bucket_ofAnEarlierRelease_isSeparatedByTheNextPut() {
+        storeAsEarlierReleases("good", new Good(1), "bad", new Bad("kept"));
+        assertThatThrownBy(() -> map(reader).put("good", 2)).hasMessageContaining("Put one of them again");
+
+        map(writer).put("good", new Good(1));
+
+        assertThat(map(reader).get("good")).isEqualTo(new Good(1));
+        assertThat(map(reader).containsKey("bad")).isTrue();
+    }
+
+    @Test
+    void clear_ofAnUnreadableBucket_emptiesTheMap() {
+        storeAsEarlierReleases("bad", new Bad("gone"));
+
+        map(reader).clear();
+
+        assertThat(map(writer)).isEmpty();
+    }
+
+    @Test
+    void queue_withAnUnreadableHead_keepsItUntilItIsDiscarded() {
+        queue(writer).addAll(List.of("first", new Bad("kept"), "second", "last"));
+        var queue = queue(reader);
+        var taken = new ArrayList<>();
+
+        assertThat(queue.removeUnreadableHead()).isFalse();
+        assertThat(queue.remove("second")).isTrue();
+        assertThatThrownBy(() -> queue.drainTo(taken)).hasMessageContaining("stays in the queue");
+        assertThatThrownBy(queue::take).hasMessageContainingAll("Bad", "removeUnreadableHead()");
+        assertThat(taken).containsExactly("first");
+        assertThat(queue(writer)).containsExactly(new Bad("kept"), "last");
+
+        assertThat(queue.removeUnreadableHead()).isTrue();
+        assertThat(queue.poll()).isEqualTo("last");
+    }
+
+    @Test
+    void clear_ofAQueueWithAnUnreadableElement_emptiesIt() {
+        queue(writer).addAll(List.of(new Bad("gone"), "last"));
+
+        queue(reader).clear();
+
+        assertThat(queue(writer)).isEmpty();
+    }
+
+    @Test
+    void reference_withAnUnreadableValue_keepsItUntilItIsSet() {
+        GridAtomicReference.in(root(writer)).set(new Bad("kept"));
+        var reference = GridAtomicReference.in(root(reader));
+
+        assertThatThrownBy(() -> reference.getAndSet("new")).hasMessageContaining("replace it with set");
+        assertThat(GridAtomicReference.in(root(writer)).get()).isEqualTo(new Bad("kept"));
+
+        reference.set("new");
+        assertThat(GridAtomicReference.in(root(writer)).get()).isEqualTo("new");
+    }
+}
