@@ -1,7 +1,6 @@
 package org.gridspace.codec;
 
 import java.io.InvalidClassException;
-import java.io.ObjectInputStream;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -9,8 +8,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the renamed and removed fields that a class and its superclasses declare. The annotations are found by their names,
@@ -41,24 +40,32 @@ public record DeclaredChanges(Map<String, List<String>> formerNames, Set<String>
         return OF_CLASS.get(type);
     }
 
-    /**
-     * Finds the place for a stored field of a shared value, whose local class has no such field.
-     *
-     * @return the field's new name, or null if its value may be dropped
-     * @throws InvalidClassException if the class does not declare the change
-     */
-    public static @Nullable String newName(Class<?> type, String stored) throws InvalidClassException {
-        if (Reflection.isJdkClass(type)
-                || AllowList.isGridspaceOrJini(type)
-                || Reflection.declaredMethod(type, "readObject", ObjectInputStream.class)
-                || of(type).removed.contains(stored)) {
-            return null;
+    /** Implements {@link org.gridspace.graph.ChangedFields} for shared values, with the rule for a take of an entry. */
+    public static List<String> localNames(Class<?> type, List<String> stored, List<String> local)
+            throws InvalidClassException {
+        if (local.containsAll(stored) || Reflection.isJdkClass(type) || AllowList.isGridspaceOrJini(type)) {
+            return stored;
         }
-        return of(type).formerNames.entrySet().stream()
-                .filter(field -> field.getValue().contains(stored))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElseThrow(() -> new InvalidClassException(DroppedValues.refusal(type, stored)));
+        Map<String, Integer> indexes = of(type).indexes(local, stored);
+        var dropped = new DroppedValues(DroppedValues.Rule.REFUSE, type, CodecWarnings.NONE);
+        dropped.add(type, stored.stream().filter(name -> !indexes.containsKey(name)).toList(), false);
+        if (dropped.refusal() != null) {
+            throw new InvalidClassException(dropped.refusal());
+        }
+        return stored.stream()
+                .map(name -> Optional.ofNullable(indexes.get(name)).map(local::get).orElse(name))
+                .toList();
+    }
+
+    /** Returns the index of each local field by the name under which it is stored. */
+    Map<String, Integer> indexes(List<String> local, List<String> stored) {
+        var indexes = new HashMap<String, Integer>();
+        for (int i = 0; i < local.size(); i++) {
+            String name = local.get(i);
+            int former = stored.contains(name) ? -1 : formerIndex(name, stored);
+            indexes.putIfAbsent(former < 0 || local.contains(stored.get(former)) ? name : stored.get(former), i);
+        }
+        return indexes;
     }
 
     private static List<String> names(AnnotatedElement element, String annotation) {

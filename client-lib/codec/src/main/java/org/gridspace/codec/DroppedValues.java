@@ -53,7 +53,9 @@ final class DroppedValues {
         if (names.isEmpty()) {
             return;
         }
-        String text = refusal(type, names);
+        String text = "the stored fields [" + Texts.cleaned(names, MAX_NAMES_LENGTH)
+                + "] need @FormerName or @RemovedFields in " + type.getName()
+                + ", or a program with the class that wrote them";
         if (rule == Rule.WARN) {
             warnings.warn("Values are dropped on reading: " + text);
         } else {
@@ -61,10 +63,10 @@ final class DroppedValues {
         }
     }
 
-    static String refusal(Class<?> type, String names) {
-        return "the stored fields [" + Texts.cleaned(names, MAX_NAMES_LENGTH)
-                + "] need @FormerName or @RemovedFields in " + type.getName()
-                + ", or a program with the class that wrote them";
+    /** Returns why a value must not be dropped, or null. */
+    @Nullable
+    String refusal() {
+        return refusal;
     }
 
     /** Throws if a value must not be dropped. */

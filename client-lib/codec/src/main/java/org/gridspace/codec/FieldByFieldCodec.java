@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -205,12 +205,7 @@ final class FieldByFieldCodec implements ValueEncoder {
                     + " version that wrote the value, and a field name occurs twice; the local ones are " + names);
         }
         Arrays.setAll(values, i -> initialValue(fields[i].getType()));
-        var indexes = new HashMap<String, Integer>();
-        for (int i = 0; i < fields.length; i++) {
-            String name = names.get(i);
-            int former = stored.contains(name) ? -1 : DeclaredChanges.of(type).formerIndex(name, stored);
-            indexes.putIfAbsent(former < 0 || names.contains(stored.get(former)) ? name : stored.get(former), i);
-        }
+        Map<String, Integer> indexes = DeclaredChanges.of(type).indexes(names, stored);
         var dropped = new ArrayList<String>();
         int read = 0;
         for (String name : stored) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which classes an object graph from an untrusted writer may contain. No method initializes a class.
  * Implementations are thread-safe.
  */
-public interface AllowedClasses {
+public interface AllowedClasses extends ChangedFields {
     /** Returns the loader that resolves the classes in the graph. */
     ClassLoader loader();
 

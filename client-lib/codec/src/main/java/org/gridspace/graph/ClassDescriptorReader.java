@@ -7,7 +7,6 @@ import java.io.StreamCorruptedException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.gridspace.graph.StreamClassDescriptor.StreamLevel;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +21,15 @@ final class ClassDescriptorReader {
 
     private static final int MAX_LEVELS = 1_000;
 
-    /** The conversions that Java makes without a cast although they can lose digits, as pairs of type codes. */
-    private static final Set<String> ROUNDING = Set.of("IF", "JF", "JD");
-
     private final Input in;
     private final ClassLoader loader;
+    private final ChangedFields changes;
 
     private final List<StreamClassDescriptor> classes = new ArrayList<>();
 
-    ClassDescriptorReader(Input in, ClassLoader loader) {
+    ClassDescriptorReader(Input in, ClassLoader loader, ChangedFields changes) {
         this.in = in;
+        this.changes = changes;
         this.loader = loader;
     }
 
@@ -113,13 +111,27 @@ final class ClassDescriptorReader {
                 ? null
                 : level(layout, owner.isEmpty() ? layout.type().getName() : owner);
         int count = in.readVarInt(true);
-        List<SerializedField> slots = new ArrayList<>();
+        List<String> names = new ArrayList<>();
+        var kinds = new StringBuilder();
         for (int i = 0; i < count; i++) {
-            String name = StringEncoding.read(in);
-            char kind = (char) in.readByte();
-            slots.add(level == null ? SerializedField.unknown(name, kind) : slot(level, name, kind));
+            names.add(StringEncoding.read(in));
+            kinds.append((char) in.readByte());
         }
-        return new StreamLevel(level, slots.toArray(new SerializedField[0]));
+        List<String> local = new ArrayList<>();
+        for (int i = 0; level != null && i < level.slots().length; i++) {
+            local.add(level.slots()[i].name());
+        }
+        if (layout != null) {
+            names = changes.localNames(level == null ? layout.type() : level.owner(), names, local);
+        }
+        var slots = new SerializedField[names.size()];
+        for (int i = 0; i < slots.length; i++) {
+            int index = local.indexOf(names.get(i));
+            slots[i] = level == null || index < 0
+                    ? SerializedField.unknown(names.get(i), kinds.charAt(i))
+                    : slot(level.slots()[index], kinds.charAt(i));
+        }
+        return new StreamLevel(level, slots);
     }
 
     private static @Nullable HierarchyLevel level(ClassLayout layout, String owner) {
@@ -132,32 +144,13 @@ final class ClassDescriptorReader {
         return null;
     }
 
-    private static SerializedField slot(HierarchyLevel level, String name, char kind) throws InvalidClassException {
-        SerializedField local = slot(level, name);
-        boolean isChecked = ChangedFields.RULE.isBound() && !ClassLayout.isJdk(level.owner());
-        if (local == null && isChecked) {
-            local = slot(level, ChangedFields.RULE.get().newName(level.owner(), name));
-        }
-        if (local == null) {
-            return SerializedField.unknown(name, kind);
-        } else if ((local.isPrimitive() ? local.type() : 'L') == kind) {
+    private static SerializedField slot(SerializedField local, char kind) throws InvalidClassException {
+        if ((local.isPrimitive() ? local.type() : 'L') == kind) {
             return local;
-        } else if (isChecked && (!level.owner().isRecord() || ROUNDING.contains("" + kind + local.type()))) {
-            throw new InvalidClassException(
-                    level.owner().getName(),
-                    "the field " + local.name()
-                            + " was stored with another type; use a program with the class that wrote it");
+        } else if (!local.owner().isRecord() && !ClassLayout.isJdk(local.owner())) {
+            throw ChangedFields.retyped(local.owner(), local.name());
         }
-        return SerializedField.unknown(local.name(), kind); // a record's constructor converts the value, or throws
-    }
-
-    private static @Nullable SerializedField slot(HierarchyLevel level, @Nullable String name) {
-        for (SerializedField slot : level.slots()) {
-            if (slot.name().equals(name)) {
-                return slot;
-            }
-        }
-        return null;
+        return SerializedField.unknown(local.name(), kind); // RecordFactory converts the value, or refuses it
     }
 
     private @Nullable Class<?> find(String name) {

@@ -52,7 +52,7 @@ final class GraphReader {
         this.length = length;
         this.in = in;
         this.readHooks = readHooks;
-        this.classes = new ClassDescriptorReader(in, loader);
+        this.classes = new ClassDescriptorReader(in, loader, readHooks);
     }
 
     @Nullable

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** A callback that customizes how an object graph from a trusted writer is read. Called on the reading thread. */
-public interface ReadHooks {
+public interface ReadHooks extends ChangedFields {
     /** Leaves all objects unchanged. */
     ReadHooks TRUSTING = new ReadHooks() {};
 

@@ -7,6 +7,7 @@ import java.lang.invoke.VarHandle;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,10 @@ final class RecordFactory {
     private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassCache<>(Class::getRecordComponents);
 
     private static final ClassValue<long[]> OFFSETS = new ClassCache<>(RecordFactory::offsets);
+
+    /** The conversions between primitive numbers that never change a value, as pairs of type codes. */
+    private static final Set<String> EXACT =
+            Set.of("BS", "BI", "BJ", "BF", "BD", "SI", "SJ", "SF", "SD", "IJ", "ID", "FD");
 
     private RecordFactory() {}
 
@@ -80,6 +85,7 @@ final class RecordFactory {
     private static boolean holds(Object record, SerializedField field, @Nullable Object given) {
         if (field.isPrimitive()) {
             return given == null
+                    || BoxedPrimitives.type(given) != field.type()
                     || field.numberOf(record) == SerializedField.bits(given)
                     || field.isNamedLikeHashCode();
         }
@@ -110,12 +116,23 @@ final class RecordFactory {
                 .asSpreader(Object[].class, factory.type().parameterCount());
     }
 
+    private static boolean fits(@Nullable Object value, Class<?> type) {
+        if (value == null || !type.isPrimitive()) {
+            return value == null ? !type.isPrimitive() : type.isInstance(value);
+        }
+        String stored = String.valueOf(BoxedPrimitives.type(value));
+        return stored.equals(type.descriptorString()) || EXACT.contains(stored + type.descriptorString());
+    }
+
     private static Object construct(Class<?> type, Map<String, @Nullable Object> values) throws IOException {
         RecordComponent[] components = COMPONENTS.get(type);
         @Nullable Object[] arguments = new @Nullable Object[components.length];
         for (int i = 0; i < arguments.length; i++) {
             Object value = values.get(components[i].getName());
             Class<?> wanted = components[i].getType();
+            if (values.containsKey(components[i].getName()) && !fits(value, wanted)) {
+                throw ChangedFields.retyped(type, components[i].getName());
+            }
             arguments[i] = value == null && wanted.isPrimitive()
                     ? SerializedField.boxed(wanted.descriptorString().charAt(0), 0)
                     : value;

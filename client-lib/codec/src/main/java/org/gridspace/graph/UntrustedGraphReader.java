@@ -51,7 +51,7 @@ final class UntrustedGraphReader {
         this.length = length;
         this.allowed = allowed;
         this.checker = new UntrustedClassChecker(allowed);
-        this.classes = new ClassDescriptorReader(in, allowed.loader());
+        this.classes = new ClassDescriptorReader(in, allowed.loader(), allowed);
         this.budget = new ReadBudget(length, allowed);
         this.keys = new UntrustedKeyChecker(allowed, budget);
         this.guard = new JdkHookGuard(allowed, budget, keys);

@@ -170,7 +170,7 @@ public final class SharedValues {
         TaskDataKey key = currentKey.get();
         try {
             return origin == Origin.JOB_IN_PROCESS || key != null && key.verifies(purpose(), 0, bytes)
-                    ? SharedValueFormat.read(bytes, loader, allowed.skippedHooks())
+                    ? SharedValueFormat.read(bytes, loader, allowed)
                     : SharedValueFormat.readUntrusted(bytes, allowed);
         } catch (RefusedClassException e) {
             throw new IllegalArgumentException(

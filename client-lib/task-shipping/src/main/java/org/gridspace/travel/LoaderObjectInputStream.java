@@ -9,11 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 /** An object input stream that resolves classes with one class loader. Confined to one thread. */
 public class LoaderObjectInputStream extends ObjectInputStream {
-    private final ClassLoader loader;
+    protected final ClassLoader loader;
 
     /** Creates a stream that reads Java serialization data. */
     public LoaderObjectInputStream(byte[] bytes, ClassLoader loader) throws IOException {
-        super(new ByteArrayInputStream(bytes));
+        this(new ByteArrayInputStream(bytes), loader);
+    }
+
+    protected LoaderObjectInputStream(ByteArrayInputStream source, ClassLoader loader) throws IOException {
+        super(source);
         this.loader = loader;
     }
 

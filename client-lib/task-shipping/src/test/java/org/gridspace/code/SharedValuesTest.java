@@ -1,5 +1,6 @@
 package org.gridspace.code;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,6 +92,12 @@ class SharedValuesTest {
     void value_storedByAnEarlierRelease_isFilteredToo() {
         var strict = new SharedValues(Set.of(), SharedValuesTest.class.getClassLoader());
         assertThatThrownBy(() -> strict.read(STORED_WHEEL)).hasMessageContaining(Part.class.getName());
+    }
+
+    @Test
+    void value_storedByAnEarlierReleaseWithAnotherField_isRefused() {
+        byte[] stored = new String(STORED_WHEEL, ISO_8859_1).replace("whole", "owner").getBytes(ISO_8859_1);
+        assertThatThrownBy(() -> values.read(stored)).hasMessageContainingAll("[owner]", "@FormerName");
     }
 
     /** Programs of the level 3 release read no other form from an object that is shared by name. */

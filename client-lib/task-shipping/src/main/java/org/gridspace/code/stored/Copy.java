@@ -37,7 +37,7 @@ final class Copy implements Serializable {
         PlainObjectBuilder builder = PlainObjectBuilder.of(found);
         made = builder.instance();
         int count = in.readInt();
-        if (count < 0 || count % PARTS != 0 || count / PARTS > builder.fieldCount()) {
+        if (count < 0 || count % PARTS != 0) {
             throw new InvalidObjectException(
                     "malformed shared value: the list of field names and values has an invalid length for " + type
                             + ": " + count);
@@ -45,7 +45,7 @@ final class Copy implements Serializable {
         for (int i = 0; i < count; i += PARTS) {
             parts.add(new Part(text(in), text(in), in.readObject()));
         }
-        made = builder.build(parts);
+        made = builder.build(builder.withLocalNames(parts));
         makes.onCreated(this);
     }
 

@@ -1,5 +1,6 @@
 package org.gridspace.code.stored;
 
+import java.io.InvalidClassException;
 import java.io.InvalidObjectException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
@@ -9,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.gridspace.codec.DeclaredChanges;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +59,15 @@ final class PlainObjectBuilder {
         return instance;
     }
 
-    int fieldCount() {
-        return fields.size();
+    /** Applies the changes that the class declares. */
+    List<Copy.Part> withLocalNames(List<Copy.Part> parts) throws InvalidClassException {
+        List<String> names = DeclaredChanges.localNames(
+                type,
+                parts.stream().map(Copy.Part::field).toList(),
+                fields.stream().map(Field::getName).toList());
+        return IntStream.range(0, parts.size())
+                .mapToObj(i -> new Copy.Part(parts.get(i).owner(), names.get(i), parts.get(i).value()))
+                .toList();
     }
 
     Object build(List<Copy.Part> parts) throws InvalidObjectException {

@@ -8,11 +8,10 @@ import java.io.NotSerializableException;
 import java.io.ObjectInputFilter;
 import java.io.OutputStream;
 import java.lang.invoke.SerializedLambda;
-import org.gridspace.codec.DeclaredChanges;
-import org.gridspace.graph.ChangedFields;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.WriteHooks;
+import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.ValueOutputStream;
 import org.gridspace.travel.allow.ResultAllowList;
 import org.gridspace.travel.allow.SerialStreamFilter;
@@ -53,16 +52,18 @@ public final class SharedValueFormat {
     /** Deserializes a value that a trusted process wrote. */
     public static @Nullable Object read(byte[] bytes, ClassLoader loader, ReadHooks hooks)
             throws IOException, ClassNotFoundException {
-        return ObjectGraph.isGraph(bytes)
-                ? readGraph(() -> ObjectGraph.read(bytes, loader, hooks))
+        ByteArrayInputStream graph = graph(bytes);
+        return graph != null
+                ? ObjectGraph.read(graph, graph.available(), loader, hooks)
                 : StoredValueInput.read(bytes, loader, info -> ObjectInputFilter.Status.ALLOWED, hooks);
     }
 
     /** Deserializes a value that anybody may have written. */
     public static @Nullable Object readUntrusted(byte[] bytes, ResultAllowList allowed)
             throws IOException, ClassNotFoundException {
-        if (ObjectGraph.isGraph(bytes)) {
-            return readGraph(() -> ObjectGraph.readUntrusted(new ByteArrayInputStream(bytes), bytes.length, allowed));
+        ByteArrayInputStream graph = graph(bytes);
+        if (graph != null) {
+            return ObjectGraph.readUntrusted(graph, graph.available(), allowed);
         }
         var filter = new SerialStreamFilter(allowed, bytes.length);
         try {
@@ -73,18 +74,12 @@ public final class SharedValueFormat {
         }
     }
 
-    /** Refuses to drop a stored field, because the value may be stored again, for example with its neighbors in a map. */
-    @SuppressWarnings("checkstyle:IllegalCatch") // a scoped operation declares only one checked exception
-    public static @Nullable Object readGraph(ScopedValue.CallableOp<@Nullable Object, Exception> reading)
-            throws IOException, ClassNotFoundException {
-        try {
-            return ScopedValue.where(ChangedFields.RULE, (type, stored) -> DeclaredChanges.newName(type, stored))
-                    .call(reading);
-        } catch (IOException | ClassNotFoundException | RuntimeException e) {
-            throw e;
-        } catch (Exception e) {
-            throw new IOException(e);
-        }
+    /** Returns the object graph of a value or of a subtask's result, or null if the bytes use Java serialization. */
+    private static @Nullable ByteArrayInputStream graph(byte[] bytes) {
+        int start = ResultHeader.isPresentIn(bytes) ? ResultHeader.BYTES : 0;
+        return start > 0 || ObjectGraph.isGraph(bytes)
+                ? new ByteArrayInputStream(bytes, start, bytes.length - start)
+                : null;
     }
 
     /** Rejects lambdas, because Java serialization cannot read those that only weaving has made serializable. */

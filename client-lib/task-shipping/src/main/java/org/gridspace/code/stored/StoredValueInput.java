@@ -5,20 +5,16 @@ import java.io.InvalidClassException;
 import java.io.InvalidObjectException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectStreamClass;
-import java.io.ObjectStreamField;
 import java.io.Serializable;
 import java.lang.reflect.Modifier;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.gridspace.codec.ClassFilterInfo;
-import org.gridspace.codec.DeclaredChanges;
 import org.gridspace.codec.HashingCostGuard;
 import org.gridspace.graph.ReadHooks;
-import org.gridspace.travel.LoaderObjectInputStream;
 import org.gridspace.travel.allow.SerialStreamFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +23,13 @@ import org.jspecify.annotations.Nullable;
  * non-serializable objects with stand-ins. This stream reads each stand-in as the class in this package that has the
  * same simple name. Confined to one thread.
  */
-final class StoredValueInput extends LoaderObjectInputStream {
+final class StoredValueInput extends ChangedClassInput {
     private static final Map<String, Class<?>> STAND_INS = Map.of(
             "org.gridspace.parcel.Copy", Copy.class,
             "org.gridspace.parcel.Container", Container.class,
             "org.gridspace.parcel.Named", Named.class,
             "org.gridspace.parcel.Named$Kind", Named.Kind.class);
 
-    private final ClassLoader loader;
     private final ObjectInputFilter filter;
     private final ReadHooks hooks;
     private final List<Copy> copies = new ArrayList<>();
@@ -43,7 +38,6 @@ final class StoredValueInput extends LoaderObjectInputStream {
     private StoredValueInput(byte[] bytes, ClassLoader loader, ObjectInputFilter filter, ReadHooks hooks)
             throws IOException {
         super(bytes, loader);
-        this.loader = loader;
         this.filter = filter;
         this.hooks = hooks;
         this.cost = new HashingCostGuard(bytes.length);
@@ -55,7 +49,7 @@ final class StoredValueInput extends LoaderObjectInputStream {
      *
      * @param filter checks every class before it is instantiated
      * @throws InvalidClassException if the filter rejects a class
-     * @throws InvalidObjectException if computing the objects' hash codes would take too long
+     * @throws InvalidObjectException if computing the hash codes of untrusted objects would take too long
      */
     static @Nullable Object read(byte[] bytes, ClassLoader loader, ObjectInputFilter filter, ReadHooks hooks)
             throws IOException, ClassNotFoundException {
@@ -83,32 +77,15 @@ final class StoredValueInput extends LoaderObjectInputStream {
     protected @Nullable Object resolveObject(Object read) throws IOException {
         if (filter instanceof SerialStreamFilter untrusted) {
             untrusted.checkObject(read);
+            cost.add(read);
         }
-        cost.add(read);
         return hooks.resolve(read);
     }
 
     @Override
     protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
         Class<?> standIn = STAND_INS.get(description.getName());
-        if (standIn != null) {
-            return standIn;
-        }
-        Class<?> type = super.resolveClass(description);
-        for (ObjectStreamField field : description.getFields()) {
-            if (!declares(type, field.getName()) && DeclaredChanges.newName(type, field.getName()) != null) {
-                throw new InvalidClassException(
-                        type.getName(),
-                        "@FormerName does not apply to shared values that were stored as Serializable; keep the name "
-                                + field.getName());
-            }
-        }
-        return type;
-    }
-
-    private static boolean declares(Class<?> type, String field) {
-        return Arrays.stream(type.getDeclaredFields())
-                .anyMatch(each -> each.getName().equals(field));
+        return standIn == null ? super.resolveClass(description) : standIn;
     }
 
     /**

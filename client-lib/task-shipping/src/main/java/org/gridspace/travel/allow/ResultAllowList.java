@@ -1,19 +1,24 @@
 package org.gridspace.travel.allow;
 
+import java.io.InvalidClassException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.gridspace.codec.DeclaredChanges;
 import org.gridspace.graph.AllowedClasses;
 import org.gridspace.graph.ClassLayout;
+import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.SkippedHooks;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The classes that untrusted workers may send to a job: JDK values and collections, the program's classes, the library
- * classes of a {@link ResultTypeClosure}, exceptions, and the classes that the job accepts by name. Thread-safe.
+ * classes of a {@link ResultTypeClosure}, exceptions, and the classes that the job accepts by name. It is also the
+ * callback for shared state from a trusted writer. Both kinds of readers refuse to drop a stored field. Thread-safe.
  */
-public final class ResultAllowList implements AllowedClasses {
+public final class ResultAllowList implements AllowedClasses, ReadHooks {
     private final DeserializationHookPolicy hooks;
     private final Set<String> named;
     private final ClassLoader loader;
@@ -66,6 +71,17 @@ public final class ResultAllowList implements AllowedClasses {
     /** Returns the classes that have arrived in this process without their deserialization methods. */
     public SkippedHooks skippedHooks() {
         return skipped;
+    }
+
+    @Override
+    public void onUntrustedClass(Class<?> type) {
+        skipped.onUntrustedClass(type);
+    }
+
+    @Override
+    public List<String> localNames(Class<?> type, List<String> stored, List<String> local)
+            throws InvalidClassException {
+        return DeclaredChanges.localNames(type, stored, local);
     }
 
     private synchronized boolean admit(Class<?> type) {

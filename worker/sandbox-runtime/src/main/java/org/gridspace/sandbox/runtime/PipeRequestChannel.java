@@ -211,7 +211,7 @@ final class PipeRequestChannel implements TaskRequestChannel {
 
     @Override
     public @Nullable Object read(byte[] bytes) throws Exception {
-        return SharedValueSerializer.read(bytes, loader);
+        return loader.guard().readTrusted(bytes);
     }
 
     @Override

@@ -108,7 +108,7 @@ final class ProgramStateRestorer {
         Object opened = body[1];
         isSubtask = opened instanceof byte[];
         if (opened instanceof byte[] serialized) {
-            opened = SharedValueSerializer.read(serialized, loader);
+            opened = loader.guard().readTrusted(serialized);
         }
         String[] variables = body.length > 3 && !loader.allowsLocalChanges() ? (String[]) body[2] : NO_TEXTS;
         if (opened != null && !loader.allowsLocalChanges()) {

@@ -1,6 +1,5 @@
 package org.gridspace.sandbox.runtime;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectStreamClass;
 import java.io.OutputStream;
@@ -18,7 +17,6 @@ import org.gridspace.graph.SkippedHooks;
 import org.gridspace.graph.StaticFieldIndex;
 import org.gridspace.graph.WriteHooks;
 import org.gridspace.task.file.FileContent;
-import org.gridspace.travel.ResultHeader;
 import org.gridspace.travel.TaskDataKey;
 import org.gridspace.travel.ValueOutputStream;
 import org.gridspace.travel.allow.ClassPatterns;
@@ -183,15 +181,15 @@ final class TaskDataGuard implements WriteHooks {
     @Nullable
     Object open(byte[] bytes, String purpose, long number) throws IOException, ClassNotFoundException {
         if (isAuthentic(bytes, purpose, number)) {
-            return SharedValueSerializer.read(bytes, loader);
+            return readTrusted(bytes);
         }
         try {
-            return readUntrusted(bytes);
+            return SharedValueFormat.readUntrusted(bytes, allowed);
         } catch (IOException | ClassNotFoundException | RuntimeException | StackOverflowError | LinkageError e) {
             boolean isSharedState =
                     purpose.equals(TaskDataKey.SHARED_OBJECT) || purpose.startsWith(TaskDataKey.SHARED_VALUE_PREFIX);
             if (key == null && !hasQuorum && isSharedState) {
-                return SharedValueSerializer.read(bytes, loader);
+                return readTrusted(bytes);
             }
             throw new UntrustedDataException(e);
         }
@@ -233,11 +231,9 @@ final class TaskDataGuard implements WriteHooks {
                 && namedObjectsKey.verifies(TaskDataKey.NAMED_OBJECT, number, bytes);
     }
 
-    private @Nullable Object readUntrusted(byte[] bytes) throws IOException, ClassNotFoundException {
-        if (!ResultHeader.isPresentIn(bytes)) {
-            return SharedValueFormat.readUntrusted(bytes, allowed);
-        }
-        int length = bytes.length - ResultHeader.BYTES;
-        return ObjectGraph.readUntrusted(new ByteArrayInputStream(bytes, ResultHeader.BYTES, length), length, allowed);
+    /** Reads data that needs no authentication, or has passed it. */
+    @Nullable
+    Object readTrusted(byte[] bytes) throws IOException, ClassNotFoundException {
+        return SharedValueFormat.read(bytes, loader, allowed);
     }
 }

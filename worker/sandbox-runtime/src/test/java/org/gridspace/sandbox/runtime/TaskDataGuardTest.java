@@ -13,7 +13,10 @@ import java.net.URI;
 import java.net.URL;
 import java.security.Permissions;
 import java.security.ProtectionDomain;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.gridspace.child.protocol.UntrustedDataException;
@@ -53,6 +56,18 @@ class TaskDataGuardTest {
         assertThat(trusted(2, 7).open(stored, SHARED_OBJECT, 0)).hasToString("file:/marker");
         assertThatThrownBy(() -> trusted(2, 8).open(stored, SHARED_OBJECT, 0))
                 .isInstanceOf(UntrustedDataException.class);
+    }
+
+    @Test
+    void open_trustedValueWithManySharedReferences_isNotRefused() throws Exception {
+        List<Integer> row = new ArrayList<>(Collections.nCopies(5_000, 1));
+        List<List<Integer>> table = new ArrayList<>(Collections.nCopies(5_000, row));
+        TaskDataGuard guard = trusted(1, 7);
+        byte[] stored = guard.seal(SharedValueSerializer.write(table), table, SHARED_OBJECT, 0);
+
+        assertThat(((List<?>) guard.open(stored, SHARED_OBJECT, 0)).size()).isEqualTo(5_000);
+        assertThatThrownBy(() -> trusted(2, 7).open(stored, SHARED_OBJECT, 0))
+                .hasStackTraceContaining("hash codes");
     }
 
     @Test
