@@ -48,12 +48,14 @@ public record DeclaredChanges(Map<String, List<String>> formerNames, Set<String>
         }
         Map<String, Integer> indexes = of(type).indexes(local, stored);
         var dropped = new DroppedValues(DroppedValues.Rule.REFUSE, type, CodecWarnings.NONE);
-        dropped.add(type, stored.stream().filter(name -> !indexes.containsKey(name)).toList(), false);
+        dropped.add(
+                type, stored.stream().filter(name -> !indexes.containsKey(name)).toList(), false);
         if (dropped.refusal() != null) {
             throw new InvalidClassException(dropped.refusal());
         }
         return stored.stream()
-                .map(name -> Optional.ofNullable(indexes.get(name)).map(local::get).orElse(name))
+                .map(name ->
+                        Optional.ofNullable(indexes.get(name)).map(local::get).orElse(name))
                 .toList();
     }
 

@@ -96,7 +96,8 @@ class SharedValuesTest {
 
     @Test
     void value_storedByAnEarlierReleaseWithAnotherField_isRefused() {
-        byte[] stored = new String(STORED_WHEEL, ISO_8859_1).replace("whole", "owner").getBytes(ISO_8859_1);
+        byte[] stored =
+                new String(STORED_WHEEL, ISO_8859_1).replace("whole", "owner").getBytes(ISO_8859_1);
         assertThatThrownBy(() -> values.read(stored)).hasMessageContainingAll("[owner]", "@FormerName");
     }
 

@@ -94,7 +94,8 @@ public final class SeparateValues extends AbstractList<Object> {
     byte[] write(LocalHeap heap, UnpublishedNodes unpublished) {
         List<byte[]> slots =
                 elements.stream().map(each -> each.write(heap, unpublished)).toList();
-        int length = slots.stream().mapToInt(slot -> Integer.BYTES + slot.length).sum();
+        int length =
+                slots.stream().mapToInt(slot -> Integer.BYTES + slot.length).sum();
         ByteBuffer out = ByteBuffer.allocate(1 + length).put(MARKER);
         LongStream.Builder references = LongStream.builder();
         for (byte[] slot : slots) {

@@ -79,8 +79,7 @@ final class ValueWatcher {
     @SuppressWarnings("checkstyle:IllegalCatch") // runs the program's code, maybe while a thread modifies the value
     private byte @Nullable [] serialize(Object value) {
         try {
-            return new ReferencedSharedObjects()
-                    .writing(() -> heap.write(value, UnpublishedNodes.forComparison(heap)));
+            return new ReferencedSharedObjects().writing(() -> heap.write(value, UnpublishedNodes.forComparison(heap)));
         } catch (RuntimeException e) {
             return null;
         }

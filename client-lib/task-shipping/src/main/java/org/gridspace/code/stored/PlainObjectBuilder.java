@@ -66,7 +66,8 @@ final class PlainObjectBuilder {
                 parts.stream().map(Copy.Part::field).toList(),
                 fields.stream().map(Field::getName).toList());
         return IntStream.range(0, parts.size())
-                .mapToObj(i -> new Copy.Part(parts.get(i).owner(), names.get(i), parts.get(i).value()))
+                .mapToObj(i -> new Copy.Part(
+                        parts.get(i).owner(), names.get(i), parts.get(i).value()))
                 .toList();
     }
 

@@ -66,8 +66,7 @@ class TaskDataGuardTest {
         byte[] stored = guard.seal(SharedValueSerializer.write(table), table, SHARED_OBJECT, 0);
 
         assertThat(((List<?>) guard.open(stored, SHARED_OBJECT, 0)).size()).isEqualTo(5_000);
-        assertThatThrownBy(() -> trusted(2, 7).open(stored, SHARED_OBJECT, 0))
-                .hasStackTraceContaining("hash codes");
+        assertThatThrownBy(() -> trusted(2, 7).open(stored, SHARED_OBJECT, 0)).hasStackTraceContaining("hash codes");
     }
 
     @Test
