@@ -25,6 +25,7 @@ import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.LocalHttp;
 import org.gridspace.discovery.Marks;
 import org.gridspace.discovery.MemberQuery;
+import org.gridspace.discovery.WaitLimit;
 import org.gridspace.failure.PolicyDenied;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
@@ -63,8 +64,11 @@ public final class SpaceHost implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(SpaceHost.class.getName());
 
-    /** The time for which startup waits for a tracker, which the name check needs, before it continues without one. */
-    private static final Duration TRACKER_TIMEOUT = Duration.ofMillis(1_500);
+    /** The time for which the name check waits for a tracker or for other replicas that may be down. */
+    private static final Duration ABSENT_TIMEOUT = Duration.ofMillis(1_500);
+
+    /** The time for which the name check waits for a tracker or a registration that is only slow. */
+    private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(15);
 
     private final SpaceAddress address;
     private final HostedSpace space;
@@ -130,9 +134,11 @@ public final class SpaceHost implements AutoCloseable {
                 replicas.rename(config.name());
             }
             SpaceHost host = start(config, own, log(own.id(), replicas, seed), replicas, closeSteps);
-            if (trackerUp && host.awaitRegistered(TRACKER_TIMEOUT)) {
-                StartupNameCheck.requireFirst(discovery, host.address);
+            if (trackerUp && host.awaitRegistered(needsOtherHosts(config) ? ABSENT_TIMEOUT : BUSY_TIMEOUT)) {
+                StartupNameCheck.requireFirst(
+                        discovery, host.address, config.network().identity());
             }
+            host.space.server().setAccepting(true);
             host.space.watchNameConflicts();
             if (replicas != null) {
                 replicas.startGuestReplicas(host.space.server(), host::closeAsDestroyed);
@@ -156,6 +162,11 @@ public final class SpaceHost implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IOException("Interrupted while starting the host", e);
         }
+    }
+
+    private static boolean needsOtherHosts(SpaceHostConfig config) throws IOException {
+        StorageConfig storage = config.storage();
+        return storage != null && ProgramDataFolder.isReplicated(storage.directory());
     }
 
     /** Checks that no other space has the name, and that no other process has this host's identity. */
@@ -203,7 +214,7 @@ public final class SpaceHost implements AutoCloseable {
      */
     private static Future<Boolean> seekTracker(GridDiscovery discovery) {
         var search = new FutureTask<>(() -> {
-            boolean answers = discovery.awaitTracker(TRACKER_TIMEOUT);
+            boolean answers = discovery.awaitTracker(new WaitLimit(BUSY_TIMEOUT, ABSENT_TIMEOUT, ABSENT_TIMEOUT));
             if (answers) {
                 discovery.spaces(MemberQuery.SPACES.sample(1));
             }
@@ -374,7 +385,9 @@ public final class SpaceHost implements AutoCloseable {
                 storage == null ? null : storage.directory().resolve(CHUNK_DIRECTORY),
                 participants,
                 config.network().identity());
-        return SpaceServer.start(server, log, registration);
+        SpaceServer started = SpaceServer.start(server, log, registration);
+        started.setAccepting(false); // a space that may still lose its name must confirm no write
+        return started;
     }
 
     /** Starts accepting replicas of other hosts' spaces, and finding hosts for the replicas of this host's space. */

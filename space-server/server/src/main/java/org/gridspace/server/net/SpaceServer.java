@@ -149,7 +149,7 @@ public final class SpaceServer implements AutoCloseable {
             loop.set(space);
             var address = new SpaceAddress(config.host(), port, config.spaceId(), config.name());
             var server = new SpaceServer(address, group, listening, accepted, space, config);
-            group.next().execute(() -> listening.config().setAutoRead(true));
+            server.setAccepting(true);
             started = true;
             LOG.log(Level.INFO, "space " + config.name() + " is listening on " + HostPort.text(config.host(), port));
             return server;
@@ -158,6 +158,12 @@ public final class SpaceServer implements AutoCloseable {
                 group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
             }
         }
+    }
+
+    /** Sets whether the server accepts new connections. While it does not, they wait in the queue of its port. */
+    public void setAccepting(boolean isAccepting) {
+        Channel port = Objects.requireNonNull(listening);
+        group.next().execute(() -> port.config().setAutoRead(isAccepting));
     }
 
     /**

@@ -24,7 +24,9 @@ import net.jini.core.transaction.TransactionFactory;
 import net.jini.core.transaction.server.TransactionManager;
 import net.jini.lookup.entry.Name;
 import net.jini.space.JavaSpace05;
+import org.gridspace.client.CuttingProxy;
 import org.gridspace.client.RemoteSpace;
+import org.gridspace.client.SpaceAddress;
 import org.gridspace.discovery.GridDiscovery;
 import org.gridspace.discovery.GridNetwork;
 import org.gridspace.discovery.MemberInfo;
@@ -153,6 +155,23 @@ class SpaceHostTest {
 
     @Test
     void start_twiceAtTheSameMoment_oneGetsTheName() throws Exception {
+        assertOnlyOneOfTwoStarts();
+    }
+
+    @Test
+    void start_twiceWhileTheTrackerIsSlow_oneGetsTheName() throws Exception {
+        var target =
+                new SpaceAddress(tracker.address().host(), tracker.address().port(), UUID.randomUUID(), "tracker");
+        try (var slow = new CuttingProxy(target, 0, 0)) {
+            slow.delayReplies(Duration.ofMillis(1_700));
+            network = GridNetwork.loopback(
+                    new TrackerAddress(GridNetwork.LOOPBACK, slow.address().port()));
+
+            assertOnlyOneOfTwoStarts();
+        }
+    }
+
+    private void assertOnlyOneOfTwoStarts() throws Exception {
         CyclicBarrier together = new CyclicBarrier(2);
         Callable<Object> start = () -> {
             together.await();
