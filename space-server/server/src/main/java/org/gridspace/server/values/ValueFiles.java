@@ -15,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -55,7 +57,11 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
     private volatile boolean isClosed;
 
     // guarded by this
-    private @Nullable RandomAccessFile appender; // of the last file
+    private @Nullable RandomAccessFile appender; // of the last file, unless that has ended
+
+    /** The handles that have written the unsealed files. Linux may forget a write error of a file that is not open. */
+    private final Map<ValueFile, RandomAccessFile> writers = new HashMap<>();
+
     private long lastId;
     private int holds;
     private Checkpoint newest = new Checkpoint(List.of());
@@ -131,7 +137,7 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
             lastId = id;
             return true;
         } catch (IOException e) {
-            endFile();
+            appender = null;
             if (System.nanoTime() - nextWarningNanos >= 0) {
                 nextWarningNanos = System.nanoTime() + WARNING_NANOS;
                 LOG.log(Level.WARNING, "cannot write to " + folder.path() + "; large values stay in the heap: " + e);
@@ -145,13 +151,13 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
             files.get(files.size() - 1).append(appender, id, fields);
             return;
         }
-        endFile();
         var file = new ValueFile(folder.newFile(id));
         try {
             appender = new RandomAccessFile(file.path().toFile(), "rw");
+            writers.put(file, appender);
             file.append(appender, id, fields);
         } catch (IOException e) {
-            endFile();
+            closeWriter(file);
             Files.deleteIfExists(file.path());
             throw e;
         }
@@ -160,15 +166,19 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
         files = List.copyOf(more);
     }
 
-    private void endFile() {
+    private synchronized @Nullable RandomAccessFile writerOf(ValueFile file) {
+        return writers.get(file);
+    }
+
+    private synchronized void closeWriter(ValueFile file) {
+        RandomAccessFile writer = writers.remove(file);
         try {
-            if (appender != null) {
-                appender.close();
+            if (writer != null) {
+                writer.close();
             }
         } catch (IOException e) {
-            LOG.log(Level.DEBUG, "cannot close a file of values; its sync will show whether data is lost", e);
+            LOG.log(Level.DEBUG, "cannot close " + file.path() + ", which is synced or no longer needed", e);
         }
-        appender = null;
     }
 
     @Override
@@ -262,7 +272,7 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
 
     /** Ends the current file. Call it on the space's thread, together with the capture of a snapshot. */
     public synchronized Checkpoint checkpoint() {
-        endFile();
+        appender = null;
         return new Checkpoint(files);
     }
 
@@ -279,7 +289,12 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
                 if (isClosed) {
                     throw new ClosedChannelException();
                 } else if (!file.isSealed()) {
+                    RandomAccessFile writer = writerOf(file);
+                    if (writer != null) {
+                        writer.getFD().sync();
+                    }
                     file.seal(file.path());
+                    closeWriter(file);
                 }
             }
             DirectorySync.force(folder.path());
@@ -407,9 +422,9 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
     public void close() {
         synchronized (this) {
             isClosed = true;
-            endFile();
         }
         background.writeLock().lock();
         background.writeLock().unlock();
+        files.forEach(this::closeWriter);
     }
 }

@@ -3,6 +3,7 @@ package org.gridspace.server.values;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.SyncFailedException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
 import org.gridspace.server.log.DiskRoom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +65,29 @@ class ValueFilesTest {
                 .filter(isLive)
                 .forEach(id -> assertThat(checkpoint.name(id)).isTrue());
         store.collect(checkpoint);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void checkpoint_filesThatAreNotSyncedYet_stayOpenSoThatNoWriteErrorIsForgotten() throws IOException {
+        write(25);
+        Checkpoint checkpoint = store.checkpoint();
+        assertThat(openFiles()).isEqualTo(3);
+
+        store.sync(checkpoint);
+        assertThat(openFiles()).isZero();
+
+        write(1);
+        store.close();
+        assertThat(openFiles()).isZero();
+    }
+
+    private int openFiles() throws IOException {
+        int count = 0;
+        for (File descriptor : Objects.requireNonNull(new File("/proc/self/fd").listFiles())) {
+            count += descriptor.getCanonicalFile().toPath().startsWith(folder.toRealPath()) ? 1 : 0;
+        }
+        return count;
     }
 
     private void restart(long snapshotLastId, LongPredicate isLive) throws IOException {
