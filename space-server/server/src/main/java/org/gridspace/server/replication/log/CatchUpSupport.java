@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import org.apache.ratis.util.LifeCycle;
 import org.gridspace.server.replication.disk.SnapshotFile;
 import org.gridspace.server.replication.disk.SnapshotStore;
 import org.gridspace.server.replication.ratis.LogRetention;
@@ -63,8 +65,12 @@ final class CatchUpSupport {
     /** Purges the log now, and again at intervals while it has entries that are kept only for other members. */
     void purgeLog() {
         try {
-            if (!machine.getLifeCycleState().isClosingOrClosed()
-                    && retention.purge(machine.getServer().join().getDivision(machine.getGroupId()))) {
+            if (machine.getLifeCycleState().isClosingOrClosed()) {
+                return;
+            }
+            RaftServer.Division replica = machine.getServer().join().getDivision(machine.getGroupId());
+            boolean isOpening = replica.getInfo().getLifeCycleState() != LifeCycle.State.RUNNING; // it has no log yet
+            if (isOpening || retention.purge(replica)) {
                 purgeLogSoon();
             }
         } catch (IOException e) {
