@@ -8,17 +8,24 @@ import java.io.IOException;
  */
 public final class HostFailedException extends IOException {
     private static final long serialVersionUID = 1L;
+    private static final String NO_SPACE = "No space left on device";
 
     private final String reason;
     private final boolean hasMadeRoom;
 
     HostFailedException(Exception cause, boolean hasMadeRoom) {
         super(
-                cause.getMessage()
+                reasonOf(cause)
                         + ". The host has stopped; fix the problem and restart it. No acknowledged data is lost",
                 cause);
-        this.reason = String.valueOf(cause.getMessage());
+        this.reason = reasonOf(cause);
         this.hasMadeRoom = hasMadeRoom;
+    }
+
+    /** Java cannot measure inodes, so a host refuses writes in time only when the bytes of its disk run out. */
+    private static String reasonOf(Exception cause) {
+        return String.valueOf(cause.getMessage())
+                .replace(NO_SPACE, NO_SPACE + " (the disk is full, or has no free inodes, which `df -i` shows)");
     }
 
     /** Returns the description of the failure, without the advice. */
