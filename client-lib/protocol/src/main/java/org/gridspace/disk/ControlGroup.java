@@ -67,10 +67,13 @@ public record ControlGroup(Path root) {
     public long obtainableBytes() {
         Path info = root.resolve("proc/meminfo");
         long available = number(info, "MemAvailable:", -1);
+        Path zfs = root.resolve("proc/spl/kstat/zfs/arcstats"); // Linux does not count this cache as available
+        long zfsCache = Math.max(0, number(zfs, "size ", 0) - number(zfs, "c_min ", 0));
+        long ofMachine = available < 0 ? Long.MAX_VALUE : ((available + number(info, "SwapFree:", 0)) << 10) + zfsCache;
         return groups().stream()
                 .filter(group -> memoryLimit(group) < Long.MAX_VALUE)
                 .mapToLong(group -> memoryLimit(group) - occupiedBytes(group))
-                .reduce(available < 0 ? Long.MAX_VALUE : (available + number(info, "SwapFree:", 0)) << 10, Math::min);
+                .reduce(ofMachine, Math::min);
     }
 
     /** Returns the bytes that the processes of a group and their files in memory take, which the kernel cannot drop. */
@@ -121,6 +124,7 @@ public record ControlGroup(Path root) {
         return lines(file).stream()
                 .filter(line -> line.startsWith(label))
                 .map(line -> line.substring(label.length()).replace("kB", "").strip())
+                .map(words -> words.substring(words.lastIndexOf(' ') + 1))
                 .filter(digits -> digits.matches("\\d{1,18}"))
                 .mapToLong(Long::parseLong)
                 .findFirst()

@@ -28,6 +28,14 @@ class ControlGroupTest {
     }
 
     @Test
+    void obtainableBytes_withZfs_includesItsCacheAboveTheMinimum() throws IOException {
+        write("proc/meminfo", "MemAvailable:    2 kB");
+        write("proc/spl/kstat/zfs/arcstats", "c_min        4    1000\nsize         4    9000\nhdr_size     4    70");
+
+        assertThat(new ControlGroup(root).obtainableBytes()).isEqualTo(2_048 + 8_000);
+    }
+
+    @Test
     void limits_ofNestedGroups_areTheLowest() throws IOException {
         write("proc/self/cgroup", "0::/pod/container");
         write("sys/fs/cgroup/pod/memory.max", "1000");

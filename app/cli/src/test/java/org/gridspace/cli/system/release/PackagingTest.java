@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Statically checks the packaging files that cannot be installed on the machine that runs the tests. */
 class PackagingTest {
@@ -87,6 +88,12 @@ class PackagingTest {
                 .singleElement()
                 .satisfies(line -> assertThat(Long.parseLong(line.split("=")[1]) * 1_000)
                         .isGreaterThan(Timeout.CONSUMER_GRACE.millis() + 3_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"gridspace.service", "user.service", "gridspace-consumer@.service"})
+    void unit_thatCanStartSandboxes_getsAControlGroupForTheirLimits(String name) throws IOException {
+        assertThat(read("debian/" + name).lines()).contains("Delegate=memory pids");
     }
 
     @Test
