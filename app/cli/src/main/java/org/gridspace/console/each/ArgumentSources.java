@@ -81,7 +81,15 @@ public record ArgumentSources(
     }
 
     private List<String> namesIn(String header) {
-        return columns == null || header.isEmpty() ? List.of() : List.of(columns.split(header));
+        if (header.contains("\r")) {
+            throw new IllegalArgumentException(
+                    "the lines of the table end with a carriage return alone; save it with LF or CRLF line ends");
+        }
+        return columns == null || header.isEmpty()
+                ? List.of()
+                : Stream.of(columns.split(header))
+                        .map(name -> name.strip().replaceFirst("^\"(.*)\"$", "$1"))
+                        .toList();
     }
 
     private Inputs.Input split(List<String> arguments) {

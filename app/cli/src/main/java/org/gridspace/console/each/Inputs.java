@@ -12,6 +12,7 @@ import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.gridspace.task.GridFile;
@@ -42,12 +43,31 @@ public record Inputs(Iterator<Input> all, long count, List<String> names) {
         return StreamSupport.stream(Spliterators.spliteratorUnknownSize(elements, Spliterator.ORDERED), false);
     }
 
-    /** Replaces the names of columns in the replacement strings of a text with their positions. */
+    /**
+     * Replaces the names of columns in the replacement strings of a text with their positions. A name may differ in case.
+     *
+     * @throws IllegalArgumentException if there are named columns, and a word in braces is neither one of them nor a shell variable
+     */
     public String withPositions(String text) {
         return NAMED.matcher(text).replaceAll(found -> {
-            int index = names.indexOf(found.group(1));
+            String name = found.group(1);
+            boolean isVariable = text.startsWith("$", found.start() - 1);
+            int index = name.isEmpty()
+                    ? -1
+                    : names.contains(name) || isVariable ? names.indexOf(name) : indexInAnyCase(name);
+            if (index < 0 && !isVariable && !names.isEmpty() && name.matches("\\p{L}[\\p{L}\\d_-]*")) {
+                throw new IllegalArgumentException("the table has no column " + name + "; its columns are "
+                        + String.join(", ", names) + ". To pass the braces to the command, write { " + name + " }");
+            }
             return Matcher.quoteReplacement(index < 0 ? found.group() : "{" + (index + 1) + found.group(2) + "}");
         });
+    }
+
+    private int indexInAnyCase(String name) {
+        return IntStream.range(0, names.size())
+                .filter(index -> names.get(index).equalsIgnoreCase(name))
+                .findFirst()
+                .orElse(-1);
     }
 
     /**

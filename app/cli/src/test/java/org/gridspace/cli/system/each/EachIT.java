@@ -98,7 +98,7 @@ class EachIT {
                 seq 5 | each -k --max-args=3 --tag echo; each -k -N0 --dry-run -q echo {#} {} ::: a b
                 each -k -q -N2 printf '%s|' 'x {}y' ::: a b ::: c d
                 printf 'a, b\\n\\n c ,\\n' | each -k --dry-run --colsep , echo {1} {2} {3} = {}
-                printf 'x,y\\r\\n1.a,2\\r\\n\\r\\n3,4\\r\\n' | each -k -C, --header : --tagstring {y} echo {x.} {z}
+                printf 'x,y\\r\\n1.a,2\\r\\n\\r\\n3,4\\r\\n' | each -k -C, --header : --tagstring {y} echo {x.} { z }
                 printf 'n\\tm\\na b\\tc\\n' > t; each --header : 'echo {m} > {n}' :::: t
                 printf 'a  b\\nc d\\ne f\\n' | each -k -N2 -C '[[:space:]]+' echo {4} {1}
                 for c in xdigit word ascii ^alpha; do each -C "x[[:$c:]]" echo {3} {2} {1} ::: 1xg2xf3x-4; done
@@ -179,6 +179,7 @@ class EachIT {
             each printf '[%q]' ::: $'a\\nb'                                     # [$'a\\nb']               # 0
             each {1} {2} ::: echo ::: '$(echo x)'                               # $(echo x)                # 0
             printf '\\357\\273\\277a,b\\r\\n1,2\\r\\n' | each -C, --header : echo {a}{b}. # 12.                # 0
+            printf 'a,b\\n1,2\\n' | each -C, --header : echo {z} 2>&1           # no column z              # 255
             each --verbose --resume echo ::: a 2>&1 | tail -1                   # --cache                  # 0
             PARALLEL='--load 80%' each echo ::: a 2>&1                          # --load in $PARALLEL      # 255
             PARALLEL=4 each echo ::: a                                          # a                        # 0
