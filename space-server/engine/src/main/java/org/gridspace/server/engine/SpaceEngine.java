@@ -136,6 +136,7 @@ public final class SpaceEngine {
         matcher.serveClaims();
         matcher.processRemovals();
         state.store().turns().sweep();
+        state.store().groups().keepUp();
         state.store().trimIndexes();
         residence.runIfDue();
         return outcome;
@@ -326,7 +327,6 @@ public final class SpaceEngine {
         var engine = new SpaceEngine(hash, limits, polling);
         engine.keepValuesIn(values);
         SpaceSnapshot.restore(image, engine.state);
-        engine.state.store().groups().watch(true);
         engine.residence.run(); // for the groups of blocked claims
         return engine;
     }

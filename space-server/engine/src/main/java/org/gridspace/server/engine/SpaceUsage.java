@@ -6,10 +6,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
 import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.command.ValueLoad;
 import org.gridspace.server.engine.entries.AttemptTable;
+import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.ReasonPool;
 import org.gridspace.server.engine.entries.RequestValidator;
@@ -379,6 +381,23 @@ public final class SpaceUsage {
     /** Loads the entries of {@link #loadFor} before the request is logged, so that they count when later ones are admitted. */
     public void load(Command.OfSession command) {
         loads.load(command);
+    }
+
+    /** Returns the command that must come before a claim with groups, so that the claim has no long backlog to index, or null. */
+    public ServiceCommand.@Nullable ExtendIndex stepBefore(Command command) {
+        if (command instanceof Command.OfSession asked
+                && asked.request() instanceof ClaimRequest.Claim claim
+                && claim.groupField() != ClaimRequest.Claim.NO_GROUPS
+                && sessions.get(asked.session()) instanceof Session session
+                && session.scope() == null
+                && !isDone(asked.origin())) {
+            var step = new ServiceCommand.ExtendIndex(claim.template(), claim.groupField(), claim.groupLimit());
+            CompiledTemplate pattern = validator.patternOf(step);
+            return pattern != null && store.groups().isBehind(pattern, step.groupField(), step.groupLimit())
+                    ? step
+                    : null;
+        }
+        return null;
     }
 
     private boolean hasImmediateMatch(List<Template> templates, boolean takes) {

@@ -146,7 +146,17 @@ final class ServiceCommandFormats {
                     19,
                     ServiceCommand.RemoveLost.class,
                     (command, sink) -> sink.numbers(command.entryIds()),
-                    source -> new ServiceCommand.RemoveLost(source.numbers("lost entries"))));
+                    source -> new ServiceCommand.RemoveLost(source.numbers("lost entries"))),
+            LoggedCommandFormat.of(
+                    25,
+                    ServiceCommand.ExtendIndex.class,
+                    (command, sink) -> {
+                        StoredValueCodec.template(command.template(), sink);
+                        sink.number(command.groupField());
+                        sink.number(command.groupLimit());
+                    },
+                    source -> new ServiceCommand.ExtendIndex(
+                            StoredValueCodec.template(source), source.int32("field"), source.int32("limit"))));
 
     /**
      * Reads a feature level. An unsupported level stops the replica, because later commands may have a different

@@ -115,7 +115,8 @@ final class CommandSamples {
                 new ServiceCommand.SetAccess("ada read *"),
                 new ServiceCommand.NameClient(5, "shop"),
                 new ServiceCommand.SetClock(new ClockState(750, 5, -1, 300)),
-                new ServiceCommand.RemoveLost(new long[] {7, 300}));
+                new ServiceCommand.RemoveLost(new long[] {7, 300}),
+                new ServiceCommand.ExtendIndex(new Template(3, new byte[] {0}), 0, 300));
     }
 
     private static List<Command> ofEntries() {

@@ -1,6 +1,10 @@
 package org.gridspace.server.service;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.gridspace.insight.Answer;
@@ -62,6 +66,10 @@ public final class SessionConnection {
     private final ReplyQueue replies;
     private final ToIntFunction<Request> since;
     private final Set<Long> pausedClaims = new HashSet<>();
+
+    /** The claims that wait for an index before they are logged, by sequence number, each with its withdrawals. */
+    private final Map<Long, List<Request>> heldClaims = new HashMap<>();
+
     private RequestTranslator translator = new RequestTranslator(0, "");
     private State state = State.NEW;
     private long session;
@@ -236,7 +244,7 @@ public final class SessionConnection {
             service.submit(command, counted(command, (outcome, now) -> inFlight--));
         } else if (request instanceof ClaimRequest.Release release) {
             release(release, true);
-        } else {
+        } else if (!holdBehindClaim(request)) {
             performIfAdmitted(request.sequence(), service.admission().fitted(command));
         }
         if (request instanceof Request.CloseSession || request instanceof Request.AbandonSession) {
@@ -329,16 +337,36 @@ public final class SessionConnection {
         perform(release.sequence(), request.accept(translator));
     }
 
+    /** Holds back the withdrawal of a claim that is held back itself, and returns whether the request is one. */
+    private boolean holdBehindClaim(Request request) {
+        List<Request> behind =
+                request instanceof Request.Withdraw withdraw ? heldClaims.get(withdraw.matchSequence()) : null;
+        return behind != null && behind.add(request);
+    }
+
     private void performIfAdmitted(long sequence, Command command) {
         hasStartedJob |= service.usage().startsJob(command);
         String refusal = service.admission().refusalOf(command);
         if (refusal == null && quota != null) {
             refusal = quota.refusalOf(command);
         }
-        if (refusal == null) {
+        ServiceCommand.ExtendIndex step = refusal == null ? service.usage().stepBefore(command) : null;
+        if (step != null) {
+            heldClaims.putIfAbsent(sequence, new ArrayList<>());
+            service.indexSteps().await(step, () -> {
+                if (state == State.ATTACHED) { // otherwise the client repeats its request on its next connection
+                    performIfAdmitted(sequence, service.admission().fitted(command));
+                }
+            });
+            return;
+        } else if (refusal == null) {
             perform(sequence, command);
         } else {
             refuse(sequence, Refusal.LIMIT, refusal);
+        }
+        List<Request> withdrawals = heldClaims.remove(sequence);
+        if (withdrawals != null) {
+            withdrawals.forEach(each -> perform(each.sequence(), each.accept(translator)));
         }
     }
 
@@ -519,7 +547,8 @@ public final class SessionConnection {
     /** Detaches a session whose connection closed while the session was being opened. */
     private void openedTooLate(Outcome outcome) {
         if (outcome instanceof Outcome.SessionOpened opened) {
-            service.detachUnattended(opened.session(), opened.attachment());
+            service.submit(
+                    new IdempotentCommand.DetachSession(opened.session(), opened.attachment()), (done, now) -> {});
         }
     }
 }

@@ -57,6 +57,7 @@ public final class SpaceService {
     private final InspectionScheduler inspections;
     private final DeadlineTimer deadlines;
     private final ValueReader valueReader;
+    private IndexSteps indexSteps = new IndexSteps(this);
     private SpaceEngine engine;
     private SpaceUsage usage;
     /** Incremented whenever this replica gains or loses leadership, so that earlier callbacks can be ignored. */
@@ -73,7 +74,6 @@ public final class SpaceService {
     private boolean attaching;
     private final List<DemandMonitor.Subscriber> demandSubscribers = new ArrayList<>();
     private DemandMonitor[] demand = {};
-
     private final SpaceAccessControl permits;
     private QuotaEnforcer quotas;
 
@@ -295,6 +295,10 @@ public final class SpaceService {
         return valueReader;
     }
 
+    IndexSteps indexSteps() {
+        return indexSteps;
+    }
+
     SpaceMemory memory() {
         return memory;
     }
@@ -387,11 +391,6 @@ public final class SpaceService {
         }
     }
 
-    /** Detaches a session that was opened for a connection that has closed in the meantime. */
-    void detachUnattended(long session, long attachment) {
-        submit(new IdempotentCommand.DetachSession(session, attachment), (outcome, now) -> {});
-    }
-
     /** Removes the connection of a closed session, which needs no detach command. */
     void forget(long session, SessionConnection attachment) {
         attached.remove(session, attachment);
@@ -402,6 +401,7 @@ public final class SpaceService {
     private void begin() {
         leads = true;
         memory.reset();
+        indexSteps = new IndexSteps(this);
         inspections.clients().beginTerm();
         authorizers = null;
         quotas = new QuotaEnforcer(permits, usage, timer, this::nowMillis);

@@ -34,7 +34,7 @@ import org.gridspace.entry.WholeNumbers;
  *       Delayed entries can be made due or dead by a template.
  *   <li>A named map, queue or atomic value that holds something outlasts its lease. A space has at most 5,000 of them.
  *       A client can give back the entries of a take. Templates with the flag {@code EntryType.BY_VALUE} select what Java
- *       would select, or are refused.
+ *       would select, or are refused. Work on the groups of a long backlog is done in steps.
  * </ol>
  *
  * <p>Comments identify a release by its newest level: "the level 5 release" supports the levels 1 to 5.
@@ -83,6 +83,9 @@ public final class FeatureLevel {
 
     /** The first level at which a named map, queue or atomic value does not expire while it holds something. */
     public static final int LASTING_CONTENTS = 9;
+
+    /** The first level at which the indexes of groups are extended, and their turns swept, in steps of a bounded size. */
+    public static final int STEPS = 9;
 
     /** The newest level that this release supports. */
     public static final int NEWEST = 9;

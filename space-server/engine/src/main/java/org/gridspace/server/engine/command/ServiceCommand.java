@@ -1,6 +1,7 @@
 package org.gridspace.server.engine.command;
 
 import org.gridspace.vocabulary.Refusal;
+import org.gridspace.vocabulary.Template;
 import org.jspecify.annotations.Nullable;
 
 /** A command that the space service issues itself, outside any client session. */
@@ -14,6 +15,7 @@ public sealed interface ServiceCommand extends Command
                 ServiceCommand.NameClient,
                 ServiceCommand.SetClock,
                 ServiceCommand.RemoveLost,
+                ServiceCommand.ExtendIndex,
                 ServiceCommand.Tick,
                 TwoPhaseCommitCommand {
     @Override
@@ -52,6 +54,9 @@ public sealed interface ServiceCommand extends Command
 
         /** See {@link RemoveLost}. */
         R removeLost(RemoveLost command);
+
+        /** See {@link ExtendIndex}. */
+        R extendIndex(ExtendIndex command);
 
         /** See {@link Tick}. */
         R tick(Tick command);
@@ -180,6 +185,17 @@ public sealed interface ServiceCommand extends Command
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.removeLost(this);
+        }
+    }
+
+    /**
+     * Lets each replica extend its index for the claims with these groups by one step, which changes no outcome. Requires
+     * feature level 9. The outcome is {@link Outcome.Done}.
+     */
+    record ExtendIndex(Template template, int groupField, int groupLimit) implements ServiceCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.extendIndex(this);
         }
     }
 

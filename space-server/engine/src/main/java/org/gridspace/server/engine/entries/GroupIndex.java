@@ -2,6 +2,7 @@ package org.gridspace.server.engine.entries;
 
 import it.unimi.dsi.fastutil.ints.Int2IntOpenHashMap;
 import java.util.Arrays;
+import org.gridspace.vocabulary.RequestLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +13,16 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain TurnTable turn}, whichever is later. The index is derived from the store's sets and turns.
  *
  * <p>The index contains all unfinished and all edited entries. It covers the other ready entries only up to an ID, and is
- * extended when a claim finds no offer among them. A backlog that no claim has passed over therefore takes no memory.
+ * extended when a claim finds no offer among them. So that no claim has to cover a whole backlog, an index that
+ * {@linkplain #isBehind is behind} is also extended in steps between claims, and by as many entries as arrive.
  *
  * <p>An index that is not {@linkplain #isKept kept} serves one claim. It follows only that claim's changes, and stores no
  * more entries of a group than the limit.
  */
 final class GroupIndex {
+    /** The number of offers that an index keeps ready, which is more than the claims in flight normally take. */
+    static final int OFFERS_AHEAD = 2 * RequestLimits.CLAIMED_ENTRIES;
+
     private static final int MIN_STEP_ENTRIES = 16;
     private static final int MAX_STEP_ENTRIES = 1024;
 
@@ -51,6 +56,8 @@ final class GroupIndex {
 
     private final Int2IntOpenHashMap fieldsByTypeId = new Int2IntOpenHashMap(0);
     private long coveredUpTo;
+    private boolean coversAll;
+    private int arrivals;
     private int stepEntries = MIN_STEP_ENTRIES;
     private boolean isKept;
     private long countedBytes;
@@ -175,7 +182,7 @@ final class GroupIndex {
             mayHaveMore = isKept
                     && countedBytes < MAX_INSPECTED_BYTES
                     && coveredUpTo < store.lastId()
-                    && budget.mayBuild(stepBytes())
+                    && budget.mayBuild(bytesOf(stepEntries))
                     && extend();
         }
         long group = groupOf(key);
@@ -206,51 +213,83 @@ final class GroupIndex {
         return hasServedSeveral;
     }
 
+    /** Returns whether claims could run out of offers, and then have to cover any number of entries. False if memory is short. */
+    boolean isBehind() {
+        return isKept
+                && !coversAll
+                && !offered.hasAtLeast(OFFERS_AHEAD, coveredUpTo)
+                && budget.mayBuild(bytesOf(OFFERS_AHEAD));
+    }
+
+    /** Covers as many entries as have arrived since the previous call, if the index is behind. */
+    void keepUp() {
+        if (isBehind()) {
+            cover(arrivals);
+        }
+        arrivals = 0;
+    }
+
     /** Covers some more ready entries. Returns false if all are covered already. */
     private boolean extend() {
         if (coveredUpTo >= store.lastId()) {
             return false;
-        } else if (isKept && !budget.mayKeep(stepBytes())) {
-            store.groups().drop(query);
-        }
-        MatchCursor ready = search(store.visible(), coveredUpTo);
-        int added = 0;
-        while (ready.current() >= 0) {
-            change(ready.current(), true, true);
-            if (++added == stepEntries) {
-                break;
-            }
-            ready.advance();
-        }
-        coveredUpTo = ready.current() < 0 ? store.lastId() : ready.current();
-        stepEntries = Math.min(MAX_STEP_ENTRIES, 2 * stepEntries);
-        if (!isKept) {
-            budget.scanned(added);
+        } else if (coversAll) {
+            coveredUpTo = store.lastId();
+        } else {
+            cover(stepEntries);
+            stepEntries = Math.min(MAX_STEP_ENTRIES, 2 * stepEntries);
         }
         return true;
     }
 
-    /** Returns what one extension adds if each of its entries is offered. */
-    private long stepBytes() {
-        return 4L * Long.BYTES * stepEntries;
+    /** Covers up to the given number of further ready entries. */
+    void cover(int most) {
+        if (isKept && !budget.mayKeep(bytesOf(most))) {
+            store.groups().drop(query);
+        }
+        MatchCursor ready = search(store.visible(), coveredUpTo);
+        int added = 0;
+        for (; added < most && ready.current() >= 0; added++, ready.advance()) {
+            change(ready.current(), true, true);
+        }
+        coversAll = ready.current() < 0;
+        coveredUpTo = coversAll ? store.lastId() : ready.current() - 1;
+        if (!isKept) {
+            budget.scanned(added);
+        }
+    }
+
+    /** Returns what covering some entries adds if each of them is offered. */
+    private static long bytesOf(int entries) {
+        return 4L * Long.BYTES * entries;
     }
 
     private MatchCursor search(IndexedEntrySet set, long after) {
         return store.search(set, query.pattern(), true, after, false, null);
     }
 
-    void onAdded(long id, IndexedEntrySet set) {
+    /** Returns whether the entry is the first that has arrived beyond the covered ones since {@link #keepUp}. */
+    boolean onAdded(long id, IndexedEntrySet set) {
         boolean isReady = set == store.visible();
-        if ((isReady ? covers(id) : isUnfinished(id, set)) && matches(id)) {
+        if (!isReady && !isUnfinished(id, set) || !matches(id)) {
+            return false;
+        } else if (!isReady || covers(id)) {
             change(id, isReady, true);
+            return false;
         }
+        coveredUpTo = coversAll ? id - 1 : coveredUpTo;
+        coversAll = false;
+        return ++arrivals == 1;
     }
 
-    void onRemoved(long id, IndexedEntrySet set) {
+    /** Returns whether the entry matches the query. */
+    boolean onRemoved(long id, IndexedEntrySet set) {
         boolean isReady = set == store.visible();
-        if ((!isReady || covers(id)) && matches(id)) {
+        boolean matches = matches(id);
+        if (matches && (!isReady || covers(id))) {
             change(id, isReady, false);
         }
+        return matches;
     }
 
     private boolean covers(long id) {

@@ -24,7 +24,7 @@ public final class GroupTable {
 
     private static final long RECENT_USE_QUERIES = 1 << 10;
 
-    /** An idle index is dropped after this many changes, or after one for each entry, which cost as much as a new index. */
+    /** An idle index is dropped after this many changes of its matches, or after one for each entry, which cost as much as a new index. */
     private static final long MIN_IDLE_CHANGES = 1 << 16;
 
     /** An index that a consumer uses is asked after far fewer changes. */
@@ -40,10 +40,10 @@ public final class GroupTable {
     private final Long2LongOpenHashMap places = new Long2LongOpenHashMap();
     private final Long2LongOpenHashMap idsByPlace = new Long2LongOpenHashMap();
 
-    /** The types whose entries have changed while a grouped claim may have been waiting. */
-    private final List<TypeNode> changed = new ArrayList<>();
+    /** The indexes whose queries have got entries that they do not cover during this command. */
+    private final List<GroupIndex> outgrown = new ArrayList<>();
 
-    private boolean isWatching;
+    private LongConsumer changeListener = id -> {};
     private long queries;
     private long periodStart;
 
@@ -106,7 +106,9 @@ public final class GroupTable {
         List<Kept> affected = indexesOf(id);
         for (int i = 0; i < affected.size(); i++) {
             GroupIndex index = affected.get(i).index;
-            index.onAdded(id, set);
+            if (index.onAdded(id, set)) {
+                outgrown.add(index);
+            }
             if (!budget.mayKeep(0)) {
                 drop(index.query());
             }
@@ -118,9 +120,9 @@ public final class GroupTable {
         List<Kept> affected = indexesOf(id);
         for (int i = 0; i < affected.size(); i++) {
             Kept kept = affected.get(i);
-            kept.index.onRemoved(id, set);
-            if (++kept.changesSinceUse
-                    > Math.max(MIN_IDLE_CHANGES, store.table().size())) {
+            if (kept.index.onRemoved(id, set)
+                    && ++kept.changesSinceUse
+                            > Math.max(MIN_IDLE_CHANGES, store.table().size())) {
                 drop(kept.index.query());
             }
         }
@@ -165,38 +167,48 @@ public final class GroupTable {
         periodStart = queries;
     }
 
-    /** Records that a change of the entry may let a group offer an entry. */
+    /** Sets who is told the ID of each entry whose change may let a group offer an entry. The entry is still in the table. */
+    public void onChange(LongConsumer listener) {
+        changeListener = listener;
+    }
+
+    /** Reports that a change of the entry may let a group offer an entry. */
     public void touch(long id) {
-        if (isWatching && !changed.contains(store.typeOf(id))) {
-            changed.add(store.typeOf(id));
-        }
-    }
-
-    /** Returns whether an entry of a type that the template is for has changed since {@link #watch}. */
-    public boolean hasChanged(CompiledTemplate pattern) {
-        for (int i = 0; i < changed.size(); i++) {
-            if (pattern.isFor(changed.get(i))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    public boolean hasAnyChanged() {
-        return !changed.isEmpty();
-    }
-
-    /** Forgets the changes so far, and sets whether to record further ones. */
-    public void watch(boolean isWanted) {
-        changed.clear();
-        isWatching = isWanted;
+        changeListener.accept(id);
     }
 
     /** Returns the entries that the groups of a query offer to one claim. */
     public Offers offers(CompiledTemplate pattern, int field, int limit) {
-        isWatching = true; // the claim may block
-        store.largeValues().use(pattern.type(), field);
-        return new Offers(indexFor(new GroupQuery(pattern, field, limit)));
+        var query = new GroupQuery(pattern, field, limit);
+        GroupIndex kept = keptIndexFor(query);
+        return new Offers(kept == null ? new GroupIndex(store, budget, query, false) : kept);
+    }
+
+    /** Returns whether the index of a query needs {@link #extend}, because its claims might have to cover a long backlog. */
+    public boolean isBehind(CompiledTemplate pattern, int field, int limit) {
+        GroupIndex index = store.table().size() > GroupIndex.OFFERS_AHEAD
+                ? keptIndexFor(new GroupQuery(pattern, field, limit))
+                : null;
+        return index != null && index.isBehind();
+    }
+
+    /** Extends the index of a query by one step, if it is behind. */
+    public void extend(CompiledTemplate pattern, int field, int limit) {
+        GroupIndex index = keptIndexFor(new GroupQuery(pattern, field, limit));
+        if (index != null && index.isBehind()) {
+            index.cover(GroupIndex.OFFERS_AHEAD);
+        }
+    }
+
+    /** Keeps the indexes from falling further behind by the entries that have arrived. Call it between commands. */
+    public void keepUp() {
+        outgrown.forEach(GroupIndex::keepUp);
+        outgrown.clear();
+    }
+
+    /** Returns how often the index of a query has been looked up. This measure of work is not part of the replicated state. */
+    public long lookups() {
+        return queries;
     }
 
     /** A cursor over the offered entries that no transaction has read. It stays valid while these entries are claimed. */
@@ -278,17 +290,19 @@ public final class GroupTable {
         return GroupQuery.keyOf(type, store.table().fields(id), index);
     }
 
-    private GroupIndex indexFor(GroupQuery query) {
+    /** Returns the index of a query, which may be new, or null if none can be kept. */
+    private @Nullable GroupIndex keptIndexFor(GroupQuery query) {
+        store.largeValues().use(query.pattern().type(), query.field());
         queries++;
         Kept kept = indexes.get(query);
         if (kept == null) {
-            boolean isKept = budget.mayKeep(query.pattern().bytes())
-                    && makeRoom(query.pattern().type());
-            kept = new Kept(new GroupIndex(store, budget, query, isKept));
-            if (isKept) {
-                indexes.put(query, kept);
-                indexesByEntryType.clear();
+            if (!budget.mayKeep(query.pattern().bytes())
+                    || !makeRoom(query.pattern().type())) {
+                return null;
             }
+            kept = new Kept(new GroupIndex(store, budget, query, true));
+            indexes.put(query, kept);
+            indexesByEntryType.clear();
         }
         kept.lastQuery = queries;
         kept.changesSinceUse = 0;

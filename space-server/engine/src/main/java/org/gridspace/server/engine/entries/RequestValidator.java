@@ -10,6 +10,7 @@ import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
+import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
@@ -164,6 +165,22 @@ public final class RequestValidator {
         TypeNode type = definedType(template);
         store.largeValues().use(type, template);
         return CompiledTemplate.of(type, template, store.hash());
+    }
+
+    /** Like {@link #pattern}, but excludes the job entries, which a template of a common supertype would otherwise match. */
+    public CompiledTemplate patternWithoutJobs(Template template) {
+        return pattern(
+                new Template(template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions()));
+    }
+
+    /** Compiles the template of a step as that of its claims. Returns null if the step is invalid. */
+    public @Nullable CompiledTemplate patternOf(ServiceCommand.ExtendIndex step) {
+        boolean isValid = level.getAsInt() >= FeatureLevel.STEPS
+                && refusalOf(step.template()) == null
+                && step.groupField() >= 0
+                && step.groupField() < definedType(step.template()).fieldCount()
+                && step.groupLimit() > 0;
+        return isValid ? patternWithoutJobs(step.template()) : null;
     }
 
     private TypeNode definedType(Template template) {

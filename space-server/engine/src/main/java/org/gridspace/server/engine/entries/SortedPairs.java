@@ -94,6 +94,18 @@ final class SortedPairs {
         return count + row;
     }
 
+    /** Returns whether at least {@code count} pairs have a key of up to {@code lastKey}. */
+    boolean hasAtLeast(int count, long lastKey) {
+        int left = count;
+        for (Block each : blocks) {
+            if (left <= each.size) {
+                return each.pairs[2 * (left - 1)] <= lastKey;
+            }
+            left -= each.size;
+        }
+        return false;
+    }
+
     /** Returns the lowest value of a key that is at least the given one, or 0 if there is none. */
     long firstValue(long key, long leastValue) {
         return seek(key, leastValue) && key() == key ? value() : 0;

@@ -4,6 +4,7 @@ import it.unimi.dsi.fastutil.ints.Int2ObjectRBTreeMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.vocabulary.Template;
@@ -15,13 +16,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The turn of an empty group has no effect, because later entries have higher IDs, and an entry that joins a group with an
  * earlier place {@linkplain #giveBack ends its turn}. Finding out at once that a group is empty would need an index of the whole
- * backlog. Such turns are therefore {@linkplain #sweep swept} after a share of the class's entries has been removed.
+ * backlog. Such turns are therefore {@linkplain #sweep swept}: as entries are removed, a pass over the class moves the turns that
+ * are in use to a new set, in steps, and then drops the others.
  *
  * <p>A key is stored as a hash that is the same on all replicas. Keys with equal hashes share a turn, but remain separate groups.
  */
 public final class TurnTable {
     /** A sweep examines this many entries for each one that was removed. It is part of feature level 8. */
     private static final int ENTRIES_PER_REMOVAL = 8;
+
+    /** The number of entries of each set and version that a step examines. It is part of feature level 9. */
+    private static final int STEP_ENTRIES = 4096;
 
     private static final int FIELD_BYTES = 256;
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
@@ -35,19 +40,50 @@ public final class TurnTable {
     private final List<FieldTurns> due = new ArrayList<>();
     private long bytes;
 
-    /** A copy of the turns of one field, with the hash of a key and its turn in each pair of {@code turns}. */
+    /**
+     * A copy of turns of one field, with the hash of a key and its turn in each pair of {@code turns}.
+     *
+     * @param sweptUpTo the ID that the current sweep has reached if it keeps these turns, and otherwise 0
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    public record Frozen(int typeId, String field, long removalsUntilSweep, long[] turns) {}
+    public record Frozen(int typeId, String field, long removalsUntilSweep, long sweptUpTo, long[] turns) {}
 
     private static final class FieldTurns {
         final TypeNode firstVersion;
         final String name;
         SortedPairs turnsByHash = new SortedPairs();
+        SortedPairs kept = new SortedPairs(); // taken or found in use during the current sweep
+        long sweptUpTo;
         long removalsUntilSweep;
 
         FieldTurns(TypeNode firstVersion, String name) {
             this.firstVersion = firstVersion;
             this.name = name;
+        }
+
+        long get(long hash) {
+            return Math.max(turnsByHash.firstValue(hash, 0), kept.firstValue(hash, 0));
+        }
+
+        void keep(long hash) {
+            long turn = turnsByHash.firstValue(hash, 0);
+            if (turn != 0) {
+                turnsByHash.remove(hash, turn);
+                kept.add(hash, turn);
+            }
+        }
+
+        long bytes() {
+            return turnsByHash.bytes() + kept.bytes();
+        }
+
+        int stepEntries() {
+            return firstVersion.sweepsInSteps() ? STEP_ENTRIES : Integer.MAX_VALUE;
+        }
+
+        Frozen freeze(long upTo) {
+            return new Frozen(
+                    firstVersion.id(), name, removalsUntilSweep, upTo, (upTo == 0 ? turnsByHash : kept).toArray());
         }
 
         List<TypeNode> versions() {
@@ -81,7 +117,7 @@ public final class TurnTable {
     /** Returns the turn of a group, or 0 if it has none. */
     long get(TypeNode type, String field, byte[] key) {
         FieldTurns turns = find(type, field);
-        return turns == null ? 0 : turns.turnsByHash.firstValue(hashOf(key), 0);
+        return turns == null ? 0 : turns.get(hashOf(key));
     }
 
     /** Gives a group the next number as its turn, and returns its previous turn or 0. */
@@ -119,15 +155,24 @@ public final class TurnTable {
         }
     }
 
-    /** Removes the turns of empty groups where that is due. Call it between commands, when every entry is in a set. */
+    /** Performs the steps of sweeps that are due. Call it between commands, when every entry is in a set. */
     public void sweep() {
         for (int i = 0; i < due.size(); i++) {
             FieldTurns turns = due.get(i);
-            var kept = new SortedPairs();
-            turns.versions().forEach(version -> copyUsed(turns, version, kept));
-            bytes += kept.bytes() - turns.turnsByHash.bytes();
-            turns.turnsByHash = kept;
-            if (kept.bytes() > 0) {
+            bytes -= turns.bytes();
+            long upTo = Long.MAX_VALUE;
+            for (TypeNode version : turns.versions()) {
+                for (IndexedEntrySet set : store.sets()) {
+                    upTo = Math.min(upTo, keepUsed(turns, version, set));
+                }
+            }
+            turns.sweptUpTo = upTo == Long.MAX_VALUE ? 0 : upTo;
+            if (turns.sweptUpTo == 0) {
+                turns.turnsByHash = turns.kept;
+                turns.kept = new SortedPairs();
+            }
+            bytes += turns.bytes();
+            if (turns.bytes() > 0) {
                 planSweep(turns);
             } else {
                 remove(turns);
@@ -136,25 +181,21 @@ public final class TurnTable {
         due.clear();
     }
 
-    private void copyUsed(FieldTurns turns, TypeNode version, SortedPairs kept) {
+    /** Keeps the turns of a set's next entries. Returns the ID up to which it has come, or {@link Long#MAX_VALUE} at the end. */
+    private long keepUsed(FieldTurns turns, TypeNode version, IndexedEntrySet set) {
         var any = new Template(version.id(), PackedFields.pack(new byte[version.fieldCount()][]));
-        CompiledTemplate pattern = CompiledTemplate.of(version, any, store.hash());
-        for (int index : turns.indexesIn(version)) {
-            for (IndexedEntrySet set : store.sets()) {
-                for (MatchCursor each = store.search(set, pattern, true, 0, false, null);
-                        each.current() >= 0;
-                        each.advance()) {
-                    byte[] key = GroupQuery.keyOf(version, store.table().fields(each.current()), index);
-                    if (key != null) {
-                        long hash = hashOf(key);
-                        long turn = turns.turnsByHash.firstValue(hash, 0);
-                        if (turn != 0) {
-                            kept.add(hash, turn);
-                        }
-                    }
+        MatchCursor each =
+                store.search(set, CompiledTemplate.of(version, any, store.hash()), true, turns.sweptUpTo, false, null);
+        int[] indexes = turns.indexesIn(version);
+        for (int left = turns.stepEntries(); left > 0 && each.current() >= 0; left--, each.advance()) {
+            for (int index : indexes) {
+                byte[] key = GroupQuery.keyOf(version, store.table().fields(each.current()), index);
+                if (key != null) {
+                    turns.keep(hashOf(key));
                 }
             }
         }
+        return each.current() < 0 ? Long.MAX_VALUE : each.current() - 1;
     }
 
     private void planSweep(FieldTurns turns) {
@@ -164,15 +205,14 @@ public final class TurnTable {
                 entries += set.countWithin(version);
             }
         }
-        turns.removalsUntilSweep = Math.max(1, entries / ENTRIES_PER_REMOVAL);
+        turns.removalsUntilSweep = Math.max(1, Math.min(entries, turns.stepEntries()) / ENTRIES_PER_REMOVAL);
     }
 
     /** Returns a copy of all turns, by ascending type ID. */
     public List<Frozen> freeze() {
         return fieldsByClass.values().stream()
                 .flatMap(List::stream)
-                .map(turns -> new Frozen(
-                        turns.firstVersion.id(), turns.name, turns.removalsUntilSweep, turns.turnsByHash.toArray()))
+                .flatMap(turns -> LongStream.of(0, turns.sweptUpTo).distinct().mapToObj(turns::freeze))
                 .toList();
     }
 
@@ -181,6 +221,7 @@ public final class TurnTable {
         FieldTurns turns = find(type, part.field());
         turns = turns == null ? add(type, part.field()) : turns;
         turns.removalsUntilSweep = part.removalsUntilSweep();
+        turns.sweptUpTo = part.sweptUpTo();
         for (int i = 0; i < part.turns().length; i += 2) {
             set(turns, part.turns()[i], part.turns()[i + 1]);
         }
@@ -188,14 +229,14 @@ public final class TurnTable {
 
     /** Replaces a turn, and returns the previous one. A turn of 0 stands for none. */
     private long set(FieldTurns turns, long hash, long turn) {
-        SortedPairs pairs = turns.turnsByHash;
-        long before = pairs.firstValue(hash, 0);
-        bytes -= pairs.bytes();
-        pairs.remove(hash, before);
+        long before = turns.get(hash);
+        bytes -= turns.bytes();
+        turns.turnsByHash.remove(hash, before);
+        turns.kept.remove(hash, before);
         if (turn != 0) {
-            pairs.add(hash, turn);
+            (turns.sweptUpTo == 0 ? turns.turnsByHash : turns.kept).add(hash, turn);
         }
-        bytes += pairs.bytes();
+        bytes += turns.bytes();
         if (before != 0) {
             store.groups().onTurnChanged(turns.versions(), before, turn);
         }

@@ -145,6 +145,11 @@ public final class TypeNode {
         return level.getAsInt() >= FeatureLevel.TURNS;
     }
 
+    /** Returns whether the space has reached {@link FeatureLevel#STEPS}. */
+    boolean sweepsInSteps() {
+        return level.getAsInt() >= FeatureLevel.STEPS;
+    }
+
     /** Returns the version of this type's class that was defined first. */
     TypeNode firstVersion() {
         TypeNode other = otherVersions.isEmpty() ? this : otherVersions.get(0).type();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * stored without a queue.
  */
 public final class WatcherBucket<W extends EntryWatcher> {
-    static final int QUEUES = 4;
+    static final int QUEUES = 5;
 
     private @Nullable W only;
     private @Nullable Long2ObjectAVLTreeMap<W> @Nullable [] queues;

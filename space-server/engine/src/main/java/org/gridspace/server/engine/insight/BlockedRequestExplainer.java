@@ -124,8 +124,9 @@ final class BlockedRequestExplainer {
         var before = new LongOpenHashSet(); // a request with several templates can be in several buckets
         int compared = 0;
         for (WatcherBucket<BlockedRequest> line : state.waits().linesFor(pattern.type(), pattern.fields())) {
-            for (MatchKind kind : MatchKind.values()) {
-                for (BlockedRequest other : kind.takes() ? line.of(kind.ordinal()) : List.<BlockedRequest>of()) {
+            for (int queue : List.of(
+                    MatchKind.TAKE.ordinal(), MatchKind.TAKE_IF_EXISTS.ordinal(), BlockedRequest.GROUPED_QUEUE)) {
+                for (BlockedRequest other : line.of(queue)) {
                     if (other.order() >= wait.order() || compared++ == MAX_COMPARISONS) {
                         break;
                     }

@@ -3,6 +3,7 @@ package org.gridspace.server.engine.session;
 import java.util.List;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryWatcher;
+import org.gridspace.vocabulary.MatchKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * request has already received a reply, of which the space has lost its record.
  */
 public final class BlockedRequest extends EntryWatcher {
+    /** The queue of the claims with groups, which follows those for the kinds of requests. */
+    public static final int GROUPED_QUEUE = MatchKind.values().length;
+
     private final MatchParameters parameters;
     private final Session session;
     private final @Nullable Transaction transaction;
@@ -85,7 +89,7 @@ public final class BlockedRequest extends EntryWatcher {
 
     @Override
     public int queue() {
-        return parameters.kind().ordinal();
+        return parameters.isGrouped() ? GROUPED_QUEUE : parameters.kind().ordinal();
     }
 
     public long deadlineMillis() {

@@ -1,8 +1,6 @@
 package org.gridspace.server.engine.session;
 
 import it.unimi.dsi.fastutil.longs.Long2ObjectOpenHashMap;
-import it.unimi.dsi.fastutil.longs.Long2ObjectRBTreeMap;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +26,7 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
     private long lastOrder;
     private int listed;
     private int listedIfExists;
-    private final Long2ObjectRBTreeMap<BlockedRequest> listedGrouped = new Long2ObjectRBTreeMap<>();
+    private int listedGrouped;
     private final Map<TypeNode, Set<BlockedRequest>> listedClaims = new LinkedHashMap<>();
     private int expiringCount;
     private long templateBytes;
@@ -189,6 +187,7 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
     private void count(BlockedRequest wait, int change) {
         listed += change;
         listedIfExists += wait.parameters().kind().ifExists() ? change : 0;
+        listedGrouped += wait.parameters().isGrouped() ? change : 0;
         if (wait.parameters().claims() != null) {
             Set<BlockedRequest> claims =
                     listedClaims.computeIfAbsent(wait.pattern(0).type(), type -> new LinkedHashSet<>());
@@ -196,13 +195,6 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
                 claims.add(wait);
             } else {
                 claims.remove(wait);
-            }
-        }
-        if (wait.parameters().isGrouped()) {
-            if (change > 0) {
-                listedGrouped.put(wait.order(), wait);
-            } else {
-                listedGrouped.remove(wait.order());
             }
         }
     }
@@ -214,8 +206,7 @@ public final class BlockedRequestTable implements DeadlineQueue.DeadlineSource {
                 .flatMap(each -> each.getValue().stream());
     }
 
-    /** Returns the listed claims that have groups, oldest first. */
-    public Collection<BlockedRequest> listedGrouped() {
-        return listedGrouped.values();
+    public boolean anyGroupedListed() {
+        return listedGrouped > 0;
     }
 }

@@ -66,9 +66,7 @@ final class BlockedRequestFinder {
     private static @Nullable BlockedRequest firstMatch(
             Iterable<BlockedRequest> waits, TypeNode type, byte[] fields, boolean mayBeClaimed) {
         for (BlockedRequest wait : waits) {
-            boolean mayTake = wait.parameters().claims() == null
-                    || mayBeClaimed && !wait.parameters().isGrouped();
-            if (mayTake && wait.matches(type, fields)) {
+            if ((mayBeClaimed || wait.parameters().claims() == null) && wait.matches(type, fields)) {
                 return wait;
             }
         }

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
-import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Story;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
@@ -395,11 +394,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         return invalid;
     }
 
-    /** Excludes the job entries, which a template of a common supertype would otherwise match. */
     private CompiledTemplate pattern(Template template) {
-        return validator
-                .patterns(List.of(new Template(
-                        template.typeId() | EntryType.NO_JOB_ENTRIES, template.fields(), template.conditions())))
-                .get(0);
+        return validator.patternWithoutJobs(template);
     }
 }

@@ -1,18 +1,18 @@
 package org.gridspace.server.engine.work;
 
+import it.unimi.dsi.fastutil.longs.Long2ObjectRBTreeMap;
 import it.unimi.dsi.fastutil.longs.LongArrayList;
 import it.unimi.dsi.fastutil.longs.LongIterable;
 import it.unimi.dsi.fastutil.longs.LongIterator;
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
@@ -20,7 +20,6 @@ import org.gridspace.server.engine.command.SpaceTime;
 import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.entries.EntryStore;
 import org.gridspace.server.engine.entries.EntryTable;
-import org.gridspace.server.engine.entries.GroupTable;
 import org.gridspace.server.engine.entries.TypeNode;
 import org.gridspace.server.engine.entries.WatcherBucket;
 import org.gridspace.server.engine.session.ApplyContext;
@@ -64,6 +63,7 @@ public final class EntryMatcher {
 
     private final LongArrayList deferred = new LongArrayList(); // see searchesItself
     private final Map<BlockedRequest, Long> choices = new HashMap<>(); // see offerToRead
+    private final Set<WatcherBucket<BlockedRequest>> changedLines = new LinkedHashSet<>(); // see serveClaims
 
     private record RemovedEntry(TypeNode type, byte[] fields) {}
 
@@ -82,6 +82,7 @@ public final class EntryMatcher {
         this.names = history::nameOf;
         this.finder = new BlockedRequestFinder(store, transactions);
         this.delivery = new EntryDelivery(store, transactions, context, limits, history, this::beforeRemoval);
+        store.groups().onChange(this::noteChange);
     }
 
     /** Answers a read or take immediately, or blocks it. */
@@ -359,37 +360,24 @@ public final class EntryMatcher {
      */
     public void serveClaims() {
         List<String> opened = store.throttles().reopen(context.nowMillis());
+        if (opened.isEmpty() && changedLines.isEmpty()) {
+            return;
+        }
+        var claims = new Long2ObjectRBTreeMap<BlockedRequest>();
         if (!opened.isEmpty()) {
-            retryClaims(opened);
+            waits.listedClaims(type -> isOpenedBy(opened, type)).forEach(wait -> claims.put(wait.order(), wait));
         }
-        GroupTable groups = store.groups();
-        if (groups.hasAnyChanged()) {
-            for (BlockedRequest wait : List.copyOf(waits.listedGrouped())) {
-                MatchParameters.Claims claims =
-                        Objects.requireNonNull(wait.parameters().claims());
-                if (groups.hasChanged(wait.pattern(0))
-                        && groups.offers(wait.pattern(0), claims.groupField(), claims.groupLimit())
-                                        .next()
-                                >= 0) {
-                    retry(wait);
-                }
-            }
+        for (WatcherBucket<BlockedRequest> line : changedLines) {
+            line.of(BlockedRequest.GROUPED_QUEUE).forEach(wait -> claims.put(wait.order(), wait));
         }
-        groups.watch(!waits.listedGrouped().isEmpty());
+        claims.values().forEach(this::retry);
+        changedLines.clear(); // claiming an entry ends no block
     }
 
-    /** Claims with groups whose entries have changed keep their place among those of the classes that have opened. */
-    private void retryClaims(List<String> opened) {
-        Stream.concat(waits.listedClaims(type -> isOpenedBy(opened, type)), waits.listedGrouped().stream())
-                .distinct()
-                .sorted(Comparator.comparingLong(BlockedRequest::order))
-                .toList()
-                .forEach(wait -> {
-                    if (isOpenedBy(opened, wait.pattern(0).type())
-                            || store.groups().hasChanged(wait.pattern(0))) {
-                        retry(wait);
-                    }
-                });
+    private void noteChange(long id) {
+        if (waits.anyGroupedListed()) {
+            changedLines.addAll(waits.linesFor(store.typeOf(id), store.table().fields(id)));
+        }
     }
 
     /** A retry can cost a scan, so the claims of other classes are left alone. */

@@ -8,6 +8,7 @@ import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.TwoPhaseCommitCommand;
+import org.gridspace.server.engine.entries.CompiledTemplate;
 import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedRequestTable;
 import org.gridspace.server.engine.session.Session;
@@ -117,6 +118,15 @@ public final class ServiceCommandHandler implements ServiceCommand.Visitor<Outco
     public Outcome removeLost(ServiceCommand.RemoveLost command) {
         if (context.level() >= FeatureLevel.VALUES_ON_DISK) {
             new LostEntries(state, new LongOpenHashSet(command.entryIds())).remove();
+        }
+        return new Outcome.Done();
+    }
+
+    @Override
+    public Outcome extendIndex(ServiceCommand.ExtendIndex command) {
+        CompiledTemplate pattern = state.validator().patternOf(command);
+        if (pattern != null) {
+            state.store().groups().extend(pattern, command.groupField(), command.groupLimit());
         }
         return new Outcome.Done();
     }
