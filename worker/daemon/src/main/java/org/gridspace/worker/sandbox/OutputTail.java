@@ -42,7 +42,9 @@ final class OutputTail implements Runnable {
     private static final Pattern FRAME = Pattern.compile("[jJ] +(?:\\d+%? +)?(?:c[12] +|jvmci +)?([^ (]+)\\(.*");
 
     private static final int MAX_FRAMES = 64;
-    private static final long OUTPUT_END_MILLIS = 200;
+
+    /** The mark precedes the reply, so only a process that has tampered with its standard error makes the worker wait this long. */
+    private static final long OUTPUT_END_MILLIS = 5_000;
 
     private final InputStream in;
     private final long maxBytes;
@@ -152,7 +154,7 @@ final class OutputTail implements Runnable {
         notifyAll();
     }
 
-    /** Waits briefly until the process has marked the end of the current task's output. */
+    /** Waits until the process has marked the end of the current task's output. */
     synchronized void awaitEndOfOutput() throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(OUTPUT_END_MILLIS);
         while (!hasOutputEnded && deadline - System.nanoTime() > 0) {

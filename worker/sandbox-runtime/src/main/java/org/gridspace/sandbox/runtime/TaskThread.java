@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.gridspace.sandbox.runtime.protocol.BadFrameException;
 import org.gridspace.sandbox.runtime.protocol.Frame;
 import org.gridspace.sandbox.runtime.protocol.FrameOutput;
+import org.gridspace.sandbox.runtime.protocol.FrameType;
 import org.gridspace.sandbox.runtime.protocol.SandboxProcessSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +68,7 @@ final class TaskThread extends Thread {
         exitHandler.requestStarted();
         job.handle(frame, out, exitHandler);
         pendingFrame = null; // Cleared before the reply is sent, because the next request may follow immediately.
-        if (error != null) {
+        if (error != null && (frame.type() == FrameType.RUN || frame.type() == FrameType.RUN_BATCH)) {
             error.write(SandboxProcessSettings.OUTPUT_ENDS);
         }
         exitHandler.sendReply(out);
