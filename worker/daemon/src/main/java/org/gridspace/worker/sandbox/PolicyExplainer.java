@@ -181,7 +181,7 @@ final class PolicyExplainer {
             case CPU_TIME -> enforcers(worker("monitors and kills"), resourceLimit("RLIMIT_CPU"));
             case SCRATCH -> enforcers(system("tmpfs of that size"));
             case FILE_SIZE -> enforcers(resourceLimit("RLIMIT_FSIZE"));
-            case FILES -> enforcers(Os.isLinux() && profile.scratch() ? worker("counts and kills") : null);
+            case FILES -> enforcers(fileCount());
             case OUTPUT -> enforcers(runtime("drops the excess"), worker("counts and kills"));
             case RESULT -> enforcers(runtime("counts the bytes"), worker("stops reading"));
         };
@@ -192,6 +192,14 @@ final class PolicyExplainer {
 
     private @Nullable Enforcer system(String by) {
         return isolated ? new Enforcer(Layer.SYSTEM, by) : null;
+    }
+
+    /** Returns null if tasks can create files only in granted folders, where nothing counts them. */
+    private @Nullable Enforcer fileCount() {
+        if (profile.scratch()) {
+            return Os.isLinux() ? worker("counts and kills") : null;
+        }
+        return paths(GrantedPath::writable).isEmpty() ? system("read-only mounts") : null;
     }
 
     /** Returns the kernel's process limit, or null if that limit would also count the user's other processes. */
