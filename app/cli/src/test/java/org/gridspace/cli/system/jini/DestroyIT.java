@@ -29,10 +29,7 @@ class DestroyIT {
                 Administrable proxy = (Administrable) registrar.lookup(template);
                 ((DestroyAdmin) proxy.getAdmin()).destroy();
                 assertThat(space.awaitExit(Duration.ofSeconds(5))).isZero();
-                assertThat(space.err())
-                        .satisfiesExactly(
-                                line -> assertThat(line).contains("Starting space render"),
-                                line -> assertThat(line).contains("has no credentials"));
+                assertThat(space.err()).singleElement().asString().contains("Starting space render");
                 assertThat(registrar.lookup(template)).isNull();
             }
         }

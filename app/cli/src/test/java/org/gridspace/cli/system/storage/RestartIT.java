@@ -73,7 +73,7 @@ class RestartIT {
         again.awaitReady();
 
         assertThat(again.err())
-                .filteredOn(line -> !line.contains("has no credentials") && !line.contains("Starting space kept"))
+                .filteredOn(line -> !line.contains("Starting space kept"))
                 .hasSize(1)
                 .allMatch(line -> line.contains("WARN") && line.contains("log_inprogress"));
         assertThat(grid.find("kept").read(new Kept(10, "all"), null, 0)).isNotNull();

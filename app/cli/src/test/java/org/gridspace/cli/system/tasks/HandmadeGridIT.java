@@ -148,7 +148,7 @@ class HandmadeGridIT {
                     .filter(line -> !line.matches(version))
                     .collect(Collectors.partitioningBy(line -> line.matches(".* INFO .*Sandbox level .*")));
             assertThat(said.get(true)).hasSize(grid.workers().contains(service) ? 1 : 0);
-            assertThat(said.get(false)).hasSizeLessThan(2).allMatch(line -> line.contains("has no credentials"));
+            assertThat(said.get(false)).isEmpty();
             await().atMost(Duration.ofSeconds(2)).until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
         }
     }

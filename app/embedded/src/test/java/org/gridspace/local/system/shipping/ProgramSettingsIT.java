@@ -106,7 +106,7 @@ class ProgramSettingsIT {
                 "-XX:AutoBoxCacheMax=1000",
                 "-Dfile.encoding=ISO-8859-1",
                 "-Dline.separator=\r\n",
-                "-Djava.locale.providers=COMPAT",
+                "-Djava.locale.providers=SPI",
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=5",
                 "-Duser.discount=20",
                 "-Djdk.shop=7",
