@@ -3,6 +3,7 @@ package org.gridspace.sandbox.runtime;
 import java.io.IOException;
 import java.net.URL;
 import java.util.Enumeration;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,10 @@ final class TaskApiClassLoader extends ClassLoader {
 
     private static final String ENTRIES = "net.jini.core.entry.";
 
+    /** Also exposed, because Java ignores an annotation whose class is missing. */
+    private static final Set<String> DECLARED_CHANGES =
+            Set.of("org.gridspace.client.FormerName", "org.gridspace.client.RemovedFields");
+
     static {
         registerAsParallelCapable();
     }
@@ -53,6 +58,7 @@ final class TaskApiClassLoader extends ClassLoader {
                 && !name.startsWith(BATCH)
                 && !name.startsWith(VALUES)
                 && !name.startsWith(ENTRIES)
+                && !DECLARED_CHANGES.contains(name)
                 && !name.equals(FileCalls.NAME)) {
             if (name.startsWith("jdk.jfr.") || name.startsWith("jdk.management.jfr.")) {
                 Preloader.beforeInstrumentation();

@@ -10,6 +10,8 @@ import java.util.ServiceLoader;
 import java.util.random.RandomGenerator;
 import java.util.spi.ToolProvider;
 import javax.tools.JavaCompiler;
+import org.gridspace.client.FormerName;
+import org.gridspace.client.RemovedFields;
 import org.gridspace.task.GridCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +32,12 @@ class TaskApiClassLoaderTest {
                 .filter(provider -> provider.type().getModule().isNamed())
                 .map(provider -> provider.type().getName())
                 .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {FormerName.class, RemovedFields.class})
+    void loadClass_annotationOfAChangedField_findsIt(Class<?> annotation) throws Exception {
+        assertThat(loader.loadClass(annotation.getName())).isEqualTo(annotation);
     }
 
     @Test

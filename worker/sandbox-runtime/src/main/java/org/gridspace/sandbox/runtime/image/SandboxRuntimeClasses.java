@@ -67,11 +67,14 @@ final class SandboxRuntimeClasses {
 
     private static final String ASM_PACKAGE = "org/objectweb/asm/";
     /**
-     * Individual classes that the codec jar also needs: the Jini entry types, and the entries that represent subtasks.
+     * Individual classes that the codec jar also needs: the Jini entry types, the annotations that declare changed
+     * fields, and the entries that represent subtasks.
      */
     private static final List<String> ENTRIES = List.of(
             "net/jini/core/entry/Entry",
             "net/jini/core/entry/UnusableEntryException",
+            "org/gridspace/client/FormerName",
+            "org/gridspace/client/RemovedFields",
             "org/gridspace/job/QueuedTaskEntry",
             "org/gridspace/job/SandboxDemand");
     /** The only Kryo classes that the codec uses; see docs/internals/encoding.md. */

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
@@ -57,6 +59,16 @@ class ImageBuilderTest {
                 .filteredOn(event -> event.hasField("path"))
                 .extracting(event -> event.getString("path"))
                 .contains(image + "/first", image + "/stamp");
+    }
+
+    @Test
+    void writeJars_always_includesTheAnnotationsOfChangedFields() throws Exception {
+        ImageBuilder.writeJars(directory, SandboxRuntimeClasses.collect());
+
+        try (var jar = new ZipFile(directory.resolve(SandboxImage.CODEC).toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName))
+                    .contains("org/gridspace/client/FormerName.class", "org/gridspace/client/RemovedFields.class");
+        }
     }
 
     private Path image(String name, SandboxRuntimeClasses classes) throws IOException {
