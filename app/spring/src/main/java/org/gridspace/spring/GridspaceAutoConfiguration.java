@@ -181,9 +181,11 @@ public class GridspaceAutoConfiguration {
     static class HealthOfBoot3 {
         @Bean
         @ConditionalOnMissingBean(name = "gridspaceHealthIndicator")
-        HealthIndicator gridspaceHealthIndicator(GridConnection connection, Declarations declarations) {
+        HealthIndicator gridspaceHealthIndicator(
+                GridConnection connection, Declarations declarations, ObjectProvider<OutboxRelay> outbox) {
             return () -> {
-                SpaceHealth health = SpaceHealth.of(connection, declarations);
+                SpaceHealth health =
+                        SpaceHealth.of(connection, declarations, outbox.getIfAvailable(), System.nanoTime());
                 return Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -199,9 +201,10 @@ public class GridspaceAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = "gridspaceHealthIndicator")
         org.springframework.boot.health.contributor.HealthIndicator gridspaceHealthIndicator(
-                GridConnection connection, Declarations declarations) {
+                GridConnection connection, Declarations declarations, ObjectProvider<OutboxRelay> outbox) {
             return () -> {
-                SpaceHealth health = SpaceHealth.of(connection, declarations);
+                SpaceHealth health =
+                        SpaceHealth.of(connection, declarations, outbox.getIfAvailable(), System.nanoTime());
                 return org.springframework.boot.health.contributor.Health.status(health.status())
                         .withDetails(health.details())
                         .build();

@@ -63,7 +63,8 @@ public class OutboxAutoConfiguration {
             boolean isOfATest = runs.getIfAvailable() != null
                     || properties.privateTestFolder()
                             && environment.getPropertySources().contains(PrivateTestFolder.NAME);
-            var table = new OutboxTable(source, properties.outbox().table(), isOfATest);
+            var table = new OutboxTable(
+                    new OutboxDatabase(source), properties.outbox().table(), isOfATest);
             table.prepare(properties.outbox().initializeSchema());
             return table;
         }

@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.StandingLock;
 import org.gridspace.client.TypedSpace;
@@ -27,13 +28,18 @@ import org.jspecify.annotations.Nullable;
 final class OutboxRelay implements AutoCloseable {
     private static final Logger LOG = System.getLogger(OutboxRelay.class.getName());
     private static final Backoff RETRY_MILLIS = new Backoff(50, 2_000);
+    private static final Duration STALL = Duration.ofMinutes(1);
 
     private final OutboxTable table;
     private final GridConnection connection;
     private final Times times;
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, DaemonThreads.named("gridspace-outbox"), new ThreadPoolExecutor.DiscardPolicy());
+    private final AtomicReference<OutboxTable.@Nullable Span> examined = new AtomicReference<>();
     private volatile @Nullable StandingLock lock;
+
+    /** The end of the last poll or page that has succeeded. */
+    private volatile long progressNanos = System.nanoTime();
 
     // Guarded by this.
     private long wakeUps;
@@ -82,6 +88,11 @@ final class OutboxRelay implements AutoCloseable {
         }
     }
 
+    /** Returns whether the relay has been unable to read its table or to move its rows for a minute. Does not block. */
+    boolean isStalled(long nowNanos) {
+        return nowNanos - progressNanos > STALL.toNanos();
+    }
+
     /** Returns the time of day by which the rounds compute delays. */
     long nowMillis() {
         TestHooks hooks = testHooks();
@@ -116,6 +127,7 @@ final class OutboxRelay implements AutoCloseable {
         try {
             long earlier = polledPosition;
             polledPosition = table.firstPosition();
+            progressNanos = System.nanoTime();
             if (polledPosition != OutboxTable.NONE && polledPosition == earlier) {
                 wake();
             }
@@ -128,10 +140,12 @@ final class OutboxRelay implements AutoCloseable {
         try {
             while (!thread.isShutdown()) {
                 long seenWakeUps = wakeUps();
-                long end = table.endOfPage(OutboxTable.NONE);
-                if (end != OutboxTable.NONE) {
-                    runRound(end);
+                if (retryMillis > 0) {
+                    runRound(table.firstPosition()); // a cheap test of whether the obstacle is gone
                 }
+                long end = table.endOfPage(OutboxTable.NONE);
+                runRound(end);
+                progressNanos = System.nanoTime();
                 if (retryMillis > 0) {
                     LOG.log(Level.INFO, "The outbox " + table + " relays its rows again");
                     retryMillis = 0;
@@ -153,6 +167,9 @@ final class OutboxRelay implements AutoCloseable {
     }
 
     private void runRound(long lastPosition) throws RemoteException {
+        if (lastPosition == OutboxTable.NONE) {
+            return;
+        }
         RemoteSpace space = connection.await(Duration.ofSeconds(1)).space().standard();
         String name = "gridspace-outbox:" + table.plainName();
         var turn = new CompletableFuture<Void>();
@@ -161,7 +178,7 @@ final class OutboxRelay implements AutoCloseable {
             long token = requested.held().join();
             CompletableFuture<?> unused = turn.orTimeout(times.turn().toMillis(), TimeUnit.MILLISECONDS)
                     .whenComplete((done, late) -> requested.close());
-            new OutboxRound(table, TypedSpace.of(space.guarded(name, token))).relayUpTo(lastPosition);
+            new OutboxRound(table, TypedSpace.of(space.guarded(name, token)), examined).relayUpTo(lastPosition);
         } finally {
             turn.complete(null);
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.gridspace.bookkeeping.OutboxReceipt;
 import org.gridspace.client.Query;
@@ -19,6 +20,7 @@ import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.spring.OutboxTable.Row;
+import org.gridspace.spring.OutboxTable.Span;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,11 +37,16 @@ final class OutboxRound {
     private final OutboxTable table;
     private final TypedSpace space;
     private final Query<OutboxReceipt> receipts;
+    private final AtomicReference<@Nullable Span> examined;
 
     private record PendingWrite(Row row, Write write) {}
 
-    /** @param space a view that the lock guards, so that a process that has lost the lock cannot change the space */
-    OutboxRound(OutboxTable table, TypedSpace space) {
+    /**
+     * @param space a view that the lock guards, so that a process that has lost the lock cannot change the space
+     * @param examined the rows in which an earlier round has let the removals pass
+     */
+    OutboxRound(OutboxTable table, TypedSpace space, AtomicReference<@Nullable Span> examined) {
+        this.examined = examined;
         this.table = table;
         this.space = space;
         this.receipts = Query.of(OutboxReceipt.class).where("table").is(table.plainName());
@@ -52,7 +59,11 @@ final class OutboxRound {
         try {
             relay(table.rows(OutboxTable.NONE, position));
         } catch (RequestDenied e) {
-            makeRoom();
+            Span span = table.spanOfRemovals(Long.MAX_VALUE);
+            if (span.rows() > 0 && !span.equals(examined.get())) {
+                makeRoom(span.last());
+                examined.set(span);
+            }
             throw e;
         }
     }
@@ -91,11 +102,12 @@ final class OutboxRound {
     /**
      * Lets the removals pass the writes that wait, without changing the outcome. A removal that may match such a write keeps its row, so
      * that it runs again in its place. One that may change a condition of such a write does not pass.
+     *
+     * @param last a position that was read beforehand, because a newer removal may follow a write that commits behind this scan
      */
-    private void makeRoom() {
+    private void makeRoom(long last) {
         Set<EntryType> written = new HashSet<>();
         Set<EntryType> tested = new HashSet<>();
-        long last = table.lastPosition(); // a newer removal may follow a write that commits behind this scan
         long after = OutboxTable.NONE;
         List<Row> page;
         do {

@@ -3,6 +3,7 @@ package org.gridspace.spring;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.gridspace.client.EntryConsumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.env.Environment;
@@ -11,7 +12,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 /**
  * The health of the application's space and consumers, independent of the version of Spring Boot. Immutable.
  *
- * @param status {@code DOWN} if the space is unreachable or a consumer has failed for good, and otherwise {@code UP}
+ * @param status {@code DOWN} if the space is unreachable, a consumer has failed for good or the outbox is stalled, and otherwise {@code UP}
  */
 record SpaceHealth(String status, Map<String, Object> details) {
     /** Applies Spring Boot's rule for enabling an indicator, whose own annotation has moved in version 4. */
@@ -25,7 +26,8 @@ record SpaceHealth(String status, Map<String, Object> details) {
     }
 
     /** Does not block. */
-    static SpaceHealth of(GridConnection connection, Declarations declarations) {
+    static SpaceHealth of(
+            GridConnection connection, Declarations declarations, @Nullable OutboxRelay outbox, long nowNanos) {
         Map<String, EntryConsumer.State> states = new LinkedHashMap<>();
         declarations.all().forEach(each -> states.merge(each.name(), each.state(), SpaceHealth::worse));
         Map<String, Object> details = new LinkedHashMap<>();
@@ -35,8 +37,12 @@ record SpaceHealth(String status, Map<String, Object> details) {
             details.put("error", String.valueOf(connection.unavailable().getMessage()));
         }
         details.put("listeners", states);
-        return new SpaceHealth(
-                isConnected && !states.containsValue(EntryConsumer.State.FAILED) ? "UP" : "DOWN", details);
+        boolean isStalled = outbox != null && outbox.isStalled(nowNanos);
+        if (isStalled) {
+            details.put("outbox", "cannot relay its rows; the log has the reason");
+        }
+        boolean isUp = isConnected && !isStalled && !states.containsValue(EntryConsumer.State.FAILED);
+        return new SpaceHealth(isUp ? "UP" : "DOWN", details);
     }
 
     private static EntryConsumer.State worse(EntryConsumer.State one, EntryConsumer.State other) {

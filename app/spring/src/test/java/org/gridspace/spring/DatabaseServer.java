@@ -87,7 +87,7 @@ record DatabaseServer(Process process, String url) implements AutoCloseable {
         String server = " --socket=socket --bind-address=127.0.0.1 --port=" + port + " --init-file=" + setup;
         return start(
                 in(folder, List.of(), "/usr/sbin/mariadbd" + options + server),
-                "jdbc:mariadb://127.0.0.1:" + port + "/shop?user=test&password=" + password);
+                "jdbc:mariadb://127.0.0.1:" + port + "/shop?sslMode=disable&user=test&password=" + password);
     }
 
     private static void run(ProcessBuilder builder) throws IOException, InterruptedException {

@@ -18,6 +18,14 @@ class OutboxDatabasesIT {
         }
     }
 
+    @Nested
+    class MariaDb extends OnAServer {
+        @BeforeAll
+        static void startDatabase(@TempDir Path data) throws Exception {
+            database = DatabaseServer.mariaDb(data);
+        }
+    }
+
     abstract static class OnAServer {
         @AfterAll
         static void stopDatabase() {
@@ -29,6 +37,14 @@ class OutboxDatabasesIT {
 
         @Nested
         class Transactions extends OutboxTransactionsTest {
+            @Override
+            String url() {
+                return database.url();
+            }
+        }
+
+        @Nested
+        class Statements extends OutboxStatementsTest {
             @Override
             String url() {
                 return database.url();

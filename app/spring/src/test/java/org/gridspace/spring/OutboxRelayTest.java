@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import net.jini.core.entry.Entry;
@@ -63,7 +64,7 @@ public class OutboxRelayTest {
 
         Instance(DataSource target, Times times) {
             source = new ObservedDatabase(target);
-            var table = new OutboxTable(source, "gridspace_outbox", false);
+            var table = new OutboxTable(new OutboxDatabase(source), "gridspace_outbox", false);
             table.prepare(OutboxProperties.Initialization.EMBEDDED);
             relay = new OutboxRelay(table, GridConnection.to("test", grid, false), times);
             var observed = new ObservedTransactions();
@@ -278,7 +279,7 @@ public class OutboxRelayTest {
     void poll_findsTheRowsOfACrashedInstance(GridClock clock) throws Exception {
         new Instance(database, new Times(Duration.ofMillis(20), DAY, Duration.ZERO)).relay.start();
         clock.awaitIdle();
-        new OutboxTable(database, "gridspace_outbox", false)
+        new OutboxTable(new OutboxDatabase(database), "gridspace_outbox", false)
                 .insertAlone(SpaceClients.storeWrite(Write.of(new Mail("ada")), 0));
 
         await().until(() -> mails().equals(List.of("ada")));
@@ -301,7 +302,7 @@ public class OutboxRelayTest {
         isFull.set(true);
         await().untilFalse(isFull);
         clock.awaitIdle();
-        new OutboxTable(database, "gridspace_outbox", false)
+        new OutboxTable(new OutboxDatabase(database), "gridspace_outbox", false)
                 .insertAlone(SpaceClients.storeWrite(Write.of(new Mail("ada")), 0));
 
         await().until(() -> mails().equals(List.of("ada")));
@@ -335,7 +336,7 @@ public class OutboxRelayTest {
 
     /** Stores writes and removals, and runs a round in which the space refuses all writes. */
     private void relayToAFullSpace(List<?> calls) {
-        var table = new OutboxTable(database, "gridspace_outbox", false);
+        var table = new OutboxTable(new OutboxDatabase(database), "gridspace_outbox", false);
         for (Object call : calls) {
             table.insertAlone(
                     call instanceof Write write
@@ -350,7 +351,7 @@ public class OutboxRelayTest {
         });
         full.setTarget(space);
 
-        assertThatThrownBy(() -> new OutboxRound(table, (TypedSpace) full.getProxy())
+        assertThatThrownBy(() -> new OutboxRound(table, (TypedSpace) full.getProxy(), new AtomicReference<>())
                         .relayUpTo(table.endOfPage(OutboxTable.NONE)))
                 .hasMessageContainingAll("seq 1", "full");
     }
@@ -395,6 +396,20 @@ public class OutboxRelayTest {
         clock.awaitIdle();
         assertThat(mails()).isEmpty();
         assertThat(space.count(Query.of(Attachment.class)).total()).isZero();
+    }
+
+    @GridTest
+    void relay_behindABalancerWithAStaleReplica_readsFromThePrimary(GridClock clock) throws Exception {
+        DataSource replica = ObservedDatabase.inMemory();
+        var stale = new OutboxTable(new OutboxDatabase(replica), "gridspace_outbox", false);
+        stale.prepare(OutboxProperties.Initialization.ALWAYS);
+        stale.insertAlone(SpaceClients.storeWrite(Write.of(new Mail("relayed long ago")), 0));
+        new Instance(new ReadBalancer(database, replica), PATIENT).outbox.write(new Mail("ada"));
+        await().until(() -> !mails().isEmpty());
+
+        assertThat(mails()).containsExactly("ada");
+        clock.awaitIdle();
+        assertThat(receipts()).isZero();
     }
 
     public static class Message implements Entry {
@@ -449,7 +464,7 @@ public class OutboxRelayTest {
         String write = "01" + type + "0606106164610000000000000003e80000000005265c0000ffffffffffffffff7f01" + type
                 + "0100000001016b80b8992929ffb81a";
         for (String payload : List.of(removal, write)) {
-            new OutboxTable(database, "gridspace_outbox", false)
+            new OutboxTable(new OutboxDatabase(database), "gridspace_outbox", false)
                     .insertAlone(HexFormat.of().parseHex(payload));
         }
         one.relay.start();

@@ -72,8 +72,10 @@ class OutboxTransactionsTest {
                 ? new JpaTransactionManager(OutboxService.entityManagers(pool))
                 : new JdbcTransactionManager(pool);
         own = new TransactionTemplate(observed.observe(manager));
-        var table =
-                new OutboxTable(pool, "outbox_" + UUID.randomUUID().toString().replace('-', '_'), false);
+        var table = new OutboxTable(
+                new OutboxDatabase(pool),
+                "outbox_" + UUID.randomUUID().toString().replace('-', '_'),
+                false);
         table.prepare(OutboxProperties.Initialization.ALWAYS);
         relay = new OutboxRelay(table, GridConnection.to("test", grid, false), OutboxRelay.Times.DEFAULT);
         outbox = new JdbcOutbox(table, relay, observed);

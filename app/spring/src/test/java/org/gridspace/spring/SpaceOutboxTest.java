@@ -115,6 +115,39 @@ class SpaceOutboxTest {
     }
 
     @Test
+    void start_onADatabaseThatRefusesAStatementOfTheRelay_isRefusedWithTheTestedOnes() {
+        assertThatThrownBy(() -> start(ENABLED, "url=jdbc:h2:mem:" + UUID.randomUUID() + ";MODE=MSSQLServer"))
+                .hasMessageContainingAll("PostgreSQL, MariaDB and H2", "LIMIT");
+    }
+
+    private static SpaceHealth health(ApplicationContext context, long nowNanos) {
+        return SpaceHealth.of(
+                context.getBean(GridConnection.class),
+                context.getBean(Declarations.class),
+                context.getBean(OutboxRelay.class),
+                nowNanos);
+    }
+
+    @Test
+    void health_afterAMinuteWithoutProgress_isDownUntilTheRelayGoesOn() {
+        try (var context = start(ENABLED)) {
+            var sql = new JdbcTemplate(context.getBean(DataSource.class));
+            SpaceOutbox outbox = context.getBean(SpaceOutbox.class);
+            context.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
+                sql.execute("ALTER TABLE gridspace_outbox ADD CONSTRAINT stuck CHECK (state = 'waiting')");
+                outbox.write(new Mail("ada"));
+            });
+            awaitMails(context, "ada"); // its row cannot be marked
+            long minuteLater = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+
+            assertThat(health(context, minuteLater).status()).isEqualTo("DOWN");
+            assertThat(health(context, minuteLater).details()).containsKey("outbox");
+            sql.execute("ALTER TABLE gridspace_outbox DROP CONSTRAINT stuck");
+            await().until(() -> health(context, minuteLater).status().equals("UP"));
+        }
+    }
+
+    @Test
     void start_withSqlInTheTablesName_isRefused() {
         assertThatThrownBy(() -> start(ENABLED, "gridspace.outbox.table=a; DROP TABLE b"))
                 .rootCause()
@@ -221,9 +254,9 @@ class SpaceOutboxTest {
     @ValueSource(classes = {OnTheRealDatabase.class, GridTestOnTheRealDatabase.class})
     void rows_ofTheApplicationAndOfTests_stayApart(Class<?> test) {
         var database = new DriverManagerDataSource(REAL_DATABASE.substring("url=".length()));
-        var real = new OutboxTable(database, "gridspace_outbox", false);
+        var real = new OutboxTable(new OutboxDatabase(database), "gridspace_outbox", false);
         real.prepare(OutboxProperties.Initialization.ALWAYS);
-        new OutboxTable(database, "gridspace_outbox", true)
+        new OutboxTable(new OutboxDatabase(database), "gridspace_outbox", true)
                 .insertAlone(SpaceClients.storeWrite(Write.of(new Mail("old test")), 0));
         real.insertAlone(SpaceClients.storeWrite(Write.of(new Mail("real")), 0));
 
