@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gridspace.client.EntryHandler;
@@ -36,6 +37,7 @@ final class Listeners implements SmartInitializingSingleton, BeanPostProcessor {
     private final ConfigurableListableBeanFactory beans;
     private final Set<String> uninspected = ConcurrentHashMap.newKeySet();
     private final List<ListenerMethod> found = new CopyOnWriteArrayList<>();
+    private final AtomicBoolean areDatabasesChecked = new AtomicBoolean();
 
     /** A post-processor is created early, so it looks up the other beans only when it needs them. */
     Listeners(ConfigurableListableBeanFactory beans) {
@@ -93,6 +95,11 @@ final class Listeners implements SmartInitializingSingleton, BeanPostProcessor {
                 if (hasWebScope(target(bean))) {
                     throw ListenerMethod.invalid(
                             listener.name(), "its bean exists only in a web request or session", null);
+                }
+                boolean canBeInterrupted = !resolve(annotation.timeout()).isEmpty()
+                        || !properties.uri().isEmpty();
+                if (canBeInterrupted && !areDatabasesChecked.getAndSet(true)) {
+                    InterruptibleDatabases.refuse(listener.name(), beans);
                 }
                 declare(listener, instance.get());
             }

@@ -236,7 +236,9 @@ final class OutboxTable {
     /** For several IDs, MariaDB may scan the table despite any hint, and then waits for the rows of open transactions. */
     private int change(String statement, List<String> ids) {
         return database.change(sql -> OutboxDatabase.isMariaDb(sql)
-                ? ids.stream().mapToInt(id -> change(sql, statement, List.of(id))).sum()
+                ? ids.stream()
+                        .mapToInt(id -> change(sql, statement, List.of(id)))
+                        .sum()
                 : change(sql, statement, ids));
     }
 
