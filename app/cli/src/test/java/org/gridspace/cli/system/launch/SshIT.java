@@ -91,7 +91,7 @@ class SshIT {
                     .filteredOn(line -> line.contains("inner:"))
                     .singleElement()
                     .asString()
-                    .contains("level jvm");
+                    .contains("level process");
             assertThat(run.err()).noneMatch(line -> line.contains("m2:"));
             assertThat(sentBytes() - before).isBetween(60L << 20, 130L << 20);
         }
