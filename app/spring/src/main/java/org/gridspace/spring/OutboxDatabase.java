@@ -24,7 +24,6 @@ record OutboxDatabase(DataSource source, Duration patience) {
         void close() throws SQLException;
     }
 
-    @FunctionalInterface
     private interface Work<T> {
         T on(Connection connection) throws SQLException;
     }
@@ -39,6 +38,11 @@ record OutboxDatabase(DataSource source, Duration patience) {
 
     /** Commits each statement by itself, so that a paused process holds no lock on a row. */
     <T> T change(Function<JdbcTemplate, T> statements) {
+        return withinPatience(connection -> change(connection, statements));
+    }
+
+    /** Waits as long as the application's own statements do, because a change that is given up can still commit. */
+    <T> T changeForCaller(Function<JdbcTemplate, T> statements) {
         return connected(connection -> change(connection, statements));
     }
 
@@ -52,7 +56,7 @@ record OutboxDatabase(DataSource source, Duration patience) {
 
     /** Reads a table on the primary server. A balancer may send a query to a replica, unless its transaction has begun with a write. */
     <T> T read(String table, Function<JdbcTemplate, T> query) {
-        return connected(connection -> {
+        return withinPatience(connection -> {
             try (Cleanup _ = setAutoCommit(connection, false);
                     Cleanup _ = connection::commit) {
                 JdbcTemplate sql = template(connection);
@@ -73,8 +77,7 @@ record OutboxDatabase(DataSource source, Duration patience) {
     }
 
     private <T> T connected(Work<T> work) {
-        try (Connection connection = connect();
-                Cleanup _ = limitSilence(connection)) {
+        try (Connection connection = connect()) {
             return work.on(connection);
         } catch (SQLException e) {
             throw new UncategorizedSQLException("using the outbox's database", null, e);
@@ -89,11 +92,15 @@ record OutboxDatabase(DataSource source, Duration patience) {
         }
     }
 
-    private Cleanup limitSilence(Connection connection) throws SQLException {
-        int earlierMillis = connection.getNetworkTimeout();
-        int millis = (int) patience.toMillis();
-        connection.setNetworkTimeout(Runnable::run, earlierMillis == 0 ? millis : Math.min(millis, earlierMillis));
-        return () -> connection.setNetworkTimeout(Runnable::run, earlierMillis);
+    private <T> T withinPatience(Work<T> work) {
+        return connected(connection -> {
+            int earlier = connection.getNetworkTimeout();
+            int millis = (int) patience.toMillis();
+            connection.setNetworkTimeout(Runnable::run, earlier == 0 ? millis : Math.min(millis, earlier));
+            try (Cleanup _ = () -> connection.setNetworkTimeout(Runnable::run, earlier)) {
+                return work.on(connection);
+            }
+        });
     }
 
     private static Cleanup setAutoCommit(Connection connection, boolean isOn) throws SQLException {

@@ -161,15 +161,14 @@ final class OutboxTable {
     void insertInTransaction(byte[] payload) {
         var sql = new JdbcTemplate(source());
         if (Boolean.TRUE.equals(sql.execute((ConnectionCallback<Boolean>) Connection::getAutoCommit))) {
-            throw new IllegalStateException(
-                    "the connection of the current transaction is in auto-commit mode, so a"
-                            + " rollback would not undo this call of the outbox. Call it before the commit, or in a new transaction");
+            throw new IllegalStateException("the transaction's connection is in auto-commit mode, so a rollback would"
+                    + " not undo this call of the outbox. Call it before the commit, or in a new transaction");
         }
         insert(sql, payload);
     }
 
     void insertAlone(byte[] payload) {
-        database.change(sql -> insert(sql, payload));
+        database.changeForCaller(sql -> insert(sql, payload));
     }
 
     void insertAlone(Connection held, byte[] payload) throws SQLException {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -109,6 +110,15 @@ class OutboxStatementsTest {
 
         awaitEmptyTable();
         assertThat(mails()).containsExactly(1);
+    }
+
+    @Test
+    void insert_ofACaller_getsNoTimeoutAfterWhichItCouldStillCommit() {
+        start(Duration.ofMinutes(1));
+        ConnectionCallback<Integer> timeoutMillis = Connection::getNetworkTimeout;
+        Integer ofACaller = new OutboxDatabase(source).changeForCaller(sql -> sql.execute(timeoutMillis));
+
+        assertThat(ofACaller).isZero();
     }
 
     /** Runs a round of one row on a space that refuses all writes, and returns whether it has fetched more rows. */
