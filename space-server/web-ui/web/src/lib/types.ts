@@ -156,6 +156,7 @@ export interface Host {
   silentMillis: number;
   diskFree: number;
   diskSize: number;
+  shortage: string;
 }
 
 export interface Shared {

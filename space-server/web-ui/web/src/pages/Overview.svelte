@@ -169,11 +169,11 @@
         <header><h2>Hosts of {space}</h2></header>
         <div class="hosts">
           {#each frame.hosts as host, i (i)}
-            {const gone = $derived(host.silentMillis >= 5000)}
+            {const gone = $derived(host.silentMillis >= 5000 && !host.shortage)}
             <div class={['host', { leads: host.role === 'leads', gone }]}>
               <span class="row">
                 <b class="grow cut">{host.name || 'a host'}</b>
-                <span class={['tag', { accent: host.role === 'leads', bad: gone }]}>
+                <span class={['tag', { accent: host.role === 'leads', bad: gone || host.shortage }]}>
                   {gone ? 'not responding' : host.role}
                 </span>
               </span>

@@ -151,18 +151,24 @@ public final class GridSpaceDirectory implements SpaceDirectory {
     private static List<SpaceOverview.Host> seen(
             ReplicaSet replicaSet, KnownHosts hosts, Map<String, HostDiskSpace> disks) {
         var seen = new ArrayList<SpaceOverview.Host>();
-        seen.add(host(replicaSet.leader(), "leads", 0, hosts, disks));
+        seen.add(host(replicaSet.leader(), "leads", 0, "", hosts, disks));
         for (FollowerStatus follower : replicaSet.followers()) {
-            String role = follower.votes() ? "follows" : "catches up";
-            seen.add(host(follower.peer(), role, follower.silentMillis(), hosts, disks));
+            String shortage = follower.room().isLacking() ? follower.room().text() : "";
+            seen.add(host(follower.peer(), follower.role(), follower.silentMillis(), shortage, hosts, disks));
         }
         return seen;
     }
 
     private static SpaceOverview.Host host(
-            HostPeer peer, String role, long silentMillis, KnownHosts hosts, Map<String, HostDiskSpace> disks) {
+            HostPeer peer,
+            String role,
+            long silentMillis,
+            String shortage,
+            KnownHosts hosts,
+            Map<String, HostDiskSpace> disks) {
         HostDiskSpace disk = disks.getOrDefault(peer.id(), HostDiskSpace.UNKNOWN);
-        return new SpaceOverview.Host(hosts.name(peer), peer.address(), role, silentMillis, disk.free(), disk.size());
+        return new SpaceOverview.Host(
+                hosts.name(peer), peer.address(), role, silentMillis, disk.free(), disk.size(), shortage);
     }
 
     @Override

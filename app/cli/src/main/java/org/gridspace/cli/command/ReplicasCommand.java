@@ -10,6 +10,7 @@ import org.gridspace.server.host.KnownHosts;
 import org.gridspace.server.replication.peers.FollowerStatus;
 import org.gridspace.server.replication.peers.HostPeer;
 import org.gridspace.server.replication.peers.ReplicaSet;
+import org.gridspace.server.replication.peers.TransferRoom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,11 +103,11 @@ public final class ReplicasCommand extends BaseCommand {
     private void print(ReplicaSet replicaSet, KnownHosts hosts) {
         if (output.json()) {
             List<Object> replicas = new ArrayList<>();
-            replicas.add(json(replicaSet.leader(), hosts, "leads", 0));
+            replicas.add(json(replicaSet.leader(), hosts, "leads", 0, TransferRoom.NONE));
             replicaSet
                     .followers()
-                    .forEach(follower ->
-                            replicas.add(json(follower.peer(), hosts, role(follower), follower.silentMillis())));
+                    .forEach(follower -> replicas.add(
+                            json(follower.peer(), hosts, follower.role(), follower.silentMillis(), follower.room())));
             Object heldBackBy =
                     outdatedHosts(replicaSet).stream().map(HostPeer::address).toList();
             Json.print(
@@ -128,11 +129,18 @@ public final class ReplicasCommand extends BaseCommand {
         for (FollowerStatus follower : replicaSet.followers()) {
             HostPeer peer = follower.peer();
             String silent = follower.silentMillis() / 1_000 + " s";
-            String role = follower.silentMillis() >= FollowerStatus.SILENT_MILLIS ? "not responding" : role(follower);
+            boolean isSilent = follower.silentMillis() >= FollowerStatus.SILENT_MILLIS;
+            String role = isSilent && !follower.room().isLacking() ? "not responding" : follower.role();
             String name = hosts.name(peer);
             table.add(name.isEmpty() ? "(unknown)" : name, peer.address(), role, silent, peer.id());
         }
         table.print(out());
+        for (FollowerStatus follower : replicaSet.followers()) {
+            if (follower.room().isLacking()) {
+                out().println("the replica at " + follower.peer().address() + " is behind: "
+                        + follower.room().text() + "; make room there, or move it with --replace");
+            }
+        }
         out().println(level(replicaSet, hosts));
     }
 
@@ -160,16 +168,14 @@ public final class ReplicasCommand extends BaseCommand {
                                 .toList());
     }
 
-    private static String role(FollowerStatus follower) {
-        return follower.votes() ? "follows" : "catches up";
-    }
-
-    private static Object json(HostPeer host, KnownHosts hosts, String role, long silentMillis) {
+    private static Object json(HostPeer host, KnownHosts hosts, String role, long silentMillis, TransferRoom room) {
         return Json.object(
                 "host", hosts.name(host),
                 "id", host.id(),
                 "address", host.address(),
                 "role", role,
-                "silentMillis", silentMillis);
+                "silentMillis", silentMillis,
+                "neededBytes", room.neededBytes(),
+                "availableBytes", room.availableBytes());
     }
 }

@@ -24,6 +24,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.DiskRoom;
+import org.gridspace.server.replication.disk.ReplicaRecovery;
 import org.gridspace.server.replication.disk.StorageCheck;
 import org.gridspace.server.replication.log.LogGroup;
 import org.gridspace.server.replication.log.RatisLog;
@@ -51,12 +52,13 @@ final class HostedRaftGroup implements LogGroup {
     private final RaftGroupId id;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
-    private final boolean opens;
     private final boolean rejoins;
-    private final AtomicBoolean opened = new AtomicBoolean();
+    private final AtomicBoolean awaitsOpening;
+    private final DiskShortages shortages = new DiskShortages();
     private volatile @Nullable StorageCheck found;
     private volatile @Nullable PossiblyStaleReplica doubt;
     private volatile boolean removed;
+    private volatile boolean isClosingForRebuild;
     /** The last known members. */
     private volatile List<HostPeer> known;
 
@@ -83,7 +85,7 @@ final class HostedRaftGroup implements LogGroup {
         this.log = log;
         this.self = self;
         this.id = RaftGroupId.valueOf(log.space());
-        this.opens = opens;
+        this.awaitsOpening = new AtomicBoolean(opens);
         this.rejoins = doubt != null;
         this.doubt = doubt;
         this.known = doubt == null ? List.of() : doubt.members();
@@ -104,6 +106,10 @@ final class HostedRaftGroup implements LogGroup {
     /** Returns whether this is a stored replica of a space that had other members when the host stopped. */
     boolean rejoins() {
         return rejoins;
+    }
+
+    DiskShortages shortages() {
+        return shortages;
     }
 
     ClientId client() {
@@ -127,7 +133,7 @@ final class HostedRaftGroup implements LogGroup {
     public void open() {
         if (isSuspected()) {
             host.pollSoon(); // the group is opened once enough members have confirmed this host's state
-        } else if (opens && doubt == null && !opened.getAndSet(true)) {
+        } else if (doubt == null && awaitsOpening.getAndSet(false)) {
             host.inBackground(this::openHere);
         }
     }
@@ -140,6 +146,31 @@ final class HostedRaftGroup implements LogGroup {
                 ImmediateElection.electSoleVoter(host, this);
             } else if (isReopened) {
                 host.pollSoon(); // makes the leader resume replication now
+            }
+        } catch (IOException | RuntimeException e) {
+            log.failed(e);
+        }
+    }
+
+    /**
+     * Makes a running replica doubtful, so that the leader removes and rebuilds it. The files stay until the leader's
+     * invitation. Does nothing if the replica is being rebuilt or has been closed.
+     */
+    synchronized void closeForRebuild() {
+        ReplicaStatus.State state = status().state();
+        boolean isOpen = state == ReplicaStatus.State.LED || state == ReplicaStatus.State.LEADERLESS;
+        try {
+            if (isOpen && votes() && !host.isClosing()) {
+                isClosingForRebuild = true;
+                host.ratis().removeGroup(space(), nextCall());
+                log.startOver();
+                ReplicaRecovery kept = host.recoverAsDoubtful(space());
+                found = kept.found();
+                awaitsOpening.set(true);
+                division = null;
+                doubt = kept.doubt();
+                isClosingForRebuild = false;
+                host.pollSoon();
             }
         } catch (IOException | RuntimeException e) {
             log.failed(e);
@@ -285,7 +316,7 @@ final class HostedRaftGroup implements LogGroup {
      * leader.
      */
     boolean isSettled() {
-        if (doubt != null || removed) {
+        if (isClosingForRebuild || doubt != null || removed) {
             return false;
         }
         try {
@@ -439,7 +470,9 @@ final class HostedRaftGroup implements LogGroup {
 
     @Override
     public void ended(Exception otherwise) {
-        host.ended(this, otherwise);
+        if (!isClosingForRebuild) {
+            host.ended(this, otherwise);
+        }
     }
 
     @Override

@@ -22,6 +22,7 @@ import org.gridspace.server.replication.peers.HostRpc;
 import org.gridspace.server.replication.peers.HostStatusMessage;
 import org.gridspace.server.replication.peers.PossiblyStaleReplica;
 import org.gridspace.server.replication.peers.ReplicaStatus;
+import org.gridspace.server.replication.peers.TransferRoom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,11 +215,15 @@ final class PeerHostCoordinator {
         }
         Map<UUID, ReplicaStatus> answers = new HashMap<>();
         Map<String, HostPeer> others = new HashMap<>();
+        TransferRoom room = message.facts().transferRoom();
         message.spaces().forEach((space, theirs) -> {
             HostedRaftGroup group = here.get(space);
             answers.put(space, statusFor(from, space, group, theirs));
             if (group != null) {
                 group.others().forEach(other -> others.put(other.id(), other));
+                if (!room.equals(TransferRoom.NONE)) {
+                    group.shortages().record(from, room, System.nanoTime());
+                }
             }
         });
         others.remove(from.id());
@@ -420,6 +425,21 @@ final class PeerHostCoordinator {
                 .anyMatch(theirs -> theirs.state() == ReplicaStatus.State.REMOVED);
     }
 
+    /**
+     * Tells the other members whether this host has room for the leader's snapshot.
+     *
+     * @return whether those that know a leader are a majority without this host, so that they could remove it
+     */
+    boolean reportRoom(HostedRaftGroup group, TransferRoom room) {
+        List<HostPeer> others = group.others();
+        Map<UUID, ReplicaStatus> here = Map.of(group.space(), ReplicaStatus.of(ReplicaStatus.State.LED));
+        long led = others.stream()
+                .map(other -> greet(group.self(), other, here, local.facts().with(room)))
+                .filter(answer -> answer != null && answer.spaces().equals(here))
+                .count();
+        return led > (others.size() + 1) / 2;
+    }
+
     /** Notifies the hosts that a space has been destroyed. Unreachable hosts find out by polling when they return. */
     void announceDestroyed(UUID space, Collection<HostPeer> others) {
         HostPeer self = local.self();
@@ -437,13 +457,18 @@ final class PeerHostCoordinator {
 
     /** Sends a status message to a host, trying each address at which it may be. Returns null if it is not found. */
     private @Nullable HostStatusMessage greet(HostPeer self, HostPeer other, Map<UUID, ReplicaStatus> spaces) {
+        return greet(self, other, spaces, local.facts());
+    }
+
+    private @Nullable HostStatusMessage greet(
+            HostPeer self, HostPeer other, Map<UUID, ReplicaStatus> spaces, ExtensionFields own) {
         Set<String> places = new HashSet<>(candidateAddresses.getOrDefault(other.id(), Set.of()));
         places.add(withCurrentAddress(other).address());
         places.add(other.address());
         for (String place : places) {
             try {
-                HostStatusMessage answer = line.greet(
-                        place, new HostStatusMessage(self, List.of(), spaces, identityCheck.facts(local.facts())));
+                HostStatusMessage answer =
+                        line.greet(place, new HostStatusMessage(self, List.of(), spaces, identityCheck.facts(own)));
                 if (answer.from().id().equals(other.id())) {
                     identityCheck.recordReply(answer, local::markOutOfDate);
                     recordSender(answer);

@@ -91,8 +91,8 @@ public final class RaftHost implements AutoCloseable, HostServices {
         GrpcServices.Customizer line = HostRpc.service(peerHosts::answer, this::replicaSet, this::entries);
         var succession = new FastFailover(this);
         GrpcServices.Customizer services = (server, types) -> {
-            var checked =
-                    server.intercept(new SnapshotReceiver(directory::group)).intercept(new RecipientCheck(id()));
+            var receiver = new SnapshotReceiver(directory::group, new TransferAdmission(this)::requireRoom);
+            var checked = server.intercept(receiver).intercept(new RecipientCheck(id()));
             var guarded = tls == null ? checked : checked.intercept(tls);
             return succession.customize(line.customize(loops.customize(guarded, types), types), types);
         };
@@ -392,6 +392,12 @@ public final class RaftHost implements AutoCloseable, HostServices {
             directory.discardDoubtful(group.space());
             group.discarded();
         }
+    }
+
+    /** Marks a replica as doubtful after its group has been closed, and checks its files as at a start. */
+    ReplicaRecovery recoverAsDoubtful(UUID space) throws IOException {
+        markDoubtful(space);
+        return ReplicaRecovery.of(directory, space, StorageCheck.of(directory.group(space)), config.acceptsLoss());
     }
 
     /** Opens a group, unless it has been closed in the meantime. */

@@ -119,7 +119,9 @@ public final class ReplicaSetManager {
         } else if (request.recruits()) {
             recruiter.run();
         }
-        return new ReplicaSet(self, of(space), host.group(space).log().level(), host.level());
+        HostedRaftGroup group = host.group(space);
+        List<FollowerStatus> followers = group.shortages().addTo(of(space), System.nanoTime());
+        return new ReplicaSet(self, followers, group.log().level(), host.level());
     }
 
     private void requireReachable(HostPeer newcomer) throws IOException {
@@ -158,6 +160,7 @@ public final class ReplicaSetManager {
             }
             for (String leaver : leavers) {
                 set(group, RaftPeerId.valueOf(leaver), null);
+                group.shortages().forget(leaver);
             }
         });
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +18,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.LifeCycle;
+import org.gridspace.keys.Identity;
+import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.disk.SnapshotStore;
+import org.gridspace.server.replication.peers.FollowerStatus;
+import org.gridspace.server.replication.peers.ReplicaSet;
+import org.gridspace.server.replication.peers.ReplicaStatus;
 import org.gridspace.server.values.ValueLimits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +43,8 @@ class CatchUpIT {
     private static final String BEFORE_EACH_CHUNK = "RaftServerImpl.installSnapshot";
     private static final int VALUE_BYTES = 250_000;
     private static final int PER_MEGABYTE = 4;
+    private static final int OLD_MEGABYTES = 40;
+    private static final int NEW_MEGABYTES = 40;
     private static final UnaryOperator<RaftHostConfig> SMALL_FILES =
             config -> config.snapshotLogBytes(2 << 20).values(new ValueLimits(1 << 10, 0, 1 << 20));
 
@@ -43,6 +52,7 @@ class CatchUpIT {
     private final List<Place> places = new ArrayList<>();
     private final Set<String> transfers = ConcurrentHashMap.newKeySet();
     private volatile Consumer<SnapshotChunkProto> beforeChunk = chunk -> {};
+    private volatile long diskBytes;
 
     @TempDir
     private Path directory;
@@ -178,6 +188,101 @@ class CatchUpIT {
 
         assertHasEverything(back);
         assertThat(transfers).hasSize(1);
+    }
+
+    @Test
+    void member_whoseOldCopyTakesTheRoom_keepsItUntilItIsRemoved_andIsRebuilt() throws Exception {
+        Place back = returnToDiskWithRoomFor(1.5);
+
+        await().atMost(Place.SOON).until(() -> state(back) == ReplicaStatus.State.DOUBTFUL);
+        assertThat(bytesOf(group(2).toFile())).isGreaterThan(OLD_MEGABYTES * 1_000_000L);
+        assertThat(group(2).resolve("doubtful")).exists();
+        await().atMost(Place.SOON).until(() -> {
+            leader.host().members().refresh(space);
+            return back.journal().count() > 0;
+        });
+
+        assertHasEverything(back);
+        assertThat(back.journal().told()).containsOnlyOnce("cleared");
+        assertThat(followers()).hasSize(2).allMatch(follower -> follower.role().equals("follows"));
+        places.get(1).close(); // the majority now needs the rebuilt member
+        write(5);
+        assertHasEverything(back);
+    }
+
+    @Test
+    void member_onADiskThatIsTooSmall_isListedWithTheSizes_untilItHasRoom() throws Exception {
+        Place back = returnToDiskWithRoomFor(0.9);
+
+        await().atMost(Place.SOON)
+                .untilAsserted(() -> assertThat(followers())
+                        .filteredOn(follower -> follower.room().isLacking())
+                        .singleElement()
+                        .matches(follower ->
+                                follower.peer().id().equals(back.host().id()))
+                        .matches(follower -> follower.room().neededBytes() > NEW_MEGABYTES * 1_000_000L)
+                        .matches(follower -> follower.room().availableBytes() > OLD_MEGABYTES * 1_000_000L));
+        diskBytes *= 10;
+
+        assertHasEverything(back);
+        assertThat(back.journal().told()).doesNotContain("cleared");
+        assertThat(followers()).noneMatch(follower -> follower.room().isLacking());
+    }
+
+    @Test
+    void member_thatTheMajorityNeeds_staysOpen_andCatchesUpOnceItHasRoom() throws Exception {
+        leaveAndMissWrites();
+        places.get(1).close();
+        Place back = reopenOnDiskWithRoomFor(1.5);
+
+        await().atMost(Place.SOON).until(() -> transfers.size() > 1);
+        diskBytes *= 10;
+
+        assertHasEverything(back);
+        assertThat(back.journal().told()).doesNotContain("cleared");
+    }
+
+    private Place returnToDiskWithRoomFor(double copies) throws IOException {
+        leaveAndMissWrites();
+        return reopenOnDiskWithRoomFor(copies);
+    }
+
+    private void leaveAndMissWrites() throws IOException {
+        add();
+        add();
+        write(OLD_MEGABYTES);
+        assertHasEverything(places.get(2));
+        places.get(2).close();
+        long reached = logIndex();
+        write(NEW_MEGABYTES);
+        await().atMost(Place.SOON).until(() -> logStart(leader) > reached + 1);
+        transfers.clear();
+    }
+
+    /** Reopens the absent member on a disk whose size is a multiple of the leader's values. */
+    private Place reopenOnDiskWithRoomFor(double copies) throws IOException {
+        diskBytes = (long) (copies * leader.log().values().bytes());
+        Place back = Place.open(directory.resolve("2"), SMALL_FILES);
+        places.set(2, back);
+        back.host().disk().measureWith(() -> new CommandLog.Disk(diskBytes - bytesOf(group(2).toFile()), diskBytes));
+        back.reopen(space);
+        return back;
+    }
+
+    private static long bytesOf(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(CatchUpIT::bytesOf).sum();
+    }
+
+    private ReplicaStatus.State state(Place place) throws IOException {
+        return place.host().group(space).status().state();
+    }
+
+    private List<FollowerStatus> followers() throws IOException {
+        return ReplicaSet.of(space, leader.host().address(), Place.SOON, Identity.ANONYMOUS)
+                .followers();
     }
 
     private void write(int megabytes) {

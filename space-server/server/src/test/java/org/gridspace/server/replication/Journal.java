@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.LongConsumer;
+import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
@@ -187,6 +188,14 @@ final class Journal implements CommandLog.Replica {
             size = count;
             restored++;
         }
+    }
+
+    /** The log passes a journal only an empty engine. */
+    @Override
+    public synchronized void adopt(SpaceEngine empty) {
+        size = 0;
+        stored = new BitSet();
+        told.add("cleared");
     }
 
     @Override

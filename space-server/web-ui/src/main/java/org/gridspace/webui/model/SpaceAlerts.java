@@ -208,13 +208,21 @@ final class SpaceAlerts {
     }
 
     private static void addHosts(List<SpaceOverview.Host> hosts, List<SpaceOverview.Alert> alerts) {
+        List<SpaceOverview.Host> behind =
+                hosts.stream().filter(host -> !host.shortage().isEmpty()).toList();
         List<SpaceOverview.Host> silent = hosts.stream()
-                .filter(host -> host.silentMillis() >= FollowerStatus.SILENT_MILLIS)
+                .filter(host -> host.silentMillis() >= FollowerStatus.SILENT_MILLIS && !behind.contains(host))
                 .toList();
+        int spare = hosts.size() - silent.size() - behind.size() - (hosts.size() / 2 + 1);
+        String level = spare <= 0 ? WaitDiagnosis.BAD : WaitDiagnosis.WARN;
+        behind.forEach(host -> alerts.add(new SpaceOverview.Alert(
+                level,
+                "The replica " + name(host) + " is behind: " + host.shortage() + ".",
+                "The space tolerates fewer host failures. Make room on that disk, or move the replica to another host.",
+                "")));
         if (silent.isEmpty()) {
             return;
         }
-        int spare = hosts.size() - silent.size() - (hosts.size() / 2 + 1);
         String names =
                 String.join(" and ", silent.stream().map(SpaceAlerts::name).toList());
         long since = silent.stream()
@@ -223,7 +231,7 @@ final class SpaceAlerts {
                 .orElse(0);
         String what = silent.size() == 1 ? "The replica " + names + " has" : "The replicas " + names + " have";
         alerts.add(new SpaceOverview.Alert(
-                spare <= 0 ? WaitDiagnosis.BAD : WaitDiagnosis.WARN,
+                level,
                 what + " not responded for " + QuantityFormat.time(since) + ".",
                 spare <= 0
                         ? "No entries are lost, but the space stops if one more host fails."

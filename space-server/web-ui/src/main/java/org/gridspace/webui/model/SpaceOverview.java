@@ -317,10 +317,18 @@ public record SpaceOverview(
      *
      * @param name the name of the host
      * @param address the address at which other hosts reach it
-     * @param role {@code leads}, {@code follows} or {@code catches up}
+     * @param role {@code leads}, {@code follows}, {@code catches up} or {@code lacks disk space}
      * @param silentMillis the time since its last response
      * @param diskFree free bytes on its disk, accurate to 1% of the disk size
      * @param diskSize the size of its disk, or 0 if unknown
+     * @param shortage the sizes for which it has refused the leader's data, as a clause, or empty
      */
-    public record Host(String name, String address, String role, long silentMillis, long diskFree, long diskSize) {}
+    public record Host(
+            String name,
+            String address,
+            String role,
+            long silentMillis,
+            long diskFree,
+            long diskSize,
+            String shortage) {}
 }

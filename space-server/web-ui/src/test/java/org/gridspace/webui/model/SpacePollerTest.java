@@ -153,6 +153,22 @@ class SpacePollerTest {
     }
 
     @Test
+    void replicaThatLacksDiskSpace_isAnAlertWithTheSizes_insteadOfItsSilence() {
+        var figures = new Answer.Figures(1, 1, 0, 0, 0, 0, 0, 1, 1, 0, 0, List.of());
+        var hosts = List.of(
+                new SpaceOverview.Host("pike", "h:1", "leads", 0, 0, 0, ""),
+                new SpaceOverview.Host("carp", "h:2", "follows", 0, 0, 0, ""),
+                new SpaceOverview.Host("tench", "h:3", "lacks disk space", 20_000, 0, 0, "it needs 60 MB"));
+
+        assertThat(SpaceAlerts.of("shop", figures, new SpaceReplicas(hosts, 0), List.of(), List.of(), List.of()))
+                .singleElement()
+                .matches(alert -> alert.level().equals(WaitDiagnosis.BAD))
+                .extracting(SpaceOverview.Alert::says)
+                .asString()
+                .contains("tench", "60 MB");
+    }
+
+    @Test
     void consumerThatStepsAside_isAnAlertUntilItIsClosed() throws Exception {
         Query<Order> orders = Query.of(Order.class);
         try (SpaceServer server = shop();

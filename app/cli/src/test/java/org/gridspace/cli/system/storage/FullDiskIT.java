@@ -62,10 +62,24 @@ class FullDiskIT {
     }
 
     private Launched hostOnSmallDisk(String name, String... jvmOptions) {
-        String[] line = {"space", name, "--tracker", grid.tracker(), "--data", disk + "/data"};
-        Launched host = grid.add(Launched.on(mounts, folder, List.of(jvmOptions), null, line));
+        Launched host = startOnSmallDisk(name, 1, jvmOptions);
         host.awaitReady();
         return host;
+    }
+
+    private Launched startOnSmallDisk(String name, int replicas, String... jvmOptions) {
+        String[] line = {"space", name, "--tracker", grid.tracker(), "--data", disk + "/data", "--replicas=" + replicas
+        };
+        return grid.add(Launched.on(mounts, folder, List.of(jvmOptions), null, line));
+    }
+
+    private String output(String... command) throws InterruptedException {
+        var line = new ArrayList<>(List.of(command));
+        line.addAll(List.of("--tracker", grid.tracker()));
+        try (Launched asked = Launched.gridspace(line.toArray(String[]::new))) {
+            asked.awaitExit(PATIENCE);
+            return String.join("\n", asked.out());
+        }
     }
 
     private TypedSpace space() throws Exception {
@@ -216,6 +230,45 @@ class FullDiskIT {
         await().atMost(PATIENCE).until(() -> megabytesWithoutBallast(disk) < 14);
         awaitWrite(space);
         assertThat(String.join("\n", small.err())).doesNotContain("ballast", "cannot write");
+    }
+
+    @Test
+    void replica_thatWasDown_isNamedWhileItsDiskIsTooFull_andReturnsOnceTheDataFitsOnce() throws Exception {
+        Launched second = grid.host("second");
+        second.awaitReady();
+        grid.host("third").awaitReady();
+        Launched first = startOnSmallDisk("shop", 3, "-Dgridspace.large-entries-in-heap=0");
+        first.awaitReady();
+        TypedSpace space = space();
+        IntStream.range(0, 150).forEach(number -> write(space, number));
+        first.kill();
+        IntStream.range(150, 320).forEach(number -> write(space, number));
+        for (int number = 320; number < 2_000; number++) { // the leader purges the log that the first host lacks
+            write(space, number);
+            space.take(ORDERS, Duration.ZERO);
+        }
+        String other = disk + "/other";
+        shell("rm -f " + disk + "/data/ballast; cat /dev/zero > " + other + " 2>/dev/null; truncate -s -6M " + other);
+
+        Launched back = startOnSmallDisk("shop", 3, "-Dgridspace.large-entries-in-heap=0");
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(output("replicas", "shop"))
+                        .containsOnlyOnce("lacks disk space")
+                        .contains("its disk has room for only"));
+        assertThat(output("replicas", "shop", "--json")).contains("lacks disk space", "neededBytes");
+        assertThat(output("queues", "shop")).contains("is behind", "its disk has room for only");
+
+        shell("truncate -s -22M " + other);
+
+        await().atMost(PATIENCE).until(() -> back.err().toString().contains("its old copy takes the room"));
+        shell("mount -o remount,size=256m " + disk); // for the log since the snapshot, which is sized for large disks
+        await().atMost(PATIENCE)
+                .until(() -> Long.parseLong(shell("du -cm " + disk + "/data/groups/*/sm | tail -1 | cut -f1")) > 28);
+        await().atMost(PATIENCE).until(() -> output("replicas", "shop").split("follows").length == 3);
+        second.kill();
+        assertThat(space.remove(ORDERS)).isEqualTo(320);
+        assertThat(back.process().isAlive()).isTrue();
     }
 
     @Test

@@ -32,10 +32,10 @@ public final class HostDisk {
 
     private final Path directory;
     private final Path ballast;
-    private final Supplier<CommandLog.Disk> probe;
     /** The bytes that each replica has logged since its newest snapshot, by the directory of its snapshots. */
     private final Map<Path, LongSupplier> replicas = new ConcurrentHashMap<>();
 
+    private volatile Supplier<CommandLog.Disk> probe;
     private volatile DiskRoom latest = DiskRoom.UNLIMITED;
     private volatile long missingBallast;
     private volatile long ballastBytes;
@@ -43,14 +43,14 @@ public final class HostDisk {
     private boolean hasMadeRoom;
 
     public HostDisk(Path directory) {
-        this(directory, () -> capacityOf(directory.toFile()));
-    }
-
-    /** Creates an instance that asks {@code probe} for the free space. */
-    public HostDisk(Path directory, Supplier<CommandLog.Disk> probe) {
         this.directory = directory;
         this.ballast = directory.resolve("ballast");
-        this.probe = probe;
+        this.probe = () -> capacityOf(directory.toFile());
+    }
+
+    /** Asks {@code newProbe} for the free space from now on, instead of the file system. */
+    public void measureWith(Supplier<CommandLog.Disk> newProbe) {
+        probe = newProbe;
     }
 
     /** Avoids {@code FileStore}, which reads the list of mounts. */

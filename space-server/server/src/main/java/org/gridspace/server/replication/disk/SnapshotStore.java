@@ -1,5 +1,6 @@
 package org.gridspace.server.replication.disk;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -10,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -148,6 +150,19 @@ public final class SnapshotStore implements StateMachineStorage {
                 .filter(segment -> !segment.isOpen() && segment.last() >= from && segment.last() <= to)
                 .mapToLong(segment -> segment.path().toFile().length()) // 0 if it has just been purged
                 .sum();
+    }
+
+    /** Measures all files of the replica, including its log. */
+    public long folderBytes() {
+        return bytesOf(directory.resolveSibling(".").toFile());
+    }
+
+    /** Counts a file that is deleted meanwhile as empty. */
+    private static long bytesOf(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(SnapshotStore::bytesOf).sum();
     }
 
     @Override

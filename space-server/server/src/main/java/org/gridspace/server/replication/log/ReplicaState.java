@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.TreeMap;
 import org.gridspace.server.engine.SpaceEngine;
+import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.disk.SnapshotFile;
 import org.gridspace.server.replication.disk.StorageDamagedException;
 import org.gridspace.server.replication.disk.VerifiedSnapshot;
+import org.gridspace.server.service.EngineFactory;
 import org.gridspace.server.values.Checkpoint;
 import org.gridspace.server.values.ValueFiles;
 
@@ -47,6 +49,12 @@ final class ReplicaState {
     void startEmpty() throws IOException {
         takeOver(damage);
         log.execute(() -> replica.keepValuesIn(values), () -> {});
+    }
+
+    /** Closes the files, and returns the replica to the state before its first command. */
+    void discard() {
+        values.close();
+        replica.adopt(EngineFactory.standard(Polling.DEFAULT).empty());
     }
 
     private void takeOver(DamageHandler handler) throws IOException {

@@ -1,7 +1,6 @@
 package org.gridspace.server.replication.log;
 
 import java.io.Closeable;
-import java.io.File;
 import java.io.IOException;
 import java.io.SyncFailedException;
 import java.lang.System.Logger;
@@ -9,7 +8,6 @@ import java.lang.System.Logger.Level;
 import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.log.DiskRoom;
 import org.gridspace.server.replication.disk.SnapshotFile;
@@ -42,6 +40,7 @@ final class SnapshotWriter {
     private int entriesForFollowers;
     private long retryMillis = CHECK_MILLIS;
     private boolean isRetryPending;
+    private boolean isClosed;
     private volatile boolean hasFailed;
 
     SnapshotWriter(RatisLog log, SpaceStateMachine machine, HostServices host) {
@@ -60,6 +59,7 @@ final class SnapshotWriter {
     }
 
     void close() {
+        isClosed = true;
         host.disk().remove(machine.snapshotStore().directory(), logSinceNewest);
     }
 
@@ -69,7 +69,7 @@ final class SnapshotWriter {
 
     /** Records that the state has been restored from a snapshot of the given size. */
     void restored(long bytes) {
-        schedule.restored(weight(bytes), folderBytes());
+        schedule.restored(weight(bytes), machine.snapshotStore().folderBytes());
         isComplete = false;
         hasFailed = false;
     }
@@ -101,7 +101,7 @@ final class SnapshotWriter {
             host.after(
                     CHECK_MILLIS,
                     () -> host.inBackground(() -> {
-                        long bytes = folderBytes();
+                        long bytes = machine.snapshotStore().folderBytes();
                         log.execute(() -> check(bytes), () -> {});
                     }));
         }
@@ -109,7 +109,7 @@ final class SnapshotWriter {
 
     private void check(long folderBytes) {
         checking = false;
-        if (writing || !isComplete || log.isClosed()) {
+        if (writing || !isComplete || isClosed) {
             return;
         }
         if (!schedule.isDueToFree(folderBytes, log.state().liveBytes(), disk())) {
@@ -136,18 +136,6 @@ final class SnapshotWriter {
 
     private long weight(long snapshotBytes) {
         return SnapshotSchedule.weight(snapshotBytes, log.values().bytes());
-    }
-
-    private long folderBytes() {
-        return bytesOf(machine.snapshotStore().directory().resolveSibling(".").toFile());
-    }
-
-    /** Counts a file that is deleted meanwhile as empty. */
-    private static long bytesOf(File file) {
-        File[] children = file.listFiles();
-        return children == null
-                ? file.length()
-                : Stream.of(children).mapToLong(SnapshotWriter::bytesOf).sum();
     }
 
     private void capture() {
@@ -241,7 +229,7 @@ final class SnapshotWriter {
 
     private void retry() {
         isRetryPending = false;
-        if (!hasFailed || writing || log.isClosed()) {
+        if (!hasFailed || writing || isClosed) {
             return;
         }
         if (isComplete) {

@@ -51,7 +51,11 @@ public record ExtensionFields(Map<ExtensionField, Long> values) {
         /** The size of that disk in bytes. */
         DISK_SIZE(8),
         /** The free bytes that the host needs for its next snapshots and its ballast file. */
-        DISK_PROMISED(9);
+        DISK_PROMISED(9),
+        /** See {@link TransferRoom#neededBytes}. */
+        TRANSFER_NEEDED(10),
+        /** See {@link TransferRoom#availableBytes}. */
+        TRANSFER_AVAILABLE(11);
 
         private final int number;
 
@@ -89,6 +93,17 @@ public record ExtensionFields(Map<ExtensionField, Long> values) {
                 bytes(ExtensionField.DISK_FREE),
                 bytes(ExtensionField.DISK_SIZE),
                 bytes(ExtensionField.DISK_PROMISED));
+    }
+
+    /** Returns a copy that reports the room for a transfer. */
+    public ExtensionFields with(TransferRoom room) {
+        return with(ExtensionField.TRANSFER_NEEDED, room.neededBytes())
+                .with(ExtensionField.TRANSFER_AVAILABLE, room.availableBytes());
+    }
+
+    /** Returns the room for a transfer, or {@link TransferRoom#NONE} if the fields are absent. */
+    public TransferRoom transferRoom() {
+        return new TransferRoom(bytes(ExtensionField.TRANSFER_NEEDED), bytes(ExtensionField.TRANSFER_AVAILABLE));
     }
 
     /** Limits an amount to a range in which sums cannot overflow. */

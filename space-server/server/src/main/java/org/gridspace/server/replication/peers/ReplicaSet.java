@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The replicas of a space as reported by its leader. Immutable.
  *
  * @param leader the leader
- * @param followers the other members
+ * @param followers the other members, and the hosts that cannot become members for lack of disk space
  * @param level the feature level of the space
  * @param newest the highest feature level that the leader supports
  */
@@ -106,7 +106,8 @@ public record ReplicaSet(HostPeer leader, List<FollowerStatus> followers, int le
                 .with(ExtensionFields.ExtensionField.SPACE, level)
                 .write(out);
         for (FollowerStatus follower : followers) {
-            (follower.level() == 0 ? ExtensionFields.NONE : ExtensionFields.ofSupportedLevel(follower.level()))
+            ExtensionFields.ofSupportedLevel(follower.level())
+                    .with(follower.room())
                     .write(out);
         }
     }
@@ -121,8 +122,9 @@ public record ReplicaSet(HostPeer leader, List<FollowerStatus> followers, int le
         List<FollowerStatus> known = new ArrayList<>();
         for (FollowerStatus follower : followers) {
             ExtensionFields extension = ExtensionFields.read(in);
-            int level = extension.equals(ExtensionFields.NONE) ? 0 : extension.level();
-            known.add(new FollowerStatus(follower.peer(), follower.votes(), follower.silentMillis(), level));
+            int level = (int) extension.get(ExtensionFields.ExtensionField.LEVEL);
+            known.add(new FollowerStatus(
+                    follower.peer(), follower.votes(), follower.silentMillis(), level, extension.transferRoom()));
         }
         return new ReplicaSet(leader, known, facts.spaceLevel(), facts.level());
     }

@@ -18,7 +18,6 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ProtoUtils;
 import org.gridspace.disk.TreeDeleter;
-import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.disk.ReceivedSnapshots;
 import org.jspecify.annotations.Nullable;
 
@@ -30,33 +29,37 @@ import org.jspecify.annotations.Nullable;
  * 3.3.0 registers a chunk only after sending it, and abandons the whole transfer if the reply is faster. Immutable.
  *
  * @param groups returns the directory of a space's replica
+ * @param admission is asked once for each transfer, when Ratis has accepted its first chunk
  */
-public record SnapshotReceiver(Function<UUID, Path> groups) implements ServerInterceptor {
+public record SnapshotReceiver(Function<UUID, Path> groups, Admission admission) implements ServerInterceptor {
     private static final Logger LOG = System.getLogger(SnapshotReceiver.class.getName());
     private static final String METHOD =
             RaftServerProtocolServiceGrpc.getInstallSnapshotMethod().getFullMethodName();
+
+    /** Decides whether a snapshot fits on the disk. */
+    @FunctionalInterface
+    public interface Admission {
+        /** Throws to refuse a snapshot of the given size. */
+        void requireRoom(UUID space, long bytes) throws IOException;
+    }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         ServerCall.Listener<Q> ratis = next.startCall(call, headers);
-        return call.getMethodDescriptor().getFullMethodName().equals(METHOD)
-                ? new Transfer<>(call, ratis, groups)
-                : ratis;
+        return call.getMethodDescriptor().getFullMethodName().equals(METHOD) ? new Transfer<>(call, ratis) : ratis;
     }
 
     /** Handles one stream of chunks. gRPC calls it from one thread at a time. */
-    private static final class Transfer<Q> extends SimpleForwardingServerCallListener<Q> {
+    private final class Transfer<Q> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
-        private final Function<UUID, Path> groups;
         private @Nullable Q waiting;
         /** The folder that Ratis has created for this transfer. */
         private @Nullable Path folder;
 
-        Transfer(ServerCall<Q, ?> call, ServerCall.Listener<Q> ratis, Function<UUID, Path> groups) {
+        Transfer(ServerCall<Q, ?> call, ServerCall.Listener<Q> ratis) {
             super(ratis);
             this.call = call;
-            this.groups = groups;
         }
 
         @Override
@@ -81,7 +84,7 @@ public record SnapshotReceiver(Function<UUID, Path> groups) implements ServerInt
                 UUID space = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId())
                         .getUuid();
                 try {
-                    passOn(message, request.getSnapshotChunk(), new ReceivedSnapshots(groups.apply(space)));
+                    passOn(message, request.getSnapshotChunk(), space);
                 } catch (IOException e) {
                     LOG.log(
                             Level.WARNING,
@@ -92,7 +95,8 @@ public record SnapshotReceiver(Function<UUID, Path> groups) implements ServerInt
             }
         }
 
-        private void passOn(Q message, SnapshotChunkProto chunk, ReceivedSnapshots received) throws IOException {
+        private void passOn(Q message, SnapshotChunkProto chunk, UUID space) throws IOException {
+            var received = new ReceivedSnapshots(groups.apply(space));
             UUID transfer = UUID.fromString(chunk.getRequestId());
             if (folder != null && (chunk.getDone() || chunk.getFileChunks(0).getOffset() == 0)) {
                 received.sync();
@@ -108,15 +112,7 @@ public record SnapshotReceiver(Function<UUID, Path> groups) implements ServerInt
             if (folder == null && Files.exists(received.folder(transfer))) { // Ratis has accepted the sender as leader
                 folder = received.folder(transfer);
                 received.deleteAllBut(transfer);
-                requireRoom(received.group(), chunk.getTotalSize());
-            }
-        }
-
-        private static void requireRoom(Path group, long bytes) throws IOException {
-            CommandLog.Disk disk = CommandLog.Disk.of(group);
-            if (disk.size() > 0 && disk.free() < bytes) {
-                throw new IOException("it has " + bytes + " bytes, but the disk of " + group + " has only "
-                        + disk.free() + " bytes free; make room there, or move the replica to another host");
+                admission.requireRoom(space, chunk.getTotalSize());
             }
         }
 

@@ -25,7 +25,8 @@ class HostDiskTest {
 
     @BeforeEach
     void open() {
-        disk = new HostDisk(folder, () -> new CommandLog.Disk(free, size));
+        disk = new HostDisk(folder);
+        disk.measureWith(() -> new CommandLog.Disk(free, size));
     }
 
     private void file(String name, int bytes) throws IOException {

@@ -42,7 +42,10 @@ class HostMessageCodecTest {
 
     @Test
     void roster_writtenAndRead_isTheSame() {
-        var replicaSet = new ReplicaSet(host("h:1"), List.of(new FollowerStatus(host("h:2"), true, 70, 1)), 1, 2);
+        var followers = List.of(
+                new FollowerStatus(host("h:2"), true, 70, 1),
+                new FollowerStatus(host("h:4"), false, 0, 0, new TransferRoom(60, 45)));
+        var replicaSet = new ReplicaSet(host("h:1"), followers, 1, 2);
         assertThat(ReplicaSet.FORMAT.parse(ReplicaSet.FORMAT.stream(replicaSet)))
                 .isEqualTo(replicaSet);
         var request = new ReplicaSet.Request(

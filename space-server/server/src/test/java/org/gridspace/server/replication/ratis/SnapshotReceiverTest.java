@@ -35,7 +35,7 @@ class SnapshotReceiverTest {
     private final UUID transfer = UUID.randomUUID();
     private final List<Integer> passedOn = new ArrayList<>();
     private boolean accepts = true;
-    private long totalBytes = FILES;
+    private long freeBytes = FILES;
 
     @TempDir
     private Path group;
@@ -46,7 +46,7 @@ class SnapshotReceiverTest {
     @BeforeEach
     void openStream() {
         folder = new ReceivedSnapshots(group).folder(transfer);
-        stream = new SnapshotReceiver(space -> group)
+        stream = new SnapshotReceiver(space -> group, this::requireRoom)
                 .interceptCall(new Call(), new Metadata(), (call, headers) -> new Ratis());
     }
 
@@ -91,9 +91,9 @@ class SnapshotReceiverTest {
 
     @Test
     void transfer_largerThanTheDisk_isRefusedAtOnce() {
-        totalBytes = Long.MAX_VALUE;
+        freeBytes = FILES - 1;
 
-        assertThatThrownBy(() -> send(0, 1)).rootCause().hasMessageContainingAll(group.toString(), "make room");
+        assertThatThrownBy(() -> send(0, 1)).rootCause().hasMessage("no room");
     }
 
     @Test
@@ -116,6 +116,12 @@ class SnapshotReceiverTest {
         assertThat(current).exists();
     }
 
+    private void requireRoom(UUID space, long bytes) throws IOException {
+        if (bytes > freeBytes) {
+            throw new IOException("no room");
+        }
+    }
+
     private void send(int... indexes) {
         for (int index : indexes) {
             stream.onMessage(InstallSnapshotRequestProto.newBuilder()
@@ -124,7 +130,7 @@ class SnapshotReceiverTest {
                     .setSnapshotChunk(SnapshotChunkProto.newBuilder()
                             .setRequestId(transfer.toString())
                             .setRequestIndex(index)
-                            .setTotalSize(totalBytes)
+                            .setTotalSize(FILES)
                             .setDone(index == FILES - 1)
                             .addFileChunks(FileChunkProto.newBuilder().setData(ByteString.copyFrom(new byte[1]))))
                     .build());
