@@ -11,8 +11,8 @@ import org.gridspace.wire.ClaimRequest.Release;
  * {@link JvmHeapBudget}. Confined to the service's thread.
  */
 final class SpaceMemory {
-    /** Additional bytes per entry that are needed when tables double or a new index is created. */
-    private static final int GROWTH_BYTES = 48;
+    /** Additional bytes per entry for tables that double, or for a consumer's index of groups and one of unique values. */
+    private static final int GROWTH_BYTES = 80;
     /** Memory that the indexes of a space may always use, in addition to {@link #GROWTH_BYTES} for each entry. */
     static final int MIN_INDEX_BYTES = 512 << 10;
     /** Number of copies of an entry in flight: in the request, in the log's batch and in the log's cache. */
