@@ -122,6 +122,7 @@ public final class SpaceEngine {
     public Outcome apply(Command command, long nowMillis, Completions completions) {
         context.begin(nowMillis, completions);
         state.history().actAs(null);
+        state.store().largeValues().beginCommand();
         if (command instanceof ServiceCommand.BeginTerm term) {
             termHandler.begin(term);
         } else if (command instanceof ServiceCommand.SetClock set && level() >= FeatureLevel.CLOCK) {

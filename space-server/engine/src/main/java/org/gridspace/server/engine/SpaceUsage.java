@@ -3,8 +3,10 @@ package org.gridspace.server.engine;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
@@ -29,6 +31,7 @@ import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.server.engine.work.SharedHeapTable;
 import org.gridspace.server.engine.work.SpaceState;
+import org.gridspace.vocabulary.ConditionalEntry;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Template;
 import org.gridspace.vocabulary.heap.HeapStep;
@@ -227,6 +230,23 @@ public final class SpaceUsage {
         Transaction own = ownTransaction(
                 command.session(), request instanceof Request.Commit commit ? commit.transaction() : transaction);
         return takenUnder(own == null ? List.of() : List.of(own), party);
+    }
+
+    /** Returns the bytes of a commit's entries that go to disk because it removes an entry from there. */
+    public long resultBytesOnDisk(Command.OfSession command) {
+        Amount removed = removedBy(command, 0);
+        if (removed.heapBytes() == removed.fieldBytes()) {
+            return 0;
+        }
+        Stream<NewEntry> results = switch (command.request().asked()) {
+            case Request.Commit commit -> commit.lastWrites().stream();
+            case ClaimRequest.WriteIf write -> write.entries().stream().map(ConditionalEntry::entry);
+            default -> Stream.empty();
+        };
+        return results.filter(entry -> validator.refusalOf(entry) == null)
+                .mapToLong(entry -> store.largeValues()
+                        .bytesOnDiskAsResult(Objects.requireNonNull(types.node(entry.typeId())), entry.fields()))
+                .sum();
     }
 
     /** Returns the entries that the transactions of a session have taken. Scans these transactions. */

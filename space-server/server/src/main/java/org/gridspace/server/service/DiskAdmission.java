@@ -96,7 +96,8 @@ final class DiskAdmission {
                 + (MemoryAdmissionControl.mebibytes(room.reserve()) + 1) + " MB, including the reserve for snapshots";
     }
 
-    private static long bytesOf(SpaceUsage.Amount amount) {
+    /** Returns the size of some entries, wherever their values lie. */
+    static long bytesOf(SpaceUsage.Amount amount) {
         return amount.fieldBytes() + amount.entries() * MemoryEstimator.ENTRY_BYTES;
     }
 }

@@ -85,7 +85,7 @@ final class MemoryAdmissionControl {
             return null;
         }
         if (memory.hasCapacity(bytes, more.entries == 0)
-                || more.entries > 0 && bytesOf(space.removedBy(request, 0)) >= bytes
+                || more.entries > 0 && bytesOf(space.removedBy(request, 0)) >= bytes - space.resultBytesOnDisk(request)
                 || more.entries > 0 && follows(request, more, space) && memory.hasCapacity(bytes, true)
                 || space.isKnown(request.origin()) // first, since a search can load entries that were not checked above
                 || more.entries == 0 && (space.hasImmediateMatch(request.request()) || space.needsNoCapacity(request))
@@ -96,7 +96,7 @@ final class MemoryAdmissionControl {
         if (more.entries > 0) {
             refused.add(bytes, follows(request, more, space));
         }
-        return full("full");
+        return full("full", "");
     }
 
     /** Returns whether a new request stores data, or claims entries, whose handlers could then not store their results. */
@@ -193,12 +193,15 @@ final class MemoryAdmissionControl {
         long more = (long) bytes * SpaceMemory.COPIES;
         if (memory.hasCapacity(more, true)
                 || space.isKnown(request)
-                || (hasStartedJob || bytesOf(space.takenBy(request.session())) >= bytes)
+                || (hasStartedJob || DiskAdmission.bytesOf(space.takenBy(request.session())) >= bytes)
                         && memory.hasRoomForConsumers(more)) {
             return null;
         }
         refused.add(more, space.takenBy(request.session()).entries() > 0);
-        return full("too full for a request of " + mebibytes(bytes) + " MB");
+        return full(
+                "too full for a request of " + mebibytes(bytes) + " MB, which needs " + mebibytes(more)
+                        + " MB while it is stored",
+                " with fewer or smaller entries, or");
     }
 
     /**
@@ -220,9 +223,9 @@ final class MemoryAdmissionControl {
         return amount.heapBytes() + amount.entries() * MemoryEstimator.ENTRY_BYTES;
     }
 
-    private String full(String how) {
+    private String full(String how, String remedy) {
         return "the space is " + how + ": " + state()
-                + ". The request had no effect and can safely be retried after entries have"
+                + ". The request had no effect and can safely be retried" + remedy + " after entries have"
                 + " been taken or the host has been restarted with a larger heap (the node setting heap, or -Xmx)";
     }
 

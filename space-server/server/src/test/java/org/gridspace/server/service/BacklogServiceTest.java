@@ -58,6 +58,7 @@ class BacklogServiceTest {
         final Map<Long, byte[]> entries = new HashMap<>();
         int reads;
         int failingRead;
+        long heapBytes;
 
         @Override
         public int largeBytes() {
@@ -66,6 +67,9 @@ class BacklogServiceTest {
 
         @Override
         public boolean offer(long id, byte[] fields, long largeBytesInHeap) {
+            if (largeBytesInHeap < heapBytes) {
+                return false;
+            }
             entries.put(id, fields);
             return true;
         }
@@ -280,6 +284,40 @@ class BacklogServiceTest {
         }
 
         assertThat(disk.entries).hasSizeGreaterThan(20);
+    }
+
+    private Reply replaceOneBy(NewEntry result) throws Exception {
+        long transaction = ((Reply.Begun) ask(new Request.Begin(++sequence, 0, 1_000))).transaction();
+        ask(new Request.Match(
+                ++sequence, MatchKind.TAKE, transaction, new Template(type, PackedFields.pack(new byte[1][])), 0, 0));
+        assertThat(client.refuses(++sequence, SIZE / 2)).isFalse();
+        return ask(new Request.Commit(sequence, transaction, List.of(result)));
+    }
+
+    @Test
+    void commit_thatReplacesAnEntryOnDiskInAFullHeap_isAcceptedOnlyIfItsResultCanGoThere() throws Exception {
+        int resident = define("demo.Image");
+        ask(byValue(MatchKind.READ, resident, 0));
+        fill(type, 3);
+        disk.heapBytes = 10L * SIZE;
+        heap.isFilled(0.86);
+
+        assertThat(replaceOneBy(write(type, 7, SIZE / 2).entry())).isInstanceOf(Reply.Committed.class);
+        assertThat(disk.entries).hasSize(4);
+        assertThat(replaceOneBy(write(resident, 7, SIZE / 2).entry())).isInstanceOf(Reply.Refused.class);
+        assertThat(replaceOneBy(write(type, 7, 1_000).entry())).isInstanceOf(Reply.Refused.class);
+
+        heap.isFilled(0);
+        fill(type, 1);
+        assertThat(disk.entries).as("a later write stays in the heap again").hasSize(4);
+    }
+
+    @Test
+    void request_thatIsTooLargeForAnEmptySpace_isRefusedWithTheAdviceToSendLess() {
+        assertThat(client.refuses(++sequence, MadeUpHeap.CAPACITY / 2)).isTrue();
+        settle();
+
+        assertThat(replies.getLast()).asString().contains("LIMIT", "fewer or smaller entries");
     }
 
     @Test

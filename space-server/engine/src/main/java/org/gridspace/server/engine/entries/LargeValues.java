@@ -33,6 +33,7 @@ public final class LargeValues {
     private int largeBytes = values.largeBytes();
     private long largeBytesInHeap;
     private long bytesKeptInPeriod;
+    private boolean hasRemovedHead;
 
     LargeValues(EntryStore store, EntryTable table, TypeTree types) {
         this.store = store;
@@ -73,11 +74,27 @@ public final class LargeValues {
             bytesKeptInPeriod += fields.length;
         } else if (type.mayLeaveHeap()) {
             byte[] head = Heads.of(fields, largeBytes);
-            if (head.length < fields.length && values.offer(id, fields, largeBytesInHeap - fields.length)) {
+            long inHeap = hasRemovedHead ? Long.MAX_VALUE : largeBytesInHeap - fields.length;
+            if (head.length < fields.length && values.offer(id, fields, inHeap)) {
                 largeBytesInHeap -= fields.length;
                 keepHead(id, type, head, fields.length);
             }
         }
+    }
+
+    /**
+     * Returns the bytes of a valid entry that stay out of the heap if it replaces an entry on disk. Such a result goes to disk
+     * however few large entries the heap has, so that a full heap can accept it.
+     */
+    public int bytesOnDiskAsResult(TypeNode type, byte[] fields) {
+        return type.mayLeaveHeap() && !isNeededInHeap(type, fields)
+                ? fields.length - Heads.of(fields, largeBytes).length
+                : 0;
+    }
+
+    /** Must be called before each command. */
+    public void beginCommand() {
+        hasRemovedHead = false;
     }
 
     /** Marks an entry whose head has just been inserted, from a snapshot or after an undone take. */
@@ -102,6 +119,7 @@ public final class LargeValues {
     void onRemoved(long id, TypeNode type) {
         if (table.isHead(id)) {
             countHead(id, type, -1);
+            hasRemovedHead = true;
         } else if (table.length(id) >= largeBytes) {
             largeBytesInHeap -= table.length(id);
         }
