@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * aborted if the session ends before the batch is complete. Immutable.
  */
 final class BatchWrite {
-    private static final long PART_BYTES = WireLimits.FRAME_BYTES - (1 << 20);
+    private static final long REQUEST_BYTES = WireLimits.FRAME_BYTES - (1 << 20);
+    /** The parts of a larger batch are small, because a host holds several copies of each in its heap. */
+    private static final long PART_BYTES = 1 << 20;
     /** Upper bound on the encoded size of an entry, excluding its fields. */
     private static final int OVERHEAD_BYTES = 32;
 
@@ -57,7 +59,7 @@ final class BatchWrite {
     }
 
     /** The entries that are sent in one request, from index {@code from} (inclusive) to {@code to} (exclusive). */
-    private record Part(int from, int to, long bytes) {}
+    record Part(int from, int to, long bytes) {}
 
     /**
      * Writes the entries and returns their leases in the same order.
@@ -73,7 +75,7 @@ final class BatchWrite {
         }
         var numbered = new CompletableFuture<Map<EntryType, Integer>>();
         session.typeIds().withAll(types, numbered::complete, numbered::completeExceptionally);
-        List<Part> all = parts();
+        List<Part> all = partsOf(entries);
         if (all.size() == 1 && numbered.isDone() && !numbered.isCompletedExceptionally()) {
             return write(all.get(0), transaction, numbered.join(), awaited);
         }
@@ -84,13 +86,18 @@ final class BatchWrite {
                         : write(all, transaction, typeIds)));
     }
 
-    private List<Part> parts() {
+    static List<Part> partsOf(List<PackedEntry> entries) {
+        List<Part> whole = partsOf(entries, REQUEST_BYTES);
+        return whole.size() == 1 ? whole : partsOf(entries, PART_BYTES);
+    }
+
+    private static List<Part> partsOf(List<PackedEntry> entries, long mostBytes) {
         var parts = new ArrayList<Part>();
         int from = 0;
         long bytes = 0;
         for (int i = 0; i < entries.size(); i++) {
             long size = entries.get(i).fields().length + (long) OVERHEAD_BYTES;
-            if (i > from && (bytes + size > PART_BYTES || i - from == RequestLimits.BATCH_ENTRIES)) {
+            if (i > from && (bytes + size > mostBytes || i - from == RequestLimits.BATCH_ENTRIES)) {
                 parts.add(new Part(from, i, bytes));
                 from = i;
                 bytes = 0;

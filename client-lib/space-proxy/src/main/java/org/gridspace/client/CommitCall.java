@@ -55,7 +55,11 @@ final class CommitCall {
     static CommitCall of(Collection<?> results, long leaseMillis) {
         List<PackedEntry> entries = new ArrayList<>(results.size());
         if (results.stream().noneMatch(Write.class::isInstance)) {
-            results.forEach(result -> entries.add(RemoteTypedSpace.packResult(result)));
+            long sum = 0;
+            for (Object result : results) {
+                entries.add(RemoteTypedSpace.packResult(result));
+                sum = requireOneRequest(results.size(), sum + entries.getLast().fields().length);
+            }
             return new CommitCall(entries, leaseMillis);
         }
         Duration lease = Duration.ofMillis(leaseMillis);
@@ -66,12 +70,13 @@ final class CommitCall {
         return new CommitCall(entries, leaseMillis, new WriteCall(writes));
     }
 
-    /** Returns the given size of some entries, provided that they fit into one request. */
+    /** Returns the given size of some entries, provided that they fit into one request. Call it while packing them. */
     static long requireOneRequest(int entries, long bytes) {
         if (bytes > MAX_BYTES || entries > RequestLimits.BATCH_ENTRIES) {
-            throw new IllegalArgumentException("too much data for one commit: " + entries + " entries totalling "
-                    + bytes + " bytes; the limits are " + RequestLimits.BATCH_ENTRIES + " entries and "
-                    + MAX_BYTES + " bytes");
+            throw new IllegalArgumentException(
+                    "too much data for one commit: " + entries + " entries totalling at least "
+                            + bytes + " bytes; the limits are " + RequestLimits.BATCH_ENTRIES + " entries and "
+                            + MAX_BYTES + " bytes");
         }
         return bytes;
     }

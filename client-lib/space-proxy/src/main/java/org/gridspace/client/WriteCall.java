@@ -51,8 +51,9 @@ final class WriteCall {
                 types.add(unless.template().entry().type());
                 sum += unless.template().bytes();
             }
+            CommitCall.requireOneRequest(all.size(), sum);
         }
-        bytes = CommitCall.requireOneRequest(all.size(), sum);
+        bytes = sum;
     }
 
     private static byte[] markerFor(EntryType type, String key) {

@@ -84,6 +84,12 @@ public record BackupDownloader(SpaceControl host, long timeoutMillis) {
             throw new RemoteException("the space's host did not respond within " + timeoutMillis
                     + " ms; the backup is incomplete. Try again with a longer --timeout");
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof RemoteException remote
+                    && remote.getCause() instanceof IOException cause
+                    && !(cause instanceof RemoteException)) {
+                throw new RemoteException("the connection to the space's host has failed, so the backup is incomplete."
+                        + " Start it again once the space is available");
+            }
             throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

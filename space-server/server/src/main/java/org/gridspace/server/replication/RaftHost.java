@@ -543,6 +543,11 @@ public final class RaftHost implements AutoCloseable, HostServices {
     }
 
     @Override
+    public int replicaCount() {
+        return groups.size();
+    }
+
+    @Override
     public boolean acceptsLoss() {
         return config.acceptsLoss();
     }

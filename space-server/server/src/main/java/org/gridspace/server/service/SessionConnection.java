@@ -58,6 +58,9 @@ public final class SessionConnection {
     /** The time for which a claim stays open if the space has no memory to record its release. */
     private static final long RELEASE_PAUSE_MILLIS = 1_000;
 
+    /** The size of the entries in flight from which further requests wait, so that the parts of a batch fit into a small heap. */
+    private static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
+
     private static final Set<String> TASKS_AND_RESULTS =
             Set.of(QueuedTaskEntry.class.getName(), ResultEntry.class.getName());
 
@@ -78,6 +81,7 @@ public final class SessionConnection {
     private long renewedAtMillis;
     private boolean hasStartedJob;
     private int inFlight;
+    private long bytesInFlight;
 
     /** Null in a grid without credentials. */
     private QuotaEnforcer.@Nullable Quota quota;
@@ -139,11 +143,13 @@ public final class SessionConnection {
     }
 
     /**
-     * Returns whether many replies wait for the disk or the socket, or the member has too many requests in flight or exceeds its rate limit. If so, the caller must not
+     * Returns whether many replies wait for the disk or the socket, many entries wait for the log, or the member has too many requests in flight or exceeds its rate limit. If so, the caller must not
      * pass in another request until {@link ReplyChannel#resume} is called.
      */
     public boolean mustWait() {
-        return replies.throttles() || quota != null && state == State.ATTACHED && quota.throttles(port);
+        return replies.throttles()
+                || bytesInFlight >= MAX_BYTES_IN_FLIGHT
+                || quota != null && state == State.ATTACHED && quota.throttles(port);
     }
 
     /**
@@ -405,11 +411,23 @@ public final class SessionConnection {
     private void submit(Command command, CommandLog.Receiver receiver) {
         inFlight++;
         SpaceMemory.InFlight added = service.memory().submitted(command);
+        bytesInFlight += added.bytes();
         service.submit(command, counted(command, (outcome, now) -> {
             inFlight--;
             service.memory().applied(added);
+            boolean hasWaited = bytesInFlight >= MAX_BYTES_IN_FLIGHT;
+            bytesInFlight -= added.bytes();
+            if (hasWaited && bytesInFlight < MAX_BYTES_IN_FLIGHT) {
+                service.schedule(0, this::resume); // no request can be handled while a command is being applied
+            }
             receiver.applied(outcome, now);
         }));
+    }
+
+    private void resume() {
+        if (state == State.ATTACHED) {
+            port.resume();
+        }
     }
 
     private static boolean isReadOnly(Command command) {

@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.gridspace.server.engine.command.ValueStore;
@@ -54,6 +55,7 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
     private volatile DamageListener listener = problem -> {};
     private volatile ValueLimits limits;
     private volatile Supplier<DiskRoom> disk = () -> DiskRoom.UNLIMITED;
+    private volatile IntSupplier stores = () -> 1;
     private volatile boolean isClosed;
 
     // guarded by this
@@ -83,6 +85,11 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
         limits = limits.on(measurement.get());
     }
 
+    /** Divides the heap for large entries evenly among the given number of stores, which includes this one. */
+    public void shareHeap(IntSupplier count) {
+        stores = count;
+    }
+
     @Override
     public int largeBytes() {
         return limits.largeBytes();
@@ -90,7 +97,7 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
 
     @Override
     public long heapBytes() {
-        return limits.heapBytes();
+        return limits.heapBytes() / Math.max(1, stores.getAsInt());
     }
 
     @Override
@@ -129,7 +136,7 @@ public final class ValueFiles implements ValueStore, AutoCloseable {
     /** An entry that a short snapshot contains has an old ID, and stays in the heap. */
     @Override
     public synchronized boolean offer(long id, byte[] fields, long largeBytesInHeap) {
-        if (largeBytesInHeap < limits.heapBytes() || id <= lastId || isClosed) {
+        if (largeBytesInHeap < heapBytes() || id <= lastId || isClosed) {
             return false;
         }
         try {

@@ -7,7 +7,7 @@ import org.gridspace.server.log.DiskRoom;
  * The sizes by which a replica stores large values, in bytes.
  *
  * @param largeBytes the size from which a value is large
- * @param heapBytes the size of the large entries that stay in the heap, so that a queue that keeps up writes no files
+ * @param heapBytes the size of the large entries that stay in the heap of a host, so that a queue that keeps up writes no files
  * @param fileBytes the size at which a file is full
  */
 public record ValueLimits(int largeBytes, long heapBytes, int fileBytes) {

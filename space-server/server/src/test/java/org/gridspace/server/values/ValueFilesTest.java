@@ -82,6 +82,14 @@ class ValueFilesTest {
         assertThat(openFiles()).isZero();
     }
 
+    @Test
+    void offer_toOneOfSeveralStoresOfAHost_keepsOnlyItsShareInTheHeap() {
+        store.shareHeap(() -> 8);
+
+        assertThat(store.offer(1, fields(1), LIMITS.heapBytes() / 8 - 1)).isFalse();
+        assertThat(store.offer(2, fields(2), LIMITS.heapBytes() / 8)).isTrue();
+    }
+
     private int openFiles() throws IOException {
         int count = 0;
         for (File descriptor : Objects.requireNonNull(new File("/proc/self/fd").listFiles())) {

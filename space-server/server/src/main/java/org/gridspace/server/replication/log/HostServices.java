@@ -37,6 +37,11 @@ public interface HostServices {
         return ValueLimits.standard();
     }
 
+    /** Returns the number of replicas on the host. */
+    default int replicaCount() {
+        return 1;
+    }
+
     /** Returns whether the host removes the entries whose large values no replica can read. */
     default boolean acceptsLoss() {
         return false;

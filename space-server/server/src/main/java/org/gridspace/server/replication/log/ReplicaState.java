@@ -34,7 +34,9 @@ final class ReplicaState {
     }
 
     private ValueFiles newValues() {
-        return new ValueFiles(host.snapshots(log.space()), host.valueLimits());
+        var files = new ValueFiles(host.snapshots(log.space()), host.valueLimits());
+        files.shareHeap(host::replicaCount);
+        return files;
     }
 
     ValueFiles values() {

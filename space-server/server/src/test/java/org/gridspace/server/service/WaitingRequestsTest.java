@@ -21,8 +21,8 @@ import org.gridspace.wire.Request;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how claims with groups wait for the index of a long backlog, which has one group and takes five steps. */
-class IndexStepsTest {
+/** Tests the requests that wait before they are logged. The backlog has one group, and its index takes five steps. */
+class WaitingRequestsTest {
     private final List<Runnable> dueNow = new ArrayList<>();
     private final List<Runnable> inFlight = new ArrayList<>();
     private final List<Reply> replies = new ArrayList<>();
@@ -39,11 +39,17 @@ class IndexStepsTest {
             LeadershipListener.NONE);
     private SessionConnection client;
     private Template any;
+    private int resumptions;
 
     private final class Port implements ReplyChannel {
         @Override
         public void send(Reply reply) {
             replies.add(reply);
+        }
+
+        @Override
+        public void resume() {
+            resumptions++;
         }
 
         @Override
@@ -68,6 +74,7 @@ class IndexStepsTest {
         client.handle(new Request.WriteBatch(3, 0, Collections.nCopies(40_000, entry)));
         settle();
         replies.clear();
+        resumptions = 0;
     }
 
     private void settle() {
@@ -101,6 +108,20 @@ class IndexStepsTest {
         settle();
 
         assertThat(replies).extracting(Reply::sequence).containsExactlyInAnyOrder(4L, 5L, 6L, 7L);
+    }
+
+    @Test
+    void writes_beyondAFewMegabytesInFlight_waitForTheLog() throws Exception {
+        var entry = new NewEntry(any.typeId(), PackedFields.pack(new byte[][] {new byte[1 << 20]}), Long.MAX_VALUE);
+        for (int sequence = 4; sequence < 20 && !client.mustWait(); sequence++) {
+            client.handle(new Request.Write(sequence, 0, entry));
+        }
+        assertThat(inFlight).hasSize(4);
+
+        settle();
+
+        assertThat(client.mustWait()).isFalse();
+        assertThat(resumptions).isOne();
     }
 
     @Test
