@@ -1,21 +1,17 @@
 package org.gridspace.task.heap;
 
-import java.io.InvalidObjectException;
-import java.io.Serializable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the place of a value in a {@link Cell} that this process cannot deserialize, for example because its class has
  * changed. It keeps the stored bytes, so the value survives changes to its neighbors. Thread-safe.
  */
-public final class UnreadableSharedValue implements Serializable {
-    private static final long serialVersionUID = 1L;
-
-    private final transient LocalHeap heap;
-    private final transient byte[] slot;
+public final class UnreadableSharedValue {
+    private final LocalHeap heap;
+    private final byte[] slot;
     private final IllegalArgumentException problem;
     /** This placeholder, until a later attempt has read the value. */
-    private transient volatile @Nullable Object value = this;
+    private volatile @Nullable Object value = this;
 
     private UnreadableSharedValue(LocalHeap heap, byte[] slot, IllegalArgumentException problem) {
         this.heap = heap;
@@ -63,10 +59,6 @@ public final class UnreadableSharedValue implements Serializable {
             throw new IllegalArgumentException(toString(), problem);
         }
         return slot;
-    }
-
-    private Object writeReplace() throws InvalidObjectException {
-        throw new InvalidObjectException(toString());
     }
 
     @Override

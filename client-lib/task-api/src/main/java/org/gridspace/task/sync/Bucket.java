@@ -67,7 +67,7 @@ final class Bucket {
     static @Nullable Object readable(@Nullable Object stored) {
         return UnreadableSharedValue.require(
                 stored,
-                "The mapping stays in the map. Read it with the classes that wrote it, or discard it with put, remove"
+                "The mapping stays in the map. Read it with the classes that wrote it, or discard it with map.keySet().remove(key)"
                         + " or ((GridMap<?, ?>) map).removeUnreadable()");
     }
 

@@ -34,9 +34,8 @@ import org.jspecify.annotations.Nullable;
  * IllegalArgumentException} if it meets a key that another process has hashed differently.
  *
  * <p>A method that needs a key or value that this program cannot read, for example because its class has changed, throws
- * {@code IllegalArgumentException} and leaves the mapping in the map. Only {@link #put}, {@link #remove(Object)} and
- * {@link #replace(Object, Object)} discard such a value. They then return a placeholder, whose use as a {@code V} throws
- * {@code ClassCastException}.
+ * {@code IllegalArgumentException} and leaves the mapping in the map. That includes {@link #put} and {@link #remove(Object)},
+ * which return the previous value. {@code keySet().remove(key)} discards such a value.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
@@ -97,9 +96,9 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
         return inBucket(key, bucket -> change(bucket, key, before -> function.apply(readable(before)), returnsNew));
     }
 
-    /** Updates a mapping whose value need not be readable, and returns the previous value. */
-    private @Nullable V overwrite(Object key, Function<@Nullable V, @Nullable V> function) {
-        return inBucket(key, bucket -> change(bucket, key, function, false));
+    /** Removes a mapping whose value need not be readable, and returns whether there was one. */
+    private boolean discard(Object key) {
+        return inBucket(key, bucket -> change(bucket, key, before -> null, false)) != null;
     }
 
     @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
@@ -173,12 +172,12 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     @Override
     public @Nullable V put(K key, V value) {
         Objects.requireNonNull(value);
-        return overwrite(key, before -> value);
+        return change(key, before -> value, false);
     }
 
     @Override
     public @Nullable V remove(Object key) {
-        return overwrite(key, before -> null);
+        return change(key, before -> null, false);
     }
 
     @Override
@@ -204,7 +203,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
     @Override
     public @Nullable V replace(K key, V value) {
         Objects.requireNonNull(value);
-        return overwrite(key, before -> before == null ? null : value);
+        return change(key, before -> before == null ? null : value, false);
     }
 
     @Override
@@ -373,7 +372,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
                 throw new IllegalStateException();
             }
             last = null;
-            GridMap.this.remove(key);
+            discard(key);
         }
     }
 
@@ -505,7 +504,7 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
 
         @Override
         public boolean remove(Object key) {
-            return GridMap.this.remove(key) != null;
+            return discard(key);
         }
 
         @Override

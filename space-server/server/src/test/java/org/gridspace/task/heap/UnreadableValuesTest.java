@@ -93,15 +93,19 @@ class UnreadableValuesTest {
     }
 
     @Test
-    void put_overAnUnreadableValue_replacesItAndDoesNotReportItAsAbsent() {
-        assertThat(mapWithBadValue().put("bad", new Good(2))).isInstanceOf(UnreadableSharedValue.class);
+    void changes_thatWouldReturnAnUnreadableValue_throwAndKeepIt() {
+        var map = mapWithBadValue();
 
-        assertThat(map(writer)).containsOnly(entry("good", new Good(1)), entry("bad", new Good(2)));
+        assertThatThrownBy(() -> map.remove("bad")).hasMessageContaining("keySet().remove(key)");
+        assertThatThrownBy(() -> map.put("bad", new Good(2))).hasMessageContaining("stays in the map");
+        assertThatThrownBy(() -> map.replace("bad", new Good(2))).hasMessageContaining("stays in the map");
+
+        assertThat(map(writer)).containsOnly(entry("good", new Good(1)), entry("bad", new Bad("kept")));
     }
 
     @Test
-    void remove_ofAnUnreadableValue_removesOnlyThat() {
-        assertThat(mapWithBadValue().remove("bad")).isInstanceOf(UnreadableSharedValue.class);
+    void keySetRemove_ofAnUnreadableValue_removesOnlyThat() {
+        assertThat(mapWithBadValue().keySet().remove("bad")).isTrue();
 
         assertThat(map(writer)).containsOnly(entry("good", new Good(1)));
     }
