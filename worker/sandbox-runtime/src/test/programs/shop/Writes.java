@@ -362,12 +362,29 @@ public class Writes {
         return () -> matcher.reset("banana").replaceAll("o");
     }
 
-    public static Callable<?> lockReleased() {
+    public static Callable<?> pointAsATool() {
+        var point = new java.awt.Point();
+        return () -> {
+            point.setLocation(3, 4);
+            return point.x + point.y;
+        };
+    }
+
+    public static Callable<?> contendedLock() {
         var lock = new ReentrantLock();
-        return Executors.callable(() -> {
+        return () -> {
             lock.lock();
+            Thread other = Thread.ofPlatform().start(() -> {
+                lock.lock();
+                lock.unlock();
+            });
+            while (other.getState() != Thread.State.WAITING) {
+                Thread.yield();
+            }
             lock.unlock();
-        });
+            other.join();
+            return 1;
+        };
     }
 
     static Callable<?> listInALibraryWrapper() {

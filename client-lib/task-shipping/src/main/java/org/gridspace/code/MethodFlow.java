@@ -156,7 +156,7 @@ final class MethodFlow extends BasicInterpreter {
             relation = relation.or(flow.sourceOf(flow.code().keyOf(field)));
         }
         if (relation != Relation.NONE) {
-            note(field, VariableUse.QUERY);
+            note(field, new VariableUsage(VariableUse.QUERY, null, holder != Relation.NONE));
         }
         return related(plain, relation, field.desc);
     }

@@ -9,7 +9,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  * Describes what a task's code does with a variable, and where.
  *
  * @param site the first place with that use, or null if the code does not mention the variable
- * @param isRead whether any call may obtain something from the value
+ * @param isRead whether the code may obtain something from the value
  */
 record VariableUsage(VariableUse use, @Nullable Site site, boolean isRead) {
     static final VariableUsage NONE = new VariableUsage(VariableUse.QUERY, null, false);

@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.Lock;
 import org.gridspace.graph.FieldReader;
 import org.gridspace.graph.GraphSnapshot;
 import org.gridspace.graph.GraphSnapshot.Change;
@@ -418,7 +420,8 @@ public final class MutationDetector {
         if (GraphSnapshot.isConstant(value) || TaskRandomSeeder.isGenerator(value.getClass())) {
             return false; // GeneratorCopies watches the generators that tasks share
         }
-        return use == VariableUse.ONLY_WRITE
+        boolean isLock = value instanceof Lock || value instanceof Semaphore; // waiting threads leave traces in it
+        return use == VariableUse.ONLY_WRITE && !isLock
                 || value instanceof Collection
                 || value instanceof Map
                 || value instanceof CharSequence
