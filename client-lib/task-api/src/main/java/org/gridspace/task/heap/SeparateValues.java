@@ -21,6 +21,9 @@ public final class SeparateValues extends AbstractList<Object> {
     /** Differs from the first byte of every serialized value. */
     private static final byte MARKER = 'L';
 
+    /** Bounds what a hostile slot can cost, because each unreadable element keeps an exception. */
+    private static final int MAX_ELEMENTS = 256;
+
     private final List<Element> elements = new ArrayList<>();
 
     private static final class Element {
@@ -71,6 +74,7 @@ public final class SeparateValues extends AbstractList<Object> {
         var list = new SeparateValues(List.of());
         ByteBuffer in = ByteBuffer.wrap(HeapReference.serialized(slot)).position(1);
         while (in.hasRemaining()) {
+            Objects.checkIndex(list.size(), MAX_ELEMENTS);
             int length = in.getInt();
             Objects.checkFromIndexSize(in.position(), length, in.limit());
             var bytes = new byte[length];
@@ -86,9 +90,15 @@ public final class SeparateValues extends AbstractList<Object> {
         return list;
     }
 
-    /** Returns whether every process can read all elements, so that they need not be separated. */
-    boolean isPlain() {
-        return elements.stream().allMatch(element -> SlotCodec.isPlain(element.value));
+    /** Returns whether to store the list as one value, because every process can read all elements, or there are too many. */
+    boolean isStoredWhole() {
+        return size() > MAX_ELEMENTS || elements.stream().allMatch(element -> SlotCodec.isPlain(element.value));
+    }
+
+    /** @throws IllegalArgumentException if an element is unreadable */
+    List<Object> whole() {
+        forEach(each -> UnreadableSharedValue.require(each, "Discard that value first"));
+        return List.copyOf(this);
     }
 
     byte[] write(LocalHeap heap, UnpublishedNodes unpublished) {

@@ -46,7 +46,7 @@ final class SlotCodec {
         } else if (value.getClass().isArray()) {
             return HeapReference.toArray(heap.resolver().numberOfArray(value, unpublished));
         } else if (value instanceof SeparateValues list) {
-            return list.isPlain() ? value(List.copyOf(list), known, unpublished) : list.write(heap, unpublished);
+            return list.isStoredWhole() ? value(list.whole(), known, unpublished) : list.write(heap, unpublished);
         }
         ProcessLocalTypes.check(value);
         return writeCopy(value, known, unpublished);

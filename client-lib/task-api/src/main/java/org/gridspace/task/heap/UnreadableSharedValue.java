@@ -1,5 +1,6 @@
 package org.gridspace.task.heap;
 
+import org.gridspace.vocabulary.heap.HeapReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public final class UnreadableSharedValue {
         if (!(stored instanceof UnreadableSharedValue placeholder)) {
             return stored;
         }
-        if (placeholder.value instanceof UnreadableSharedValue) {
+        if (placeholder.value instanceof UnreadableSharedValue && placeholder.slot[0] == HeapReference.VALUE) {
             Object again = read(placeholder.heap, placeholder.slot);
             placeholder.value = again instanceof UnreadableSharedValue ? placeholder : again;
         }

@@ -93,12 +93,13 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
      * @param returnsNew whether to return the new value instead of the previous one
      */
     private @Nullable V change(Object key, Function<@Nullable V, @Nullable V> function, boolean returnsNew) {
-        return inBucket(key, bucket -> change(bucket, key, before -> function.apply(readable(before)), returnsNew));
+        return inBucket(key, bucket -> change(bucket, key, readable(bucket.get(key)), function, returnsNew));
     }
 
     /** Removes a mapping whose value need not be readable, and returns whether there was one. */
+    @SuppressWarnings("unchecked") // the value is not used
     private boolean discard(Object key) {
-        return inBucket(key, bucket -> change(bucket, key, before -> null, false)) != null;
+        return inBucket(key, bucket -> change(bucket, key, (V) bucket.get(key), before -> null, false)) != null;
     }
 
     @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
@@ -129,15 +130,21 @@ public final class GridMap<K, V> extends AbstractMap<K, V> implements Concurrent
         }
     }
 
-    @SuppressWarnings("unchecked") // a value of the wrong type fails when the caller uses it
     private @Nullable V change(
-            Bucket bucket, Object key, Function<@Nullable V, @Nullable V> function, boolean returnsNew) {
-        V before = (V) bucket.get(key);
-        V after = function.apply(before);
-        if (after != before || after != null) {
-            bucket.put(key, after);
-            root.unwatch(key);
-            watch(bucket.cell, key, after);
+            Bucket bucket,
+            Object key,
+            @Nullable V before,
+            Function<@Nullable V, @Nullable V> function,
+            boolean returnsNew) {
+        V after = before;
+        try {
+            after = function.apply(before);
+        } finally { // a function that throws may have modified the value, which the other threads then see
+            if (before != null || after != null) {
+                bucket.put(key, after);
+                root.unwatch(key);
+                watch(bucket.cell, key, after);
+            }
         }
         return returnsNew ? after : before;
     }

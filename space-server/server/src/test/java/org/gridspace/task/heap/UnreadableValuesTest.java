@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import java.io.InvalidObjectException;
 import java.io.Serializable;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -101,6 +102,38 @@ class UnreadableValuesTest {
         assertThatThrownBy(() -> map.replace("bad", new Good(2))).hasMessageContaining("stays in the map");
 
         assertThat(map(writer)).containsOnly(entry("good", new Good(1)), entry("bad", new Bad("kept")));
+    }
+
+    @Test
+    void compute_thatModifiesTheValueAndThrows_leavesTheSameValueInAllProcesses() {
+        map(writer).put("list", new ArrayList<>(List.of(1)));
+
+        assertThatThrownBy(() -> map(reader).compute("list", (key, value) -> {
+                    ((List<?>) value).clear();
+                    throw new IllegalStateException("too late");
+                }))
+                .hasMessage("too late");
+
+        assertThat(map(writer).get("list")).isEqualTo(map(reader).get("list")).isEqualTo(List.of());
+    }
+
+    @Test
+    void map_withManyKeysOfOneHashCode_keepsThemAll() {
+        IntStream.range(0, 200).forEach(i -> map(writer).put(List.of(i, -31 * i), new Good(i)));
+
+        assertThat(map(reader)).hasSize(200).containsEntry(List.of(199, -31 * 199), new Good(199));
+    }
+
+    @Test
+    void read_slotWithTooManyElements_isRefused() {
+        var elements = ByteBuffer.allocate(1 + 5 * 10_000).put((byte) 'L');
+        while (elements.hasRemaining()) {
+            elements.putInt(1).put((byte) 9);
+        }
+        byte[] slot = HeapReference.value(elements.array(), new long[0]);
+
+        assertThatThrownBy(() -> SeparateValues.read(reader.heap(), slot, null))
+                .isInstanceOf(IndexOutOfBoundsException.class);
     }
 
     @Test
