@@ -61,6 +61,9 @@ public final class SessionConnection {
     /** The size of the entries in flight from which further requests wait, so that the parts of a batch fit into a small heap. */
     private static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
 
+    /** The size in flight of a request that is held back, so that about a thousand of them make further requests wait. */
+    private static final long HELD_REQUEST_BYTES = 4 << 10;
+
     private static final Set<String> TASKS_AND_RESULTS =
             Set.of(QueuedTaskEntry.class.getName(), ResultEntry.class.getName());
 
@@ -347,7 +350,11 @@ public final class SessionConnection {
     private boolean holdBehindClaim(Request request) {
         List<Request> behind =
                 request instanceof Request.Withdraw withdraw ? heldClaims.get(withdraw.matchSequence()) : null;
-        return behind != null && behind.add(request);
+        if (behind != null) {
+            behind.add(request);
+            addInFlight(HELD_REQUEST_BYTES);
+        }
+        return behind != null;
     }
 
     private void performIfAdmitted(long sequence, Command command) {
@@ -359,7 +366,9 @@ public final class SessionConnection {
         ServiceCommand.ExtendIndex step = refusal == null ? service.usage().stepBefore(command) : null;
         if (step != null) {
             heldClaims.putIfAbsent(sequence, new ArrayList<>());
+            addInFlight(HELD_REQUEST_BYTES);
             service.indexSteps().await(step, () -> {
+                addInFlight(-HELD_REQUEST_BYTES);
                 if (state == State.ATTACHED) { // otherwise the client repeats its request on its next connection
                     performIfAdmitted(sequence, service.admission().fitted(command));
                 }
@@ -372,6 +381,7 @@ public final class SessionConnection {
         }
         List<Request> withdrawals = heldClaims.remove(sequence);
         if (withdrawals != null) {
+            addInFlight(-HELD_REQUEST_BYTES * withdrawals.size());
             withdrawals.forEach(each -> perform(each.sequence(), each.accept(translator)));
         }
     }
@@ -411,17 +421,21 @@ public final class SessionConnection {
     private void submit(Command command, CommandLog.Receiver receiver) {
         inFlight++;
         SpaceMemory.InFlight added = service.memory().submitted(command);
-        bytesInFlight += added.bytes();
+        addInFlight(added.bytes());
         service.submit(command, counted(command, (outcome, now) -> {
             inFlight--;
             service.memory().applied(added);
-            boolean hasWaited = bytesInFlight >= MAX_BYTES_IN_FLIGHT;
-            bytesInFlight -= added.bytes();
-            if (hasWaited && bytesInFlight < MAX_BYTES_IN_FLIGHT) {
-                service.schedule(0, this::resume); // no request can be handled while a command is being applied
-            }
+            addInFlight(-added.bytes());
             receiver.applied(outcome, now);
         }));
+    }
+
+    private void addInFlight(long bytes) {
+        boolean hasWaited = bytesInFlight >= MAX_BYTES_IN_FLIGHT;
+        bytesInFlight += bytes;
+        if (hasWaited && bytesInFlight < MAX_BYTES_IN_FLIGHT) {
+            service.schedule(0, this::resume); // no request can be handled while a command is being applied
+        }
     }
 
     private void resume() {

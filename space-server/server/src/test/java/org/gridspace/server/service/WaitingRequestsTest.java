@@ -125,6 +125,21 @@ class WaitingRequestsTest {
     }
 
     @Test
+    void requests_beyondAThousandThatAreHeldBack_waitForTheIndex() throws Exception {
+        claim(4);
+        long sequence = 5;
+        while (sequence < 2_000 && !client.mustWait()) {
+            client.handle(new Request.Withdraw(sequence++, 4));
+        }
+        assertThat(client.mustWait()).isTrue();
+
+        settle();
+
+        assertThat(client.mustWait()).isFalse();
+        assertThat(resumptions).isPositive();
+    }
+
+    @Test
     void claim_whoseConnectionClosesWhileItWaits_isDropped() throws Exception {
         claim(4);
         client.disconnected();
