@@ -587,15 +587,7 @@ public final class RaftHost implements AutoCloseable, HostServices {
         boolean clean = ratis.shutDown();
         loops.close();
         clean &= threads.shutdownAndWait();
-        destroyedSpaces().forEach(discarder::discardIfGone);
+        discarder.discardDestroyed();
         directory.close(clean);
-    }
-
-    private List<UUID> destroyedSpaces() {
-        try {
-            return spaces().stream().filter(directory::isDestroyed).toList();
-        } catch (IOException e) {
-            return List.of(); // checked again at the next start
-        }
     }
 }

@@ -32,6 +32,15 @@ final class ReplicaDiscarder {
         removed.remove(space);
     }
 
+    /** Deletes the files of all destroyed spaces, whose replicas must be closed. */
+    void discardDestroyed() {
+        try {
+            directory.spaces().stream().filter(directory::isDestroyed).forEach(this::discardIfGone);
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "cannot list the spaces of this host; the next start deletes the destroyed ones", e);
+        }
+    }
+
     /** Deletes the files of a closed replica if they are no longer needed. */
     void discardIfGone(UUID space) {
         if (directory.isDestroyed(space) || removed.remove(space)) {
