@@ -2,19 +2,10 @@ package org.gridspace.cli.command;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
-import org.gridspace.client.Onlooker;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.discovery.GridNetwork;
-import org.gridspace.entry.EntryType;
 import org.gridspace.failure.GridUnavailable;
-import org.gridspace.insight.Answer;
-import org.gridspace.insight.Question;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.host.SpaceHost;
 import org.gridspace.server.host.SpaceHostConfig;
@@ -47,24 +38,6 @@ final class TemporarySpace implements AutoCloseable {
     /** Returns the name of the space. */
     String name() {
         return host.address().name();
-    }
-
-    /** Returns the number of entries of each of the program's classes that has any, including delayed and dead ones. */
-    SortedMap<String, Long> remainingEntries() throws IOException {
-        Onlooker space = SpaceClients.shared(host.address(), identity).onlooker();
-        List<Answer.TypeFigures> figures =
-                space.look(new Question.Figures(), Answer.Figures.class).join().types();
-        Map<Integer, EntryType> types = space.typesOf(
-                        figures.stream().map(Answer.TypeFigures::type).toList())
-                .join();
-        var counts = new TreeMap<String, Long>();
-        for (Answer.TypeFigures each : figures) {
-            EntryType type = Objects.requireNonNull(types.get(each.type()));
-            if (each.entries() > 0 && !type.isJobEntry() && !type.isBookkeeping()) {
-                counts.merge(type.className(), each.entries(), Long::sum);
-            }
-        }
-        return counts;
     }
 
     /** Closes this process's session before the space, because the session would otherwise report a lost connection. */

@@ -27,7 +27,8 @@ final class UnnoticedFailures {
         }
         boolean hasLostChange = failure.getClass() == IllegalStateException.class
                 && String.valueOf(failure.getMessage()).startsWith(MutationDetector.CHANGES);
-        if (hasLostChange || usesSharedState && !task.hasTaskThrown()) {
+        boolean isGridsFailure = !task.hasTaskThrown() || failure instanceof TaskFailed; // a refused rerun throws
+        if (hasLostChange || usesSharedState && isGridsFailure) {
             first.compareAndSet(null, task);
         }
     }
