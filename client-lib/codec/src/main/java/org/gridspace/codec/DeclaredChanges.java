@@ -4,6 +4,7 @@ import java.io.InvalidClassException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,19 +24,31 @@ public record DeclaredChanges(Map<String, List<String>> formerNames, Set<String>
         protected DeclaredChanges computeValue(Class<?> type) {
             var formerNames = new HashMap<String, List<String>>();
             var removed = new HashSet<String>();
+            var present = new HashSet<String>();
             for (Class<?> c = type; c != null && !Reflection.isJdkClass(c); c = c.getSuperclass()) {
                 removed.addAll(names(c, "org.gridspace.client.RemovedFields"));
                 for (Field field : c.getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers())) {
+                        present.add(field.getName());
+                    }
                     List<String> former = names(field, "org.gridspace.client.FormerName");
                     if (!former.isEmpty()) {
                         formerNames.putIfAbsent(field.getName(), former);
                     }
                 }
             }
+            formerNames.forEach((field, former) -> {
+                if (former.stream().anyMatch(present::contains)) {
+                    throw new IllegalArgumentException("the @FormerName of " + type.getName() + "." + field
+                            + " is the name of a present field, so a stored value could belong to either. Give"
+                            + " that field a new name");
+                }
+            });
             return new DeclaredChanges(formerNames, removed);
         }
     };
 
+    /** @throws IllegalArgumentException if a former name is also the name of a present field */
     static DeclaredChanges of(Class<?> type) {
         return OF_CLASS.get(type);
     }
@@ -43,10 +56,14 @@ public record DeclaredChanges(Map<String, List<String>> formerNames, Set<String>
     /** Implements {@link org.gridspace.graph.ChangedFields} for shared values, with the rule for a take of an entry. */
     public static List<String> localNames(Class<?> type, List<String> stored, List<String> local)
             throws InvalidClassException {
-        if (local.containsAll(stored) || Reflection.isJdkClass(type) || AllowList.isGridspaceOrJini(type)) {
+        if (Reflection.isJdkClass(type) || AllowList.isGridspaceOrJini(type)) {
             return stored;
         }
-        Map<String, Integer> indexes = of(type).indexes(local, stored);
+        DeclaredChanges changes = of(type);
+        if (local.containsAll(stored)) {
+            return stored;
+        }
+        Map<String, Integer> indexes = changes.indexes(local, stored);
         var dropped = new DroppedValues(DroppedValues.Rule.REFUSE, type, CodecWarnings.NONE);
         dropped.add(
                 type, stored.stream().filter(name -> !indexes.containsKey(name)).toList(), false);
@@ -65,7 +82,7 @@ public record DeclaredChanges(Map<String, List<String>> formerNames, Set<String>
         for (int i = 0; i < local.size(); i++) {
             String name = local.get(i);
             int former = stored.contains(name) ? -1 : formerIndex(name, stored);
-            indexes.putIfAbsent(former < 0 || local.contains(stored.get(former)) ? name : stored.get(former), i);
+            indexes.putIfAbsent(former < 0 ? name : stored.get(former), i);
         }
         return indexes;
     }

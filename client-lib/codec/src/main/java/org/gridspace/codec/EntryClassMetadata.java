@@ -52,6 +52,7 @@ final class EntryClassMetadata {
     }
 
     private EntryClassMetadata(Class<?> entryClass) {
+        DeclaredChanges.of(entryClass); // refuses ambiguous renames, which need not change the stored type
         boolean record = entryClass.isRecord();
         constructor = record ? FieldByFieldCodec.canonicalConstructor(entryClass) : constructorOf(entryClass);
         Deque<Class<?>> hierarchy = new ArrayDeque<>();

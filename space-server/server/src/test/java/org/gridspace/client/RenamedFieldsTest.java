@@ -29,6 +29,8 @@ class RenamedFieldsTest extends ConsumerRig {
 
     record Renamed(String id, @FormerName("cents") long amount) {}
 
+    record Reused(String id, @FormerName("cents") long net, long cents) {}
+
     record Narrow(String id) {}
 
     @RemovedFields("cents")
@@ -69,6 +71,13 @@ class RenamedFieldsTest extends ConsumerRig {
                 .contains(new Renamed("a", 990));
         assertThat(space.take(writeAs(new Bill1(List.of(new Line1(5))), Bill2.class), NOW))
                 .contains(new Bill2(List.of(new Line2(5))));
+    }
+
+    @Test
+    void formerName_ofAPresentField_isRefused() {
+        assertThatThrownBy(() -> space.take(writeAs(new Payment("a", 990), Reused.class), NOW))
+                .hasStackTraceContaining("Reused.net")
+                .hasStackTraceContaining("a new name");
     }
 
     @Test
