@@ -5,10 +5,12 @@ import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.Date;
 import java.util.function.Predicate;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.codec.ValueBounds;
 import org.gridspace.entry.EnumRanks;
+import org.gridspace.entry.SqlDates;
 import org.gridspace.vocabulary.Comparison;
 import org.gridspace.vocabulary.Condition;
 import org.gridspace.vocabulary.SortKey;
@@ -43,7 +45,8 @@ record QueryValueEncoder(Class<?> entryClass, int index, String name, Class<?> t
             throw new IllegalArgumentException(name + " is a " + boxed.getName() + " and cannot be compared with a "
                     + value.getClass().getName() + "; pass a value of the field's type");
         }
-        return Query.CODEC.encodeFor(entryClass, index, fitting);
+        byte[] date = type == Date.class ? SqlDates.sortKey(Query.CODEC.encode(fitting)) : null;
+        return date != null && EntryCodec.isOrdered(date) ? date : Query.CODEC.encodeFor(entryClass, index, fitting);
     }
 
     /** Returns the condition that the field is on one side of a limit. */

@@ -225,6 +225,12 @@ class QueryPropertyTest extends ConsumerRig {
                         id -> new Dates(id, nth(SQL_DATES, id)),
                         false),
                 new Case(
+                        "timestamp",
+                        Dates.class,
+                        SQL_DATES.stream().filter(Timestamp.class::isInstance).toList(),
+                        null,
+                        false),
+                new Case(
                         "object",
                         Anything.class,
                         List.of(1, 1L, 1.0, "1", '1', true, NewLevel.LOW, List.of("1"), Set.of("1")),

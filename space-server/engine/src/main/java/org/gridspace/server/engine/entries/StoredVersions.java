@@ -55,7 +55,7 @@ public final class StoredVersions {
                             "cannot compare the field " + shortened(type.fieldName(field))
                                     + " while the space holds entries of another version of "
                                     + shortened(type.type().className()) + ", " + why
-                                    + ". Consume or remove these entries first, with a query that does not use this field");
+                                    + ". Consume or remove these entries first, including delayed ones, with a query that does not use this field");
                 }
             }
         }
