@@ -255,18 +255,13 @@ final class ProgramGridSelector implements AutoCloseable {
         }
     }
 
-    /** Fails if a program has left entries in a temporary space that stands in for the grid's own, whose host may be down. */
-    void requireNothingLost() throws IOException {
-        if (own != null && own.get() instanceof TemporarySpace temporary) {
-            List<String> lost = temporary.remainingEntries().entrySet().stream()
-                    .map(each -> each.getValue() + " of " + each.getKey())
-                    .toList();
-            if (!lost.isEmpty()) {
-                throw new CommandFailedException(
-                        ExitCode.FAILED,
-                        "the program's entries are lost, because the grid had no space: " + String.join(", ", lost)
-                                + ". Start the space's host, and run the program again. " + OR_TEMPORARY);
-            }
+    /** Fails if a program has left data in a temporary space that stands in for the grid's own, whose host may be down. */
+    void requireNothingLost() {
+        if (own != null && own.get() instanceof TemporarySpace temporary && temporary.hasLastingData()) {
+            throw new CommandFailedException(
+                    ExitCode.FAILED,
+                    "the entries or named objects that the program has left are lost, because the grid had no space."
+                            + " Start the space's host, and run the program again. " + OR_TEMPORARY);
         }
     }
 

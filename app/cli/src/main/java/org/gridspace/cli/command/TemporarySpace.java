@@ -40,6 +40,11 @@ final class TemporarySpace implements AutoCloseable {
         return host.address().name();
     }
 
+    /** Returns whether the space holds entries or named objects that would outlast the program in another space. */
+    boolean hasLastingData() {
+        return host.localReplicas().getFirst().hasLastingData().join();
+    }
+
     /** Closes this process's session before the space, because the session would otherwise report a lost connection. */
     @Override
     public void close() throws IOException {

@@ -19,6 +19,9 @@ public interface LocalReplica {
      */
     CompletableFuture<Optional<Answer.Figures>> figures();
 
+    /** Returns whether the space has entries other than those of jobs, or named objects that do not expire. */
+    CompletableFuture<Boolean> hasLastingData();
+
     /** Returns the number of requests that clients have sent to this replica. The future fails if the replica is closed. */
     CompletableFuture<Long> requests();
 }

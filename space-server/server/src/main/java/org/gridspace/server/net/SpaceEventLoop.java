@@ -147,6 +147,11 @@ final class SpaceEventLoop implements LocalReplica {
     }
 
     @Override
+    public CompletableFuture<Boolean> hasLastingData() {
+        return ask(() -> service.usage().hasLastingData());
+    }
+
+    @Override
     public CompletableFuture<Long> requests() {
         return ask(() -> requests);
     }

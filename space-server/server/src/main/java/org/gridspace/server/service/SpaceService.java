@@ -308,7 +308,7 @@ public final class SpaceService {
     }
 
     /** Returns a view of the current engine, which a snapshot may replace. */
-    SpaceUsage usage() {
+    public SpaceUsage usage() {
         return usage;
     }
 

@@ -111,7 +111,7 @@ class RunIT {
     }
 
     @Test
-    void run_whileTheOnlyHostIsStopped_failsIfEntriesAreLeftUnlessATemporarySpaceIsAskedFor() throws Exception {
+    void run_whileTheOnlyHostIsStopped_failsIfDataIsLeftUnlessATemporarySpaceIsAskedFor() throws Exception {
         grid.space().signal("TERM");
         grid.space().awaitExit(PATIENCE);
         Files.writeString(folder.resolve("Checkout.java"), """
@@ -135,7 +135,8 @@ class RunIT {
                 Launched asked = Launched.gridspaceIn(
                         folder, List.of(), "run", tracker, "--temporary-space", "Checkout.java", "leave")) {
             assertThat(left.awaitExit(PATIENCE)).as("%s", left.err()).isOne();
-            assertThat(String.join("\n", left.err())).contains("are lost", "1 of Checkout$Order", "--temporary-space");
+            assertThat(runCounter(List.of(), tracker).awaitExit(PATIENCE)).isOne();
+            assertThat(String.join("\n", left.err())).contains("are lost", "--temporary-space");
             assertThat(taken.awaitExit(PATIENCE)).as("%s", taken.err()).isZero();
             assertThat(asked.awaitExit(PATIENCE)).as("%s", asked.err()).isZero();
         }
