@@ -1,7 +1,6 @@
 package shop;
 
 import java.io.StringWriter;
-import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.text.SimpleDateFormat;
 import java.util.ArrayList;
@@ -313,47 +312,6 @@ public class Writes {
     public static Callable<?> streamBuilderFilled() {
         Stream.Builder<String> found = Stream.builder();
         return Executors.callable(() -> found.accept("a")); // streamBuilderFilled: `found`
-    }
-
-    public static Callable<?> calendarReadAndMoved() {
-        Calendar due = new GregorianCalendar(2020, 0, 31);
-        return () -> {
-            int day = due.get(Calendar.DATE);
-            due.add(Calendar.DATE, 1); // calendarReadAndMoved: `due`
-            return day;
-        };
-    }
-
-    public static Callable<?> runningChecksum() {
-        var sum = new CRC32();
-        return () -> {
-            sum.update(1); // runningChecksum: `sum`
-            return sum.getValue();
-        };
-    }
-
-    public static Callable<?> matcherAdvanced() {
-        var numbers = Pattern.compile("[0-9]").matcher("1 2 3");
-        return () -> numbers.find() ? numbers.group() : ""; // matcherAdvanced: `numbers`
-    }
-
-    private static DigestInputStream digesting(MessageDigest digest) {
-        return new DigestInputStream(new java.io.ByteArrayInputStream(new byte[3]), digest);
-    }
-
-    public static Callable<?> digestFedByAStream() throws Exception {
-        var digest = MessageDigest.getInstance("MD5");
-        return () -> digesting(digest).readAllBytes(); // digestFedByAStream: `digest`
-    }
-
-    public static Callable<?> digestFedAndFinished() throws Exception {
-        var digest = MessageDigest.getInstance("MD5");
-        return () -> digesting(digest).readAllBytes().length + digest.digest().length;
-    }
-
-    public static Callable<?> matcherOfACapturedPattern() {
-        var digit = Pattern.compile("[0-9]");
-        return () -> digit.matcher("1 2 3").find();
     }
 
     public static Callable<?> calendarAsked() {

@@ -1,13 +1,10 @@
 package org.gridspace.code;
 
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.gridspace.code.ReachableCode.Method;
 import org.gridspace.code.TrackedVariable.Relation;
 import org.gridspace.code.TrackedVariable.Result;
-import org.gridspace.code.VariableUsage.Effect;
 import org.gridspace.travel.VariableUse;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -64,17 +61,8 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
             use = own.compareTo(use) > 0 ? own : use;
         }
         boolean isView = receiver != Relation.NONE || !hasReceiver && isRelated && owner.startsWith("java/util/");
-        Set<Effect> effects = EnumSet.noneOf(Effect.class);
-        if (isRelated && (receiver == Relation.NONE || mayRead())) {
-            effects.add(Effect.READS);
-        }
-        if (receiver == Relation.SAME) {
-            StatefulTools.effectOf(owner, name).ifPresent(effects::add);
-        } else if (others.contains(Relation.SAME) && name.equals("<init>") && StatefulTools.isFeedingStream(owner)) {
-            effects.add(Effect.ADVANCES);
-        }
         return new Result(
-                new VariableUsage(use, null, effects),
+                new VariableUsage(use, null, isRelated && (receiver == Relation.NONE || mayRead())),
                 isView && (!MethodNames.isCreating(name) || sharesElements()) ? Relation.PART : Relation.NONE);
     }
 

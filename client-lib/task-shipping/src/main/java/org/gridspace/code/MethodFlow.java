@@ -3,11 +3,9 @@ package org.gridspace.code;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import org.gridspace.code.ReachableCode.Method;
 import org.gridspace.code.TrackedVariable.Relation;
 import org.gridspace.code.TrackedVariable.Result;
-import org.gridspace.code.VariableUsage.Effect;
 import org.gridspace.code.VariableUsage.Site;
 import org.gridspace.travel.VariableUse;
 import org.jspecify.annotations.Nullable;
@@ -113,11 +111,11 @@ final class MethodFlow extends BasicInterpreter {
         }
         Site inner = found.site();
         boolean isInLambda = inner != null && inner.method().node().name.startsWith("lambda$");
-        usage = usage.or(new VariableUsage(use, isInLambda ? inner : new Site(method, instruction), found.effects()));
+        usage = usage.or(new VariableUsage(use, isInLambda ? inner : new Site(method, instruction), found.isRead()));
     }
 
     private void note(AbstractInsnNode instruction, VariableUse use) {
-        note(instruction, new VariableUsage(use, null, Set.of()));
+        note(instruction, new VariableUsage(use, null, false));
     }
 
     @Override
@@ -158,10 +156,7 @@ final class MethodFlow extends BasicInterpreter {
             relation = relation.or(flow.sourceOf(flow.code().keyOf(field)));
         }
         if (relation != Relation.NONE) {
-            note(
-                    field,
-                    new VariableUsage(
-                            VariableUse.QUERY, null, holder == Relation.NONE ? Set.of() : Set.of(Effect.READS)));
+            note(field, new VariableUsage(VariableUse.QUERY, null, holder != Relation.NONE));
         }
         return related(plain, relation, field.desc);
     }

@@ -1,7 +1,5 @@
 package org.gridspace.code;
 
-import java.util.EnumSet;
-import java.util.Set;
 import org.gridspace.code.ReachableCode.Method;
 import org.gridspace.travel.VariableUse;
 import org.jspecify.annotations.Nullable;
@@ -11,25 +9,16 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  * Describes what a task's code does with a variable, and where.
  *
  * @param site the first place with that use, or null if the code does not mention the variable
+ * @param isRead whether the code may obtain something from the value
  */
-record VariableUsage(VariableUse use, @Nullable Site site, Set<Effect> effects) {
-    static final VariableUsage NONE = new VariableUsage(VariableUse.QUERY, null, Set.of());
+record VariableUsage(VariableUse use, @Nullable Site site, boolean isRead) {
+    static final VariableUsage NONE = new VariableUsage(VariableUse.QUERY, null, false);
 
     /** The usage by code that is not analyzed. */
-    static final VariableUsage UNKNOWN = new VariableUsage(VariableUse.CALL, null, Set.of(Effect.READS));
+    static final VariableUsage UNKNOWN = new VariableUsage(VariableUse.CALL, null, true);
 
     /** The usage by code in which the analysis loses track of the value. */
-    static final VariableUsage ANY = new VariableUsage(VariableUse.WRITE, null, Set.of(Effect.READS));
-
-    /** The facts that tell scratch space from a value whose changes are meant to last. */
-    enum Effect {
-        /** The code may obtain something from the value. */
-        READS,
-        /** The code builds on the previous state of a {@linkplain StatefulTools tool}. */
-        ADVANCES,
-        /** The code discards the previous state of a tool. */
-        RESTARTS
-    }
+    static final VariableUsage ANY = new VariableUsage(VariableUse.WRITE, null, true);
 
     /** An instruction in a method. */
     record Site(Method method, AbstractInsnNode instruction) {
@@ -44,24 +33,16 @@ record VariableUsage(VariableUse use, @Nullable Site site, Set<Effect> effects) 
     VariableUsage or(VariableUsage other) {
         boolean isOtherFirst = site == null || other.site != null && other.site.isBefore(site);
         VariableUsage main = use.compareTo(other.use) < 0 || use == other.use && isOtherFirst ? other : this;
-        Set<Effect> all = EnumSet.noneOf(Effect.class);
-        all.addAll(effects);
-        all.addAll(other.effects);
-        return new VariableUsage(main.use, main.site, all);
+        return new VariableUsage(main.use, main.site, isRead || other.isRead);
     }
 
     /** Returns the use by a whole task, once all of its code has been analyzed. */
     VariableUse total() {
-        return isLasting() ? VariableUse.LASTING_WRITE : use;
-    }
-
-    private boolean isLasting() {
-        return use == VariableUse.WRITE && !effects.contains(Effect.READS)
-                || effects.contains(Effect.ADVANCES) && !effects.contains(Effect.RESTARTS);
+        return use == VariableUse.WRITE && !isRead ? VariableUse.ONLY_WRITE : use;
     }
 
     /** Returns whether further code cannot make a difference to a caller that asks for at least the given use. */
     boolean reaches(VariableUse enough) {
-        return !isLasting() && use.compareTo(enough) >= 0;
+        return isRead && use.compareTo(enough) >= 0;
     }
 }

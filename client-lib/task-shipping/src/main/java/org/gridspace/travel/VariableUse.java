@@ -16,11 +16,8 @@ public enum VariableUse {
     /** The code stores into the value, or calls a method that is meant to change it. */
     WRITE(Change.INCIDENTAL),
 
-    /**
-     * The code makes a change that is meant to last: it never reads the outcome, or it builds on the previous state of a
-     * tool such as a checksum.
-     */
-    LASTING_WRITE(Change.INCIDENTAL);
+    /** The code changes the value and never reads the outcome, so the change can only be meant for the program. */
+    ONLY_WRITE(Change.INCIDENTAL);
 
     private final Change least;
 

@@ -414,14 +414,14 @@ public final class MutationDetector {
 
     /**
      * Returns whether a task may pass results to its program through an object. Most objects of the JDK, such as iterators,
-     * calendars and checksums, also serve as scratch space. They qualify only if the task's code does not use them so.
+     * calendars and checksums, are also tools whose outcome the task reads itself. They qualify only if it does not.
      */
     private static boolean canCarryResults(Object value, VariableUse use) {
         if (GraphSnapshot.isConstant(value) || TaskRandomSeeder.isGenerator(value.getClass())) {
             return false; // GeneratorCopies watches the generators that tasks share
         }
         boolean isLock = value instanceof Lock || value instanceof Semaphore; // waiting threads leave traces in it
-        return use == VariableUse.LASTING_WRITE && !isLock
+        return use == VariableUse.ONLY_WRITE && !isLock
                 || value instanceof Collection
                 || value instanceof Map
                 || value instanceof CharSequence
