@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.text.SimpleDateFormat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Calendar;
+import java.util.GregorianCalendar;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -22,8 +26,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
@@ -31,6 +40,7 @@ import org.gridspace.failure.TaskFailed;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.JobOptions;
+import org.gridspace.task.GridCallable;
 import org.gridspace.task.JobSpace;
 import org.gridspace.task.Subtask;
 import org.junit.jupiter.api.AfterAll;
@@ -336,8 +346,67 @@ public abstract class LostChangesContract {
         assertThat(pool.submit(() -> numbers.next() + words.nextToken()).join()).isEqualTo("1a");
         assertThat(pool.submit(() -> numbers.hasNext()).join()).isTrue();
         assertThatThrownBy(pool.submit(() -> numbers.next())::join)
-                .hasMessageContainingAll("would read all elements", "GridQueue");
+                .hasMessageContainingAll("the same state", "GridQueue");
         assertThatThrownBy(pool.submit(() -> words.nextToken())::join).hasMessageContaining("StringTokenizer");
+    }
+
+    @Test
+    void submit_secondTaskBuildsOnTheSameTool_fails() throws Exception {
+        var sum = new CRC32();
+        Calendar due = new GregorianCalendar(2020, Calendar.JANUARY, 1);
+        var digits = Pattern.compile("[0-9]").matcher("1 2 3");
+        var cipher = Cipher.getInstance("AES/CTR/NoPadding");
+        cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(new byte[16], "AES"), new IvParameterSpec(new byte[16]));
+        List<GridCallable<?>> tasks = List.of(
+                () -> {
+                    sum.update(1);
+                    return sum.getValue();
+                },
+                () -> {
+                    due.add(Calendar.DATE, 1);
+                    return due.get(Calendar.DATE);
+                },
+                () -> digits.find() ? digits.group() : "",
+                () -> cipher.update(new byte[16]));
+
+        for (GridCallable<?> task : tasks) {
+            assertThat(pool.submit(task).join()).isNotNull();
+            assertThatThrownBy(pool.submit(task)::join)
+                    .hasMessageContainingAll("the same state", "allowLocalChanges()");
+        }
+    }
+
+    @Test
+    void submit_tasksResetTheSameTool_succeed() {
+        var sum = new CRC32();
+        var format = new SimpleDateFormat("d", Locale.ROOT);
+
+        for (int day = 2; day <= 4; day++) {
+            int days = day - 1;
+            Calendar own = new GregorianCalendar(2020, Calendar.JANUARY, 1);
+            var text = pool.submit(() -> {
+                own.add(Calendar.DATE, days);
+                return format.format(own.getTime());
+            });
+            var checksum = pool.submit(() -> {
+                sum.reset();
+                sum.update(0);
+                return sum.getValue();
+            });
+
+            assertThat(text.join()).isEqualTo("" + day);
+            assertThat(checksum.join()).isEqualTo(0xD202EF8DL);
+        }
+    }
+
+    @Test
+    void submit_streamFeedsADigestThatTheTaskNeverReads_fails() throws Exception {
+        var digest = MessageDigest.getInstance("SHA-256");
+
+        var read =
+                pool.submit(() -> new DigestInputStream(new ByteArrayInputStream(new byte[3]), digest).readAllBytes());
+
+        assertThatThrownBy(read::join).hasMessageContaining("`digest`" + HERE);
     }
 
     @Test

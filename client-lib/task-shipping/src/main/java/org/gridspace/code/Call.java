@@ -1,10 +1,13 @@
 package org.gridspace.code;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.gridspace.code.ReachableCode.Method;
 import org.gridspace.code.TrackedVariable.Relation;
 import org.gridspace.code.TrackedVariable.Result;
+import org.gridspace.code.VariableUsage.Effect;
 import org.gridspace.travel.VariableUse;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -61,8 +64,18 @@ record Call(String owner, String name, String descriptor, boolean hasReceiver, b
             use = own.compareTo(use) > 0 ? own : use;
         }
         boolean isView = receiver != Relation.NONE || !hasReceiver && isRelated && owner.startsWith("java/util/");
+        Set<Effect> effects = EnumSet.noneOf(Effect.class);
+        if (receiver != Relation.NONE) {
+            StatefulTools.effectOf(owner, name).ifPresent(effects::add);
+        }
+        if (name.equals("<init>") && others.indexOf(Relation.SAME) == 1 && StatefulTools.isFeedingStream(owner)) {
+            use = VariableUse.WRITE;
+            effects.add(Effect.ADVANCES);
+        } else if (isRelated && (receiver == Relation.NONE || mayRead())) {
+            effects.add(Effect.READS);
+        }
         return new Result(
-                new VariableUsage(use, null, isRelated && (receiver == Relation.NONE || mayRead())),
+                new VariableUsage(use, null, effects),
                 isView && (!MethodNames.isCreating(name) || sharesElements()) ? Relation.PART : Relation.NONE);
     }
 

@@ -35,6 +35,7 @@ final class CapturedValueLabels {
 
     private @Nullable VariableUsage inputUsage;
     private @Nullable String inputName;
+    private boolean advancesTool;
 
     /** @param sentFields the keys of the fields that are sent for an enclosing object */
     CapturedValueLabels(Supplier<ReachableCode> code, ClassShippingRules rules, Set<String> sentFields) {
@@ -67,7 +68,13 @@ final class CapturedValueLabels {
         return entries.toArray(String[]::new);
     }
 
+    /** Returns whether the task {@linkplain VariableUsage#advancesTool advances a tool} in one of these variables. */
+    boolean advancesTool() {
+        return advancesTool;
+    }
+
     private void add(String place, VariableUsage usage, String label) {
+        advancesTool |= usage.advancesTool();
         String where = place.startsWith(REDUCER) ? " in the reducer of a mapping" : "";
         entries.addAll(List.of(place, usage.total().name(), label + where));
     }

@@ -3,9 +3,11 @@ package org.gridspace.code;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import org.gridspace.code.ReachableCode.Method;
 import org.gridspace.code.TrackedVariable.Relation;
 import org.gridspace.code.TrackedVariable.Result;
+import org.gridspace.code.VariableUsage.Effect;
 import org.gridspace.code.VariableUsage.Site;
 import org.gridspace.travel.VariableUse;
 import org.jspecify.annotations.Nullable;
@@ -111,11 +113,11 @@ final class MethodFlow extends BasicInterpreter {
         }
         Site inner = found.site();
         boolean isInLambda = inner != null && inner.method().node().name.startsWith("lambda$");
-        usage = usage.or(new VariableUsage(use, isInLambda ? inner : new Site(method, instruction), found.isRead()));
+        usage = usage.or(new VariableUsage(use, isInLambda ? inner : new Site(method, instruction), found.effects()));
     }
 
     private void note(AbstractInsnNode instruction, VariableUse use) {
-        note(instruction, new VariableUsage(use, null, false));
+        note(instruction, new VariableUsage(use, null, Set.of()));
     }
 
     @Override
@@ -156,7 +158,10 @@ final class MethodFlow extends BasicInterpreter {
             relation = relation.or(flow.sourceOf(flow.code().keyOf(field)));
         }
         if (relation != Relation.NONE) {
-            note(field, new VariableUsage(VariableUse.QUERY, null, holder != Relation.NONE));
+            note(
+                    field,
+                    new VariableUsage(
+                            VariableUse.QUERY, null, holder == Relation.NONE ? Set.of() : Set.of(Effect.READS)));
         }
         return related(plain, relation, field.desc);
     }

@@ -65,6 +65,7 @@ final class TaskAnalysis {
     private @Nullable Map<String, byte[]> resources; // Guarded by this, as are the next fields.
     private @Nullable ReachableCode code;
     private @Nullable CodeJar jar;
+    private boolean advancesTool;
 
     /** The jars of all jobs that run these tasks, by the job's files. Such jobs may take turns to submit. */
     private final Map<Map<String, byte[]>, CodeJar> jars = new WeakHashMap<>();
@@ -271,10 +272,17 @@ final class TaskAnalysis {
         if (labels.size() > MAX_SHAPES) {
             labels.clear();
         }
-        labels.computeIfAbsent(
-                task.shape(),
-                unused -> new CapturedValueLabels(() -> code(rules), rules, usedFields.all())
-                        .of(task, fields == null ? List.of() : fields.watchedFields()));
+        labels.computeIfAbsent(task.shape(), _ -> {
+            var variables = new CapturedValueLabels(() -> code(rules), rules, usedFields.all());
+            String[] found = variables.of(task, fields == null ? List.of() : fields.watchedFields());
+            advancesTool |= variables.advancesTool();
+            return found;
+        });
+    }
+
+    /** Returns whether a task with {@linkplain #labels labels} {@linkplain VariableUsage#advancesTool advances a tool}. */
+    synchronized boolean advancesTool() {
+        return advancesTool;
     }
 
     /** Returns the current values of the static fields that the tasks use. */

@@ -233,7 +233,9 @@ public final class TaskPacker {
 
     private static TaskWriteHooks taskHooks(
             TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {
-        return hooks(kind, function, rules, blobs).carryingFiles(!kind.passesValues());
+        return hooks(kind, function, rules, blobs)
+                .carryingFiles(!kind.passesValues())
+                .advancingTools(kind.advancesTool());
     }
 
     private static TaskWriteHooks hooks(TaskAnalysis kind, Object function, ClassShippingRules rules, BlobStore blobs) {

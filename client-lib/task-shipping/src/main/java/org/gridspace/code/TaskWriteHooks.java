@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.text.DateFormat;
 import java.util.ArrayList;
+import java.util.Calendar;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -78,6 +80,8 @@ final class TaskWriteHooks implements WriteHooks {
     private boolean isProcessBound;
     private boolean sendsAllFields;
     private boolean mayCarryFiles;
+    private boolean advancesTools;
+    private @Nullable Calendar ofFormat;
     private @Nullable String withoutSharedObjects;
     private TaskClasses included = TaskClasses.NONE;
 
@@ -109,6 +113,12 @@ final class TaskWriteHooks implements WriteHooks {
         return this;
     }
 
+    /** Sets whether {@linkplain StatefulTools tools} count as generators, which only one task may advance. */
+    TaskWriteHooks advancingTools(boolean advances) {
+        advancesTools = advances;
+        return this;
+    }
+
     /** Makes this a trial, which leaves out the job's known large values and reports other large objects. */
     void reportTo(LargeValueSelection large) {
         selection = large;
@@ -133,6 +143,7 @@ final class TaskWriteHooks implements WriteHooks {
         var hooks = new TaskWriteHooks(usedFields, rules, blobs);
         hooks.outerClass = outerClass;
         hooks.sendsAllFields = sendsAllFields;
+        hooks.advancesTools = advancesTools;
         hooks.enclosingClasses.addAll(enclosingClasses);
         return hooks;
     }
@@ -244,7 +255,10 @@ final class TaskWriteHooks implements WriteHooks {
         if (object instanceof FileContent file && file.local() != null) {
             return replaceFile(file);
         }
-        if (TaskRandomSeeder.isSequence(object.getClass())) {
+        if (object instanceof DateFormat format) {
+            ofFormat = format.getCalendar(); // the next calendar in the graph, which each call of the format resets
+        } else if (TaskRandomSeeder.isSequence(object.getClass())
+                || advancesTools && object != ofFormat && StatefulTools.includes(object)) {
             generators.add(object);
         }
         if (AttachedStateCollector.mayHaveState(object)) {

@@ -1,5 +1,7 @@
 package org.gridspace.code;
 
+import java.util.EnumSet;
+import java.util.Set;
 import org.gridspace.code.ReachableCode.Method;
 import org.gridspace.travel.VariableUse;
 import org.jspecify.annotations.Nullable;
@@ -9,16 +11,25 @@ import org.objectweb.asm.tree.AbstractInsnNode;
  * Describes what a task's code does with a variable, and where.
  *
  * @param site the first place with that use, or null if the code does not mention the variable
- * @param isRead whether the code may obtain something from the value
  */
-record VariableUsage(VariableUse use, @Nullable Site site, boolean isRead) {
-    static final VariableUsage NONE = new VariableUsage(VariableUse.QUERY, null, false);
+record VariableUsage(VariableUse use, @Nullable Site site, Set<Effect> effects) {
+    static final VariableUsage NONE = new VariableUsage(VariableUse.QUERY, null, Set.of());
 
     /** The usage by code that is not analyzed. */
-    static final VariableUsage UNKNOWN = new VariableUsage(VariableUse.CALL, null, true);
+    static final VariableUsage UNKNOWN = new VariableUsage(VariableUse.CALL, null, Set.of(Effect.READS));
 
     /** The usage by code in which the analysis loses track of the value. */
-    static final VariableUsage ANY = new VariableUsage(VariableUse.WRITE, null, true);
+    static final VariableUsage ANY = new VariableUsage(VariableUse.WRITE, null, Set.of(Effect.READS));
+
+    /** The facts that tell scratch space from a value whose changes are meant to last. */
+    enum Effect {
+        /** The code may obtain something from the value. */
+        READS,
+        /** The code builds on the previous state of a {@linkplain StatefulTools tool}. */
+        ADVANCES,
+        /** The code discards the previous state of a tool. */
+        RESTARTS
+    }
 
     /** An instruction in a method. */
     record Site(Method method, AbstractInsnNode instruction) {
@@ -33,16 +44,24 @@ record VariableUsage(VariableUse use, @Nullable Site site, boolean isRead) {
     VariableUsage or(VariableUsage other) {
         boolean isOtherFirst = site == null || other.site != null && other.site.isBefore(site);
         VariableUsage main = use.compareTo(other.use) < 0 || use == other.use && isOtherFirst ? other : this;
-        return new VariableUsage(main.use, main.site, isRead || other.isRead);
+        Set<Effect> all = EnumSet.noneOf(Effect.class);
+        all.addAll(effects);
+        all.addAll(other.effects);
+        return new VariableUsage(main.use, main.site, all);
     }
 
     /** Returns the use by a whole task, once all of its code has been analyzed. */
     VariableUse total() {
-        return use == VariableUse.WRITE && !isRead ? VariableUse.ONLY_WRITE : use;
+        return use == VariableUse.WRITE && !effects.contains(Effect.READS) ? VariableUse.ONLY_WRITE : use;
+    }
+
+    /** Returns whether a task would continue where an earlier one has stopped, if both had the same tool. */
+    boolean advancesTool() {
+        return effects.contains(Effect.ADVANCES) && !effects.contains(Effect.RESTARTS);
     }
 
     /** Returns whether further code cannot make a difference to a caller that asks for at least the given use. */
     boolean reaches(VariableUse enough) {
-        return isRead && use.compareTo(enough) >= 0;
+        return effects.contains(Effect.READS) && !advancesTool() && use.compareTo(enough) >= 0;
     }
 }

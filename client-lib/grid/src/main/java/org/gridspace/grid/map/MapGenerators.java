@@ -62,9 +62,7 @@ public final class MapGenerators {
             var unused = GraphSnapshot.of(elements, new GraphSnapshot.Scope() {
                 @Override
                 public boolean includes(Object object) {
-                    if (TaskRandomSeeder.isSequence(object.getClass())) {
-                        held.add(object);
-                    }
+                    held.add(object);
                     return true;
                 }
             });

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the random number generators of a task or a stored value while it is deserialized. It reseeds those that
- * tasks share, and detects draws from those that cannot be reseeded. An iterator or a reader counts as such a generator. Confined to one thread until it has been set up.
+ * tasks share, and detects draws from those that cannot be reseeded. An iterator or a reader counts as such a
+ * generator, and so does a checksum or another tool that the task advances. Confined to one thread until it has been set up.
  */
 public final class GeneratorCopies implements ReadHooks {
     private static final String REMEDY = ", and all copies yield the same numbers. Create the generator inside the"
@@ -25,8 +26,8 @@ public final class GeneratorCopies implements ReadHooks {
             + " numbers may repeat, set the job option allowLocalChanges()";
 
     private static final String ITERATOR_REMEDY =
-            ", so each of them would read all elements. Use map, give each task its own"
-                    + " part, or put the elements into a GridQueue. If they may repeat, set the job option allowLocalChanges()";
+            ", so each of them would start from the same state. Create the object in the task, use map, or put"
+                    + " its elements into a GridQueue. If results may repeat, set the job option allowLocalChanges()";
 
     private final List<Object> copies = new ArrayList<>(0);
     private final List<Watched> watched = new ArrayList<>(0);
@@ -96,7 +97,7 @@ public final class GeneratorCopies implements ReadHooks {
      *     for a subtask
      */
     public void reseed(@Nullable Object[] body, int number) throws IOException {
-        if (copies.isEmpty()) {
+        if (copies.isEmpty() && !(body[body.length - 1] instanceof GeneratorStreams)) {
             return;
         }
         Map<@Nullable Object, Long> streams = new IdentityHashMap<>();
@@ -115,8 +116,8 @@ public final class GeneratorCopies implements ReadHooks {
                 reseeded.add(copy);
             }
         }
-        for (Object copy : copies) {
-            if (streams.containsKey(copy) && !reseeded.contains(copy)) {
+        for (Object copy : streams.keySet()) {
+            if (copy != null && !reseeded.contains(copy)) {
                 watched.add(new Watched(copy, ", which Gridspace cannot reseed", reseeded));
             }
         }
