@@ -37,6 +37,7 @@ final class FieldByFieldCodec implements ValueEncoder {
     private final Field[] fields;
     private final TargetType[] targets;
     private final List<String> names;
+    private final DeclaredChanges changes;
     private final byte[] shape;
     private final boolean isPassive;
     private final boolean isSerializable;
@@ -54,6 +55,7 @@ final class FieldByFieldCodec implements ValueEncoder {
         this.parameters = parameters;
         this.finals = parameters == null ? FinalFieldInstantiator.ifNeeded(type, fields) : null;
         this.names = Arrays.stream(fields).map(Field::getName).toList();
+        this.changes = DeclaredChanges.of(type);
         this.shape = shapeOf(fields);
         this.isPassive = PassiveClassDetector.isPassive(type);
         this.isCollection = PassiveClassDetector.isContainer(type);
@@ -205,7 +207,7 @@ final class FieldByFieldCodec implements ValueEncoder {
                     + " version that wrote the value, and a field name occurs twice; the local ones are " + names);
         }
         Arrays.setAll(values, i -> initialValue(fields[i].getType()));
-        Map<String, Integer> indexes = DeclaredChanges.of(type).indexes(names, stored);
+        Map<String, Integer> indexes = changes.indexes(names, stored);
         var dropped = new ArrayList<String>();
         int read = 0;
         for (String name : stored) {

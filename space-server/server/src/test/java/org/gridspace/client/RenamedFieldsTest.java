@@ -80,6 +80,18 @@ class RenamedFieldsTest extends ConsumerRig {
                 .hasStackTraceContaining("a new name");
     }
 
+    record Swapped(
+            @FormerName("net") long gross,
+            @FormerName("gross") long net) {}
+
+    record Invoice(Swapped amounts) {}
+
+    @Test
+    void formerName_ofAPresentFieldInANestedRecord_isRefused() {
+        assertThatThrownBy(() -> space.write(new Invoice(new Swapped(119, 100)), TypedSpace.FOREVER))
+                .hasMessageContainingAll("Swapped", "a new name");
+    }
+
     @Test
     void take_declaredRemovalOrNull_dropsTheField() throws Exception {
         assertThat(space.take(writeAs(new Payment("a", 990), Removed.class), NOW))

@@ -8,6 +8,7 @@ import java.io.NotSerializableException;
 import java.io.ObjectInputFilter;
 import java.io.OutputStream;
 import java.lang.invoke.SerializedLambda;
+import org.gridspace.codec.ElementTypeCheck;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.ReadHooks;
 import org.gridspace.graph.WriteHooks;
@@ -53,9 +54,10 @@ public final class SharedValueFormat {
     public static @Nullable Object read(byte[] bytes, ClassLoader loader, ReadHooks hooks)
             throws IOException, ClassNotFoundException {
         ByteArrayInputStream graph = graph(bytes);
-        return graph != null
+        Object value = graph != null
                 ? ObjectGraph.read(graph, graph.available(), loader, hooks)
                 : StoredValueInput.read(bytes, loader, info -> ObjectInputFilter.Status.ALLOWED, hooks);
+        return ElementTypeCheck.require(value, bytes.length);
     }
 
     /** Deserializes a value that anybody may have written. */
@@ -63,11 +65,12 @@ public final class SharedValueFormat {
             throws IOException, ClassNotFoundException {
         ByteArrayInputStream graph = graph(bytes);
         if (graph != null) {
-            return ObjectGraph.readUntrusted(graph, graph.available(), allowed);
+            return ElementTypeCheck.require(ObjectGraph.readUntrusted(graph, graph.available(), allowed), bytes.length);
         }
         var filter = new SerialStreamFilter(allowed, bytes.length);
         try {
-            return StoredValueInput.read(bytes, allowed.loader(), filter, ReadHooks.TRUSTING);
+            Object value = StoredValueInput.read(bytes, allowed.loader(), filter, ReadHooks.TRUSTING);
+            return ElementTypeCheck.require(value, bytes.length);
         } catch (InvalidClassException e) {
             filter.throwRefusal();
             throw e;
