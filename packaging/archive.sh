@@ -15,6 +15,8 @@ cp -r "$root/README.md" "$root/CHANGELOG.md" "$root/CONTRIBUTING.md" "$root/LICE
 cp "$root/examples/README.md" "$stage/$name/examples/"
 for page in "$root"/examples/*/README.md; do cp -r "${page%/*}" "$stage/$name/examples/"; done
 cp -r "$root/testing/README.md" "$root/testing/results" "$stage/$name/testing/"
+tar -C "$root" -cf - examples/src packaging/debian/gridspace-consumer@.service testing/library-compat/src/test/differences/programs.txt |
+  tar -C "$stage/$name" -xf -    # the manual links to these
 [ -z "${GRIDSPACE_MANUAL:-}" ] || cp -r "$GRIDSPACE_MANUAL" "$stage/$name/manual"
 chmod -R go=rX "$stage/$name"    # whatever the umask of the build
 case "$(tar --version 2>&1)" in

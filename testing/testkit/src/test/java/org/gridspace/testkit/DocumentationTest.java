@@ -32,7 +32,7 @@ class DocumentationTest {
     @Test
     void links_onEveryPage_leadSomewhere() throws IOException {
         assertThat(pages().stream()
-                        .map(Page::of)
+                        .map(MarkdownPage::of)
                         .flatMap(page -> page.links()
                                 .filter(link -> !page.leadsSomewhere(link))
                                 .map(link -> page.file() + ": " + link)))
@@ -46,7 +46,7 @@ class DocumentationTest {
         while (!next.isEmpty()) {
             Path file = next.remove();
             if (file.toString().endsWith(".md") && reached.add(file)) {
-                Page page = Page.of(file);
+                MarkdownPage page = MarkdownPage.of(file);
                 page.links().map(page::target).forEach(next::add);
             }
         }

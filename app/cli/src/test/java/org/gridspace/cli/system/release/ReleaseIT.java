@@ -12,6 +12,7 @@ import javax.xml.xpath.XPathFactory;
 import org.gridspace.cli.system.Launched;
 import org.gridspace.cli.system.examples.NewProjectIT;
 import org.gridspace.disk.Os;
+import org.gridspace.testkit.MarkdownPage;
 import org.gridspace.testkit.SourceCheckout;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -204,6 +205,15 @@ class ReleaseIT {
     void debianPackage_hasThePublishersValues() throws Exception {
         assertThat(run("dpkg-deb --field 'the release/gridspace_1.2.3~rc1_all.deb'"))
                 .contains("Version: 1.2.3~rc1", "Maintainer: " + NAME + " <" + EMAIL + ">", "Homepage: " + URL);
+    }
+
+    @Test
+    void archive_linksOfItsPages_leadSomewhere() throws Exception {
+        assertThat(files(folder.resolve(ARCHIVE), ".*\\.md"))
+                .isNotEmpty()
+                .map(MarkdownPage::of)
+                .allSatisfy(
+                        page -> assertThat(page.links()).as("%s", page.file()).allMatch(page::leadsSomewhere));
     }
 
     @Test

@@ -59,6 +59,16 @@ class RunSourceIT {
         }
     }
 
+    @Test
+    void run_sharedObjectOfTheReadme_printsTheMostSteps() throws Exception {
+        saveProgramsOfTheReadme();
+        try (Launched run = Launched.gridspaceIn(folder, List.of(), "run", "Longest.java")) {
+            assertThat(run.awaitExit(PATIENCE)).as("%s", run.err()).isZero();
+            assertThat(run.out()).containsExactly("Most steps: 118");
+            assertThat(run.err()).isEmpty();
+        }
+    }
+
     private void saveProgramsOfTheReadme() throws IOException {
         Matcher code = CODE.matcher(Files.readString(SourceCheckout.file("README.md")));
         while (code.find()) {

@@ -15,14 +15,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A documentation page, with links and anchors resolved as on GitHub. Immutable. */
-record Page(Path file, String text) {
+public record MarkdownPage(Path file, String text) {
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```$");
     private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} (.+)$");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
 
-    static Page of(Path file) {
+    public static MarkdownPage of(Path file) {
         try {
-            return new Page(
+            return new MarkdownPage(
                     file.normalize(), CODE_BLOCK.matcher(Files.readString(file)).replaceAll(""));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -30,7 +30,7 @@ record Page(Path file, String text) {
     }
 
     /** Returns the targets of the page's links, except for external links. */
-    Stream<String> links() {
+    public Stream<String> links() {
         return LINK.matcher(text).results().map(link -> link.group(1)).filter(link -> !link.contains("://"));
     }
 
@@ -41,16 +41,16 @@ record Page(Path file, String text) {
     }
 
     /** Returns whether the link's file exists and, if the link has an anchor, contains that heading. */
-    boolean leadsSomewhere(String link) {
+    public boolean leadsSomewhere(String link) {
         String anchor = URI.create(link).getFragment();
         return Files.exists(target(link))
-                && (anchor == null || Page.of(target(link)).anchors().contains(anchor));
+                && (anchor == null || MarkdownPage.of(target(link)).anchors().contains(anchor));
     }
 
     private Set<String> anchors() {
         Set<String> anchors = new HashSet<>();
         Map<String, Integer> seen = new HashMap<>();
-        HEADING.matcher(text).results().map(Page::anchor).forEach(name -> {
+        HEADING.matcher(text).results().map(MarkdownPage::anchor).forEach(name -> {
             int before = seen.merge(name, 1, Integer::sum) - 1;
             anchors.add(before == 0 ? name : name + "-" + before);
         });
