@@ -48,8 +48,7 @@ public record PolicyFile(String name, List<Grant> grants) {
 
     /** Parses a file without throwing for syntax errors, so that the caller can add further problems. */
     static PolicyParseResult draft(Path file) throws PolicyProblem {
-        ProblemCollector problems = new ProblemCollector(file.toString());
-        return new PolicyParser(problems, PolicyFileDecoder.read(file, problems)).draft();
+        return new PolicyParser(new ProblemCollector(file.toString()), PolicyFileReader.read(file)).draft();
     }
 
     /** Returns the default policy, which ships with Gridspace as {@code policy/worker.policy}. */

@@ -64,8 +64,6 @@ final class PolicyTokenizer {
     /** Single quotes and the typographic quotes that word processors insert. */
     private static final String WRONG_QUOTES = "'\u2018\u2019\u201a\u201c\u201d\u201e\u00ab\u00bb";
 
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
-
     private final ProblemCollector problems;
     private final String text;
     private final List<PolicyProblem> wrong = new ArrayList<>();
@@ -79,18 +77,6 @@ final class PolicyTokenizer {
     PolicyTokenizer(ProblemCollector problems, String text) {
         this.problems = problems;
         this.text = text;
-        if (text.indexOf(BYTE_ORDER_MARK) == 0) {
-            next = 1; // skip the byte order mark that some editors write; it takes no column
-        }
-    }
-
-    /** Returns the position just after the end of a text. */
-    static PolicyFilePosition end(String text) {
-        PolicyTokenizer all = new PolicyTokenizer(new ProblemCollector(""), text);
-        while (all.next < text.length()) {
-            all.advance();
-        }
-        return new PolicyFilePosition(all.line, all.column);
     }
 
     /** Sets whether problems are suppressed because the parser is skipping input. */

@@ -133,10 +133,10 @@ class PolicyFileTest {
         Path binary = Files.write(dir.resolve("b.policy"), new byte[] {(byte) 0xff, (byte) 0xfe, 0x41});
         assertThatThrownBy(() -> PolicyFile.read(binary))
                 .isInstanceOf(PolicyProblem.class)
-                .hasMessage(binary + ":1:1: invalid UTF-8 at this position; save the file as UTF-8");
+                .hasMessage(binary + ": the policy is not text in UTF-8; save it as UTF-8");
         Path latin = Files.write(
                 dir.resolve("latin.policy"), "grant {\r\n // Z\u00fcrich".getBytes(StandardCharsets.ISO_8859_1));
-        assertThatThrownBy(() -> PolicyFile.read(latin)).hasMessageStartingWith(latin + ":2:6: invalid UTF-8");
+        assertThatThrownBy(() -> PolicyFile.read(latin)).hasMessageContainingAll(latin.toString(), "save it as UTF-8");
         assertThatThrownBy(() -> PolicyFile.read(dir))
                 .hasMessage(dir + ": is a directory, not a policy file; add the file's name");
     }
@@ -149,7 +149,7 @@ class PolicyFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
     void parse_eachKindOfLineEnd_endsCommentsAndCountsLines(String end) throws Exception {
-        String text = String.join(end, "\uFEFF// a comment", "grant { // another", "permission a.B;", "};", "");
+        String text = String.join(end, "// a comment", "grant { // another", "permission a.B;", "};", "");
         assertThat(PolicyFile.parse("p", text)
                         .grants()
                         .get(0)
@@ -166,7 +166,7 @@ class PolicyFileTest {
     @Test
     void parse_emptyOrOnlyComments_grantsNothing() throws Exception {
         assertThat(PolicyFile.parse("p", "").grants()).isEmpty();
-        assertThat(PolicyFile.parse("p", "\uFEFF /* a */ // b").grants()).isEmpty();
+        assertThat(PolicyFile.parse("p", " /* a */ // b").grants()).isEmpty();
         assertThatThrownBy(() -> PolicyFile.parse("p", " \uFEFF")).hasMessage("p:1:2: unexpected character U+FEFF");
     }
 

@@ -161,7 +161,11 @@ class PolicyFuzzTest {
             try {
                 PolicyFile.read(file);
             } catch (PolicyProblem e) {
-                assertInside(e, new String(bytes, StandardCharsets.UTF_8));
+                if (e.line() == 0) {
+                    assertThat(e).hasMessage(file + ": the policy is not text in UTF-8; save it as UTF-8");
+                } else {
+                    assertInside(e, new String(bytes, StandardCharsets.UTF_8));
+                }
             } catch (RuntimeException e) {
                 fail("seed " + seed + ", file " + i, e);
             }

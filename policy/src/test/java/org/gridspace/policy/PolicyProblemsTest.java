@@ -132,13 +132,11 @@ class PolicyProblemsTest {
                 .startsWith("p:2:41: RuntimePermission");
     }
 
-    @Test
-    void read_textInAnotherEncoding_saysSoAndTheRest() throws Exception {
-        byte[] latin = "grant { // Z\u00fcrich\n permission a.B;};".getBytes(StandardCharsets.ISO_8859_1);
-        assertThat(problems(latin))
-                .hasSize(2)
-                .first()
-                .isEqualTo("p:1:13: invalid UTF-8 at this position; save the file as UTF-8");
+    @ParameterizedTest
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE"})
+    void read_textInAnotherEncoding_namesTheRemedy(String charset) throws Exception {
+        assertThat(problems("grant { // Z\u00fcrich\n};".getBytes(Charset.forName(charset))))
+                .containsExactly("p: the policy is not text in UTF-8; save it as UTF-8");
     }
 
     @Test

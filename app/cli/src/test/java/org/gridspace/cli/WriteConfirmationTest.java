@@ -62,6 +62,7 @@ class WriteConfirmationTest extends JsonCommandFixture {
             var in = new PipedInputStream(lines);
             exitCode = CompletableFuture.supplyAsync(
                     () -> confirm(in, out, Writer.nullWriter(), Customer.class.getName()));
+            lines.write(encoding.equals("UTF-8") ? new byte[0] : "\uFEFF".getBytes(Charset.forName(encoding)));
             for (int count = 1; count <= 3; count++) {
                 lines.write(("{}" + List.of("", "\n", "\r\n").get(lineEnd)).getBytes(Charset.forName(encoding)));
                 lines.flush();

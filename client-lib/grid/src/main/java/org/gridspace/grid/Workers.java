@@ -1,5 +1,6 @@
 package org.gridspace.grid;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -208,7 +209,9 @@ public final class Workers {
     public Workers policy(Path file) {
         try {
             require(Files.size(file) <= MAX_POLICY_BYTES, "the policy file " + file + " is larger than 256 KiB");
-            return with(Key.POLICY, TextFileDecoder.toText(Files.readAllBytes(file)));
+            return with(Key.POLICY, TextFileDecoder.toText(file, Files.readAllBytes(file)));
+        } catch (CharConversionException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "cannot read the policy file " + file + "; check the path and its permissions", e);

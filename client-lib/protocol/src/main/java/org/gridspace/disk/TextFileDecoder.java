@@ -1,40 +1,58 @@
 package org.gridspace.disk;
 
-import java.nio.ByteBuffer;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
+import java.util.List;
 
-/** Decodes a text file, whichever encoding and line endings an editor saved it with. Stateless. */
+/** Decodes the text that people save: a byte order mark names the encoding, and text without one is UTF-8. Stateless. */
 public final class TextFileDecoder {
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
     private TextFileDecoder() {}
 
-    /** Returns the text without a byte order mark and with Unix line endings. */
-    public static String toText(byte[] bytes) {
-        String text = decode(bytes).replace("\r\n", "\n").replace('\r', '\n');
-        return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+    /**
+     * Returns the text of a file, with Unix line endings.
+     *
+     * @param name the file's name in a message
+     * @throws CharConversionException if the bytes are in another encoding
+     */
+    public static String toText(Object name, byte[] bytes) throws IOException {
+        var in = new ByteArrayInputStream(bytes);
+        try {
+            String text = new InputStreamReader(in, skipMark(in).newDecoder()).readAllAsString();
+            if (text.indexOf('\0') < 0) { // UTF-16 without a mark can be valid UTF-8
+                return text.replace("\r\n", "\n").replace('\r', '\n');
+            }
+        } catch (CharacterCodingException e) {
+            // The exception tells only the number of malformed bytes.
+        }
+        throw new CharConversionException(name + " is not text in UTF-8; save it as UTF-8");
     }
 
     /**
-     * Detects UTF-16 by its byte order mark or zero bytes. Otherwise tries UTF-8, then Latin-1, which accepts any
-     * bytes.
+     * Skips a byte order mark, and returns the encoding of the rest. Waits for no byte that cannot belong to a mark.
+     *
+     * @param in must support {@link InputStream#reset}
      */
-    private static String decode(byte[] bytes) {
-        int first = bytes.length > 1 ? (bytes[0] & 0xff) << 8 | bytes[1] & 0xff : 0;
-        if (first == 0xFFFE || first != 0 && (first & 0xff) == 0) {
-            return new String(bytes, StandardCharsets.UTF_16LE);
+    public static Charset skipMark(InputStream in) throws IOException {
+        for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+            byte[] mark = "\uFEFF".getBytes(charset);
+            in.mark(mark.length);
+            int matched = 0;
+            while (in.read() == Byte.toUnsignedInt(mark[matched])) {
+                if (++matched == mark.length) {
+                    return charset;
+                }
+            }
+            in.reset();
         }
-        if (first == 0xFEFF || first != 0 && first >> 8 == 0) {
-            return new String(bytes, StandardCharsets.UTF_16BE);
-        }
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
-        }
+        return UTF_8;
     }
 }

@@ -13,7 +13,8 @@ import java.util.StringTokenizer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits an OBJ file into statements and words. Accepts UTF-8 and UTF-16 with any line ending. Confined to one thread.
+ * Splits an OBJ file into statements and words. Accepts UTF-8, and UTF-16 with a byte order mark, with any line ending.
+ * Confined to one thread.
  *
  * <p>Comments are removed first, so a comment may end in a backslash. A backslash at the end of a geometry line
  * continues the statement on the next line. In other statements a backslash is part of a name, as in
@@ -34,7 +35,7 @@ final class ObjTokenizer {
     }
 
     /**
-     * Detects the encoding of the stream and returns a tokenizer for it.
+     * Returns a tokenizer for the stream.
      *
      * @throws ObjFormatException if the first bytes show that the stream is not an OBJ file
      */
@@ -43,20 +44,10 @@ final class ObjTokenizer {
         bytes.mark(HEADER_BYTES);
         byte[] start = bytes.readNBytes(HEADER_BYTES);
         bytes.reset();
-        Charset charset = charset(start);
+        boolean hasUtf16Mark = new String(start, StandardCharsets.UTF_16LE).matches("(?s)[\uFEFF\uFFFE].*");
+        Charset charset = hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
         WrongFileTypeDetector.check(withoutByteOrderMark(new String(start, charset)));
         return new ObjTokenizer(new BufferedReader(new InputStreamReader(bytes, charset)));
-    }
-
-    private static Charset charset(byte[] start) {
-        int first = start.length > 1 ? (start[0] & 0xff) << 8 | start[1] & 0xff : 0;
-        if (first == 0xFFFE || first != 0 && (first & 0xff) == 0) {
-            return StandardCharsets.UTF_16LE;
-        }
-        if (first == 0xFEFF || first != 0 && first >> 8 == 0) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return StandardCharsets.UTF_8; // a wrong guess affects only names and comments
     }
 
     private static String withoutByteOrderMark(String text) {

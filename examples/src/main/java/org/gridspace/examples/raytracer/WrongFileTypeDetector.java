@@ -47,7 +47,8 @@ final class WrongFileTypeDetector {
             }
         }
         if (text.indexOf('\0') >= 0) {
-            throw new ObjFormatException("expected a Wavefront OBJ file, but found binary data");
+            throw new ObjFormatException(
+                    "expected a Wavefront OBJ file, but found binary data; if it is text, save it as UTF-8");
         }
     }
 }

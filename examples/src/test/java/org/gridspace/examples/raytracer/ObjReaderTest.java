@@ -85,7 +85,7 @@ class ObjReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void read_encodingsAndLineEnds_makeNoDifference(String charset) throws Exception {
-        for (String mark : new String[] {"\uFEFF", ""}) {
+        for (String mark : charset.equals("UTF-8") ? new String[] {"\uFEFF", ""} : new String[] {"\uFEFF"}) {
             for (String end : new String[] {"\n", "\r\n", "\r"}) {
                 String text = mark + (SQUARE + "f 1 2 3 4\n").replace("\n", end);
 
@@ -117,7 +117,7 @@ class ObjReaderTest {
         "'solid cube\nfacet normal 0 0 1', 'expected a Wavefront OBJ file, but found an STL file'",
         "'<!DOCTYPE html>', 'expected a Wavefront OBJ file, but found XML or a web page'",
         "'PK\u0003\u0004', 'expected a Wavefront OBJ file, but found a ZIP archive; unpack it first'",
-        "'v 1 2 3\0\0\0', 'expected a Wavefront OBJ file, but found binary data'",
+        "'v 1 2 3\0\0\0', 'expected a Wavefront OBJ file, but found binary data; if it is text, save it as UTF-8'",
         "'Dear Sir', the file contains no vertices or faces; check that it is a Wavefront OBJ file"
     })
     void read_otherKindsOfFiles_areToldByName(String text, String message) {

@@ -76,7 +76,7 @@ public final class AccessCommand extends BaseCommand {
         try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
             bytes = in.readNBytes(4 * WireLimits.ACCESS_CHARS);
         }
-        String text = TextFileDecoder.toText(bytes);
+        String text = TextFileDecoder.toText(file, bytes);
         AccessRules rules =
                 UsageErrors.checking(file.toString(), AccessRules::parseNew).apply(text);
         rules.warnings(space).forEach(doubt -> err().println("gridspace access: " + doubt));

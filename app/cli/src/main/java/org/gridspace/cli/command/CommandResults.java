@@ -1,7 +1,6 @@
 package org.gridspace.cli.command;
 
 import java.io.ByteArrayInputStream;
-import java.io.CharConversionException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -77,7 +76,7 @@ final class CommandResults {
 
     /** A failure that the output has not caused postpones the entry. */
     private static Verdict translate(Exception e, String place) {
-        return e instanceof IllegalArgumentException || e instanceof CharConversionException
+        return e instanceof IllegalArgumentException
                 ? new Verdict.Failed(place + ": " + e.getMessage())
                 : new Verdict.Postponed("cannot look up the classes of the command's output: "
                         + FailureReport.of(e).line());

@@ -91,7 +91,7 @@ final class EntryLoader {
                     lines.hasStarted() || !(e instanceof IllegalArgumentException)
                             ? e
                             : new IllegalArgumentException("the input is not JSON Lines, which would start with {;"
-                                    + " convert CSV and other formats to one JSON object per line"),
+                                    + " convert CSV and other formats to one JSON object per line, and save it as UTF-8"),
                     lines.line());
         }
         drain();

@@ -6,23 +6,29 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import java.io.CharConversionException;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.gridspace.codec.JsonValues;
+import org.gridspace.disk.TextFileDecoder;
 import org.gridspace.entry.PackedFields;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a sequence of JSON objects as {@linkplain JsonValues plain values}, one at a time. An object may span several lines, and
- * the objects may be the elements of an array. The encoding is UTF-8, UTF-16 or UTF-32. Confined to one thread.
+ * the objects may be the elements of an array. {@link TextFileDecoder} determines the encoding. Confined to one thread.
  */
 final class JsonLines {
     private static final int BYTES_PER_VALUE = 64;
+    private static final String SAVE_AS_UTF8 = "; save the input as UTF-8";
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // as Python writes them
@@ -31,6 +37,7 @@ final class JsonLines {
                     .maxNumberLength(EntryJson.MAX_BYTES) // JsonValues has a lower limit, and names the field
                     .build())
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            .disable(JsonFactory.Feature.CHARSET_DETECTION) // would wait for four bytes, which the line {} lacks
             .build();
 
     private final JsonParser parser;
@@ -40,7 +47,11 @@ final class JsonLines {
     private boolean hasStarted;
 
     JsonLines(InputStream in) throws IOException {
-        parser = FACTORY.createParser(new JsonTextReader(in));
+        InputStream text = in.markSupported() ? in : new BufferedInputStream(in);
+        Charset charset = TextFileDecoder.skipMark(text);
+        parser = charset.equals(StandardCharsets.UTF_8)
+                ? FACTORY.createParser(text) // unlike a reader, it gets as far as a malformed byte
+                : FACTORY.createParser(new InputStreamReader(text, charset.newDecoder()));
     }
 
     /** Returns the number of the line in which the last object starts, or in which reading has failed before it. */
@@ -84,13 +95,13 @@ final class JsonLines {
                 return object;
             }
             throw new IllegalArgumentException("an entry must be a JSON object");
-        } catch (JsonProcessingException | CharConversionException e) {
-            String problem = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
-            throw new IllegalArgumentException(
-                    "malformed JSON: "
-                            + String.valueOf(problem)
-                                    .replaceFirst("(?s) \\((start marker|for \\w+ start|not rec).*|: enable `.*", ""),
-                    e);
+        } catch (JsonProcessingException e) {
+            String problem = String.valueOf(e.getOriginalMessage())
+                    .replaceFirst("(?s) \\((start marker|for \\w+ start|not rec).*|: enable `.*", "");
+            boolean isEncoding = problem.contains("Invalid UTF-8") || problem.contains("code 0)");
+            throw new IllegalArgumentException("malformed JSON: " + problem + (isEncoding ? SAVE_AS_UTF8 : ""), e);
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("malformed UTF-16" + SAVE_AS_UTF8, e);
         }
     }
 

@@ -112,7 +112,7 @@ record NodeSettingsFile(Path file, boolean isNamed, Map<String, List<String>> gi
             if (bytes.length > MAX_BYTES) {
                 throw UsageErrors.of(file + " is too large for a settings file: it has more than 64 KiB");
             }
-            return TextFileDecoder.toText(bytes);
+            return TextFileDecoder.toText(file, bytes);
         }
     }
 

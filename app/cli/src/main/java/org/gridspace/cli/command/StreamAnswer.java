@@ -1,7 +1,6 @@
 package org.gridspace.cli.command;
 
 import java.io.ByteArrayInputStream;
-import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +61,7 @@ final class StreamAnswer {
             boolean hasMember = object != null
                     && (object.containsKey("ticket") || KINDS.stream().anyMatch(object::containsKey));
             return hasTicket || hasMember ? 0 : -1;
-        } catch (IllegalArgumentException | CharConversionException notJson) {
+        } catch (IllegalArgumentException notJson) {
             return hasTicket ? Math.max(0, text.indexOf('{')) : -1;
         }
     }

@@ -13,7 +13,6 @@ import org.gridspace.discovery.NodeCard;
 import org.gridspace.disk.ExclusiveFileLock;
 import org.gridspace.disk.Os;
 import org.gridspace.disk.PrivateFiles;
-import org.gridspace.disk.TextFileDecoder;
 import org.gridspace.disk.UserFolder;
 import org.gridspace.keys.CredentialsDirectory;
 
@@ -91,7 +90,7 @@ public record NodeFiles(Path home) {
     /** Returns the saved pause and limit overrides. */
     NodeOverrides overrides() throws IOException {
         return Files.exists(overridesFile())
-                ? NodeOverrides.parse(TextFileDecoder.toText(Files.readAllBytes(overridesFile())))
+                ? NodeOverrides.parse(new String(Files.readAllBytes(overridesFile()), UTF_8))
                         .orElse(NodeOverrides.NONE)
                 : NodeOverrides.NONE;
     }

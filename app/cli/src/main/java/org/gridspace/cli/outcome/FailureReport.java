@@ -1,5 +1,6 @@
 package org.gridspace.cli.outcome;
 
+import java.io.CharConversionException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -137,6 +138,8 @@ public record FailureReport(ExitCode exitCode, String line, List<String> more) {
             return new FailureReport(ExitCode.USAGE, "no such file: " + what + "; check the path");
         } else if (e instanceof FileNotFoundException) {
             return new FailureReport(ExitCode.USAGE, "cannot open " + what + "; check the path");
+        } else if (e instanceof CharConversionException) {
+            return new FailureReport(ExitCode.USAGE, what);
         } else if (e instanceof AccessDeniedException denied) {
             return new FailureReport(
                     ExitCode.DENIED,

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.gridspace.disk.TextFileDecoder;
 
-/** Reads the text of a source file, regardless of the encoding and line endings with which an editor saved it. */
+/** Reads the text of a source file. */
 final class SourceTextReader {
 
     private SourceTextReader() {}
@@ -15,7 +15,7 @@ final class SourceTextReader {
      * into a comment.
      */
     static String read(Path file) throws IOException {
-        String text = TextFileDecoder.toText(Files.readAllBytes(file));
+        String text = TextFileDecoder.toText(file, Files.readAllBytes(file));
         return text.startsWith("#!") ? "//" + text.substring(2) : text;
     }
 }

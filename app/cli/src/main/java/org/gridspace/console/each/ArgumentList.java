@@ -7,9 +7,11 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import org.gridspace.disk.TextFileDecoder;
 import org.jspecify.annotations.Nullable;
 
 /** Reads arguments as they arrive. Lines may have CRLF, and a byte order mark for UTF-8 or UTF-16. Confined to one thread. */
@@ -19,7 +21,7 @@ final class ArgumentList implements Iterator<String> {
 
     private final InputStream in;
     private final int separator;
-    private @Nullable Reader utf16;
+    private @Nullable Reader utf16; // other lists stay bytes, because a file name need not be UTF-8
     private @Nullable String next;
     private boolean hasBegun;
 
@@ -33,7 +35,8 @@ final class ArgumentList implements Iterator<String> {
     public boolean hasNext() {
         try {
             if (!hasBegun && separator != 0) {
-                readMark();
+                Charset charset = TextFileDecoder.skipMark(in);
+                utf16 = charset.equals(StandardCharsets.UTF_8) ? null : new InputStreamReader(in, charset);
             }
             hasBegun = true;
             next = next == null ? read() : next;
@@ -41,17 +44,6 @@ final class ArgumentList implements Iterator<String> {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private void readMark() throws IOException {
-        in.mark(3);
-        int first = in.read();
-        int two = first < 0xef ? 0 : first << Byte.SIZE | in.read();
-        if (two == 0xefbb && in.read() == 0xbf) {
-            return;
-        }
-        in.reset();
-        utf16 = two == 0xfffe || two == 0xfeff ? new InputStreamReader(in, StandardCharsets.UTF_16) : null;
     }
 
     private @Nullable String read() throws IOException {

@@ -21,17 +21,24 @@ class JsonLinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-32BE"})
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void next_escapesThatArriveInPieces_keepTheirMeaning(String encoding) throws IOException {
-        JsonLines lines = byteByByte("{\"\\udce9\\\\udce9\\ud83d\\ude00\":\"\\u0022😀\\n\"}", encoding);
+        JsonLines lines = byteByByte("\uFEFF{\"\\\\udce9\\ud83d\\ude00\":\"\\udce9\\u0022😀\\n\"}", encoding);
 
-        assertThat(lines.next()).isEqualTo(Map.of("\udce9\\udce9😀", "\"😀\n"));
+        assertThat(lines.next()).isEqualTo(Map.of("\\udce9😀", "\udce9\"😀\n"));
         assertThat(lines.next()).isNull();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\\", "{\"a\\ud8", "{\"a\":\"\\"})
-    void next_inputThatEndsInAnEscape_isMalformed(String text) {
+    @ValueSource(strings = {"ISO-8859-1", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
+    void next_otherEncodingWithoutAMark_namesTheRemedy(String encoding) {
+        assertThatThrownBy(() -> byteByByte("{\"city\":\"Zürich\"}", encoding).next())
+                .hasMessageEndingWith("save the input as UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"caf\\udce9\":1}", "\\", "{\"a\\ud8", "{\"a\":\"\\"})
+    void next_halfAnEscapeOrHalfACharacterInAName_isMalformed(String text) {
         assertThatThrownBy(() -> byteByByte(text, "UTF-8").next()).hasMessageContaining("malformed JSON");
     }
 }

@@ -1,11 +1,12 @@
 package org.gridspace.cli.command;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeSettingsFileTest {
     @TempDir
@@ -38,19 +40,26 @@ class NodeSettingsFileTest {
         return Objects.requireNonNull(plan.worker()).apply(GridNetwork.loopback());
     }
 
-    @Test
-    void read_asPeopleWriteAndSaveIt_givesTheSamePlan() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void read_asPeopleWriteAndSaveIt_givesTheSamePlan(Charset charset) throws IOException {
         NodeConfig clean = read(
                 "slots = 3\ntracker = a:1\ntracker = b\nspace = my space\nwhen = idle\nhours = 19:30-07:00\non-battery = true\n");
         NodeConfig saved = read(
                 "\ufeff# mine\r\n  SLOTS=3 # few\r\n\r\ntracker: a:1, b\r\nspace = \"my space\"\r\nWhen = Idle\r\nhours = 19:30-07:00\r\non_battery = Yes"
-                        .getBytes(UTF_16LE),
+                        .getBytes(charset),
                 Map.of());
 
         assertThat(clean.trackers()).containsExactly(new TrackerAddress("a", 1), new TrackerAddress("b", 4160));
         assertThat(worker(clean).slots()).isEqualTo(3);
         assertThat(saved).usingRecursiveComparison().ignoringFields("worker").isEqualTo(clean);
         assertThat(worker(saved)).as("or the worker would start anew").isEqualTo(worker(clean));
+    }
+
+    @Test
+    void read_latin1_namesTheFileAndTheRemedy() {
+        assertThatThrownBy(() -> read("space = Zürich".getBytes(ISO_8859_1), Map.of()))
+                .hasMessageContainingAll("node.conf", "save it as UTF-8");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.gridspace.cli.program;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class SourceFileTest {
@@ -31,8 +31,7 @@ class SourceFileTest {
                 Arguments.of("\uFEFF" + TEXT, UTF_8),
                 Arguments.of("\uFEFF" + TEXT, UTF_16LE),
                 Arguments.of("\uFEFF" + TEXT, UTF_16BE),
-                Arguments.of(TEXT, UTF_16LE),
-                Arguments.of(TEXT, ISO_8859_1),
+                Arguments.of("\uFEFF" + TEXT.replace("\n", "\r\n"), UTF_16LE),
                 Arguments.of(TEXT.replace("\n", "\r\n"), UTF_8));
     }
 
@@ -42,6 +41,14 @@ class SourceFileTest {
         assertThat(SourceFile.read(Files.write(folder.resolve("Zaehler.java"), text.getBytes(charset)))
                         .text())
                 .isEqualTo(TEXT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Zähler, ISO-8859-1", "Counter, UTF-16LE", "Counter, UTF-16BE", "\uFEFFCounter, UTF-32LE"})
+    void read_otherEncoding_namesTheFileAndTheRemedy(String text, Charset charset) throws IOException {
+        Path file = Files.write(folder.resolve("A.java"), text.getBytes(charset));
+
+        assertThatThrownBy(() -> SourceFile.read(file)).hasMessageContainingAll(file.toString(), "save it as UTF-8");
     }
 
     @Test

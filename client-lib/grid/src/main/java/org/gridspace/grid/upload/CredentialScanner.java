@@ -1,11 +1,13 @@
 package org.gridspace.grid.upload;
 
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gridspace.disk.TextFileDecoder;
 import org.gridspace.travel.SecretDetector;
 
 /** Finds the settings in a resource, and asks {@link SecretDetector} about them and about its text. Stateless. */
@@ -39,13 +41,12 @@ final class CredentialScanner {
      * @param start the first {@link #MAX_BYTES} bytes of the file
      * @param isBundle whether the file holds texts for users, whose keys may well be named after credentials
      */
-    static boolean finds(String path, byte[] start, boolean isBundle) {
+    static boolean finds(String path, byte[] start, boolean isBundle) throws IOException {
         if (SecretDetector.isKey(start)) {
             return true;
         }
-        String magic = HexFormat.of().formatHex(start, 0, Math.min(start.length, 2));
-        boolean isUtf16 = magic.startsWith("fffe") || magic.startsWith("feff");
-        String text = new String(start, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        var in = new ByteArrayInputStream(start);
+        String text = new InputStreamReader(in, TextFileDecoder.skipMark(in)).readAllAsString();
         if (text.indexOf('\0') >= 0) {
             return false; // binary data
         }

@@ -1,7 +1,9 @@
 package org.gridspace.task.file;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.gridspace.disk.Os;
+import org.gridspace.disk.TextFileDecoder;
 
 /** Finds the files of a folder, and the parts of a text file. Stateless. */
 public final class FileSelection {
@@ -70,9 +73,9 @@ public final class FileSelection {
             throw new IllegalArgumentException(
                     name + " would have more than " + MAX_PARTS + " parts; make them larger");
         }
-        try (InputStream in = file.range(0, Math.min(2, file.size())).open()) {
-            int mark = in.read() << Byte.SIZE | in.read();
-            if (mark == 0xfffe || mark == 0xfeff) {
+        try (InputStream in =
+                new BufferedInputStream(file.range(0, Math.min(2, file.size())).open())) {
+            if (!TextFileDecoder.skipMark(in).equals(StandardCharsets.UTF_8)) {
                 throw new IOException(
                         "cannot split " + name + " into lines, because it is in UTF-16; save it as UTF-8");
             }

@@ -2,6 +2,7 @@ package org.gridspace.webui.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -46,12 +47,15 @@ public record MetricsToken(Path file) {
                     "file not found: " + file + "; create it with the output of `openssl rand -hex 16`");
         }
         try (InputStream in = Files.newInputStream(file)) {
-            String text = TextFileDecoder.toText(in.readNBytes(MAX_FILE_BYTES)).strip();
+            String text =
+                    TextFileDecoder.toText(file, in.readNBytes(MAX_FILE_BYTES)).strip();
             if (!TOKEN.matcher(text).matches()) {
                 throw new IllegalArgumentException(file + " must contain one word of 16 to 1024 ASCII characters, such"
                         + " as the output of `openssl rand -hex 16`");
             }
             return text;
+        } catch (CharConversionException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read " + file + "; check its permissions", e);
         }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class ChildProcessTest {
     private static final Pattern CODEC = Pattern.compile(
-            "org/gridspace/(sandbox/runtime/grid|task|codec|common|entry|vocabulary|weaving|wire|shaded/kryo|shaded/asm)/.*|org/gridspace/client/(FormerName|RemovedFields).class|org/gridspace/disk/(AtomicFiles.*|Os.class|TreeDeleter.class)|org/gridspace/job/(SandboxDemand|QueuedTaskEntry)(\\$\\$Function\\d+)?.class|net/jini/core/entry/.*|com/esotericsoftware/kryo/.*|org/objectweb/asm/.*");
+            "org/gridspace/(sandbox/runtime/grid|task|codec|common|entry|vocabulary|weaving|wire|shaded/kryo|shaded/asm)/.*|org/gridspace/client/(FormerName|RemovedFields).class|org/gridspace/disk/(AtomicFiles.*|Os.class|TextFileDecoder.class|TreeDeleter.class)|org/gridspace/job/(SandboxDemand|QueuedTaskEntry)(\\$\\$Function\\d+)?.class|net/jini/core/entry/.*|com/esotericsoftware/kryo/.*|org/objectweb/asm/.*");
 
     private Process child;
     private FrameOutput out;

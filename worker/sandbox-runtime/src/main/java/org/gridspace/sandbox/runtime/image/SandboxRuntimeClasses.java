@@ -56,6 +56,7 @@ final class SandboxRuntimeClasses {
             "org/gridspace/common/",
             "org/gridspace/disk/AtomicFiles",
             "org/gridspace/disk/Os.",
+            "org/gridspace/disk/TextFileDecoder",
             "org/gridspace/disk/TreeDeleter",
             "org/gridspace/entry/",
             "org/gridspace/vocabulary/",
