@@ -3,15 +3,14 @@ package org.gridspace.grid;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.gridspace.common.ProgramOutput;
 import org.gridspace.graph.ObjectGraph;
 import org.gridspace.graph.UnsafeFieldAccessor;
 import org.jspecify.annotations.Nullable;
@@ -100,17 +99,10 @@ final class Terminal {
     }
 
     private static String askForColumns() {
-        try {
-            Process stty = new ProcessBuilder("sh", "-c", "stty size <&2 2>/dev/null")
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            try (InputStream in = stty.getInputStream()) {
-                String size = new String(in.readAllBytes(), StandardCharsets.US_ASCII).strip();
-                return size.substring(size.indexOf(' ') + 1);
-            }
-        } catch (IOException e) {
-            return "";
-        }
+        var stty = new ProcessBuilder("sh", "-c", "stty size <&2 2>/dev/null");
+        String size = ProgramOutput.of(stty.redirectError(ProcessBuilder.Redirect.INHERIT))
+                .strip();
+        return size.substring(size.indexOf(' ') + 1);
     }
 
     /** Returns the most columns that a text may take. */

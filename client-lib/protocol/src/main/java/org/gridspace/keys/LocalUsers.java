@@ -1,11 +1,11 @@
 package org.gridspace.keys;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.gridspace.common.ProgramOutput;
 import org.gridspace.disk.UserFolder;
 
 /**
@@ -54,13 +54,8 @@ public final class LocalUsers {
     }
 
     /** Asks {@code id}, which also knows the groups of a directory service. */
-    private static boolean isIn(String group, String user) throws IOException {
-        Process id = new ProcessBuilder("id", "-G", user)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        try (var out = id.getInputStream()) {
-            return List.of(new String(out.readAllBytes(), StandardCharsets.US_ASCII).split("\\s+"))
-                    .contains(group);
-        }
+    private static boolean isIn(String group, String user) {
+        var id = new ProcessBuilder("id", "-G", user).redirectError(ProcessBuilder.Redirect.DISCARD);
+        return List.of(ProgramOutput.of(id).split("\\s+")).contains(group);
     }
 }

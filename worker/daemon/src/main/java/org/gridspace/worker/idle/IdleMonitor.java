@@ -1,7 +1,5 @@
 package org.gridspace.worker.idle;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -16,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.ProgramOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,23 +106,8 @@ public final class IdleMonitor implements AutoCloseable {
     }
 
     private static String run(List<String> command) {
-        try {
-            Process tool = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            try {
-                return tool.waitFor(TOOL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                        ? new String(tool.getInputStream().readAllBytes(), UTF_8)
-                        : "";
-            } finally {
-                tool.destroyForcibly();
-            }
-        } catch (IOException e) {
-            return "";
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "";
-        }
+        return ProgramOutput.of(
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD), TOOL_TIMEOUT_MILLIS);
     }
 
     @Override

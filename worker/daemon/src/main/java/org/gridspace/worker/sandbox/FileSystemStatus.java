@@ -1,14 +1,13 @@
 package org.gridspace.worker.sandbox;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gridspace.common.ProgramOutput;
 
 /**
  * The usage of a file system, see statfs(2). Java has no API for inodes, so this class runs {@code stat}. Immutable.
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  * @param usedBytes the size of the blocks that are in use
  */
 public record FileSystemStatus(long inodes, long freeInodes, long usedBytes) {
-    private static final int MAX_OUTPUT_BYTES = 1_000;
     private static final String FORMAT = "%c %d %b %f %S";
     private static final Pattern NUMBERS = Pattern.compile("\\d{1,18}( \\d{1,18}){4}");
 
@@ -37,18 +35,12 @@ public record FileSystemStatus(long inodes, long freeInodes, long usedBytes) {
         command.addAll(List.of(tool("stat"), "-f", "-c", FORMAT, path.toString()));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().clear(); // the other user could read it
-        Process process = builder.start();
-        try (InputStream out = process.getInputStream()) {
-            String output = new String(out.readNBytes(MAX_OUTPUT_BYTES), StandardCharsets.UTF_8).strip();
-            if (!NUMBERS.matcher(output).matches()) {
-                throw new IOException(output);
-            }
-            long[] fields =
-                    Stream.of(output.split(" ")).mapToLong(Long::parseLong).toArray();
-            return new FileSystemStatus(fields[0], fields[1], (fields[2] - fields[3]) * fields[4]);
-        } finally {
-            process.destroyForcibly();
+        String output = ProgramOutput.of(builder).strip();
+        if (!NUMBERS.matcher(output).matches()) {
+            throw new IOException(output.isEmpty() ? "cannot run " + command.getFirst() : output);
         }
+        long[] fields = Stream.of(output.split(" ")).mapToLong(Long::parseLong).toArray();
+        return new FileSystemStatus(fields[0], fields[1], (fields[2] - fields[3]) * fields[4]);
     }
 
     private static String tool(String name) throws IOException {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gridspace.common.ProgramOutput;
 import org.gridspace.disk.Os;
 
 /**
@@ -118,16 +119,9 @@ final class SystemTools {
 
     /** Returns the output of a program for the arguments, or an empty string if the program cannot be started. */
     static String outputOf(Path program, String... arguments) {
-        try {
-            Process asked = new ProcessBuilder(Stream.concat(Stream.of(program.toString()), Stream.of(arguments))
-                            .toList())
-                    .redirectErrorStream(true)
-                    .start();
-            asked.getOutputStream().close();
-            return new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            return "";
-        }
+        var builder = new ProcessBuilder(program.toString()).redirectErrorStream(true);
+        builder.command().addAll(List.of(arguments));
+        return ProgramOutput.of(builder);
     }
 
     /** Returns a message that says why no suitable {@code setpriv} exists and how to install one. */
