@@ -4,15 +4,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.PrintWriter;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints command results as JSON, one line per result. */
 public final class Json {
     private static final ObjectWriter WRITER = new ObjectMapper().writer();
-    private static final HexFormat HEX = HexFormat.of().withUpperCase();
+    private static final Pattern UNSAFE = Pattern.compile("[[^\\x00-~]&&[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}]]");
 
     private Json() {}
 
@@ -36,29 +38,9 @@ public final class Json {
      * values stay the same.
      */
     public static String escaped(String json) {
-        if (json.codePoints().noneMatch(Json::needsEscape)) {
-            return json;
-        }
-        var text = new StringBuilder();
-        json.codePoints().forEach(point -> {
-            boolean escapes = needsEscape(point);
-            for (char unit : Character.toChars(point)) {
-                text.append(escapes ? "\\u" + HEX.toHexDigits(unit) : String.valueOf(unit));
-            }
-        });
-        return text.toString();
-    }
-
-    private static boolean needsEscape(int point) {
-        return point > '~'
-                && switch (Character.getType(point)) {
-                    case Character.CONTROL,
-                            Character.FORMAT,
-                            Character.LINE_SEPARATOR,
-                            Character.PARAGRAPH_SEPARATOR,
-                            Character.SURROGATE -> true;
-                    default -> false;
-                };
+        return UNSAFE.matcher(json)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        found.group().chars().mapToObj("\\u%04X"::formatted).collect(Collectors.joining())));
     }
 
     /** Returns a JSON object built from alternating names and values. The properties keep the given order. */
