@@ -230,10 +230,7 @@ class ArchitectureTest extends ArchitectureRules {
     void boundedMaps_areImplementedByLruMapOnly() {
         assertThat(classesThat(type ->
                         type.tryGetMethod("removeEldestEntry", Map.Entry.class).isPresent()))
-                .isSubsetOf(
-                        "LruMap",
-                        "NodeTable", // evicts nothing during a fetch
-                        "TransactionRelayRegistry") // closes what it evicts
+                .isSubsetOf("LruMap", "NodeTable") // evicts in the order of arrival, and nothing during a fetch
                 .contains("LruMap");
     }
 

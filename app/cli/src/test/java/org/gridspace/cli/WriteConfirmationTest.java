@@ -106,7 +106,7 @@ class WriteConfirmationTest extends JsonCommandFixture {
         var err = new StringWriter();
 
         assertThat(confirm(in, new PipedWriter(), err, ORDER)).isEqualTo(1);
-        assertThat(err.toString()).contains("cannot print", "1000 entries were written");
+        assertThat(err.toString()).contains("cannot print", "1,000 entries were written");
     }
 
     @Test

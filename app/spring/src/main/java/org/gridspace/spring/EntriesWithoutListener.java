@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.common.DaemonThreads;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.GridException;
@@ -79,7 +80,7 @@ final class EntriesWithoutListener implements SmartLifecycle {
         if (!isRunning() || className.equals(LockToken.class.getName()) || !reported.add(className)) {
             return;
         }
-        String fact = "No listener takes the " + Texts.counted(due, "due entry", "due entries") + " of "
+        String fact = "No listener takes the " + QuantityFormat.count(due, "due entry", "due entries") + " of "
                 + Texts.cleaned(className, MAX_NAME_CHARS);
         if (ClassUtils.isPresent(className, classes)) {
             LOG.log(Level.INFO, fact + ". If the class is data, or other code takes it, there is nothing to do");

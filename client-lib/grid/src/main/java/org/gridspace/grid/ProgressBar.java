@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntSupplier;
 import org.gridspace.annotation.Internal;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
 import org.jspecify.annotations.Nullable;
@@ -173,7 +174,7 @@ public final class ProgressBar {
             parts.add(state);
         }
         if (progress.workers() > 0) {
-            parts.add(Texts.counted(progress.workers(), "worker"));
+            parts.add(QuantityFormat.count(progress.workers(), "worker"));
         }
         return fit(label, parts);
     }

@@ -21,6 +21,11 @@ public final class QuantityFormat {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
+    /** Formats a number with a noun whose plural ends in {@code s}. */
+    public static String count(long number, String noun) {
+        return count(number, noun, noun + "s");
+    }
+
     /** Formats a number with a singular or plural noun, such as {@code 1 entry} or {@code 3 entries}. */
     public static String count(long number, String one, String more) {
         return count(number) + " " + (number == 1 ? one : more);

@@ -47,16 +47,6 @@ public final class Texts {
         return text.length() <= length ? text : text.substring(0, text.offsetByCodePoints(length, -1)) + "…";
     }
 
-    /** Returns a number with a noun whose plural ends in "s", as in "1 task" or "2 tasks". */
-    public static String counted(long number, String noun) {
-        return counted(number, noun, noun + "s");
-    }
-
-    /** Returns a number, followed by the words for one or for any other number. */
-    public static String counted(long number, String one, String more) {
-        return number + " " + (number == 1 ? one : more);
-    }
-
     /** Returns text that a POSIX shell reads as exactly the given word, with quotes only if necessary. */
     public static String shellWord(String word) {
         return word.matches("[\\w%+,./:@-][\\w%+,./:=@-]*") ? word : "'" + word.replace("'", "'\\''") + "'";

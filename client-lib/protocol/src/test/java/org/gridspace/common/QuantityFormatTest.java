@@ -48,4 +48,10 @@ class QuantityFormatTest {
         assertThat(QuantityFormat.names(List.of("a", "b", "c", "d"))).isEqualTo("a, b, c and d");
         assertThat(QuantityFormat.names(List.of("a", "b", "c", "d", "e"))).isEqualTo("a, b, c and 2 more");
     }
+
+    @Test
+    void count_onlyForOne_usesTheSingular() {
+        assertThat(QuantityFormat.count(1_000, "task")).isEqualTo("1,000 tasks");
+        assertThat(QuantityFormat.count(1, "entry", "entries")).isEqualTo("1 entry");
+    }
 }

@@ -16,12 +16,6 @@ class TextsTest {
         assertThat(Texts.shortened("a😀de", 4)).isEqualTo("a😀…");
     }
 
-    @Test
-    void counted_onlyForOne_usesTheSingular() {
-        assertThat(Texts.counted(0, "task")).isEqualTo("0 tasks");
-        assertThat(Texts.counted(1, "entry", "entries")).isEqualTo("1 entry");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"", "plain", "a=b", "two words", "it's", "$HOME", "`id`", "*", "~", "a\nb", "\\"})
     void shellWord_readByAShell_isTheSameWord(String word) throws Exception {

@@ -17,7 +17,7 @@ import org.gridspace.client.consumer.TestHooks;
 import org.gridspace.client.consumer.ThreadRunner;
 import org.gridspace.client.session.ClientEnvironment;
 import org.gridspace.common.ExitDrain;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EntryType;
 import org.gridspace.failure.GridException;
 import org.jspecify.annotations.Nullable;
@@ -105,7 +105,7 @@ final class ConsumerCore<T> implements EntryConsumer {
         try {
             int unfinished = awaitClaims();
             if (unfinished > 0) {
-                log.tell("gives up " + Texts.counted(unfinished, "entry", "entries")
+                log.tell("gives up " + QuantityFormat.count(unfinished, "entry", "entries")
                         + (ExitDrain.isExiting() ? ", because the program must exit" : ", because it must stop")
                         + ". The results are discarded, and "
                         + (source.isWaiting()
@@ -135,7 +135,7 @@ final class ConsumerCore<T> implements EntryConsumer {
                 return open;
             } else if (!hasTold) {
                 log.tell("waits up to " + (graceMillis % 1_000 == 0 ? graceMillis / 1_000 + " s" : graceMillis + " ms")
-                        + " to finish " + Texts.counted(open, "entry", "entries")
+                        + " to finish " + QuantityFormat.count(open, "entry", "entries")
                         + (ExitDrain.isExiting() ? " before the program exits" : ""));
             }
         }

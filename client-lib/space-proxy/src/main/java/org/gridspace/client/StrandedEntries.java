@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gridspace.client.consumer.QueryReach;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.insight.Answer;
@@ -83,7 +84,7 @@ final class StrandedEntries {
     }
 
     private static String describe(EntryType type, Answer.TypeFigures figures, String why) {
-        return Texts.counted(figures.entries() - figures.dead(), "waiting entry", "waiting entries") + " of "
+        return QuantityFormat.count(figures.entries() - figures.dead(), "waiting entry", "waiting entries") + " of "
                 + Texts.cleaned(type.className(), MAX_TEXT_CHARS) + ", because " + Texts.cleaned(why, MAX_TEXT_CHARS);
     }
 

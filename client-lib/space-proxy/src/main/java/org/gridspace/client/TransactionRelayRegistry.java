@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.rmi.MarshalException;
 import java.rmi.Remote;
 import java.rmi.RemoteException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import net.jini.core.transaction.server.TransactionManager;
@@ -15,6 +14,7 @@ import net.jini.core.transaction.server.TransactionParticipant;
 import net.jini.id.ReferentUuid;
 import org.gridspace.client.relay.SerializedProxy;
 import org.gridspace.client.relay.TransactionRelay;
+import org.gridspace.common.LruMap;
 import org.gridspace.keys.Identity;
 import org.gridspace.vocabulary.ChunkHash;
 
@@ -33,18 +33,7 @@ final class TransactionRelayRegistry {
     private static final Set<String> MANAGER_METHODS = Set.of("join", "getState");
     private static final Set<String> PARTICIPANT_METHODS = Set.of("prepare", "commit", "abort", "prepareAndCommit");
 
-    private static final Map<Key, TransactionRelay<?>> OPEN = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, TransactionRelay<?>> eldest) {
-            boolean full = size() > MAX_RELAYS;
-            if (full) {
-                eldest.getValue().close();
-            }
-            return full;
-        }
-    };
+    private static final Map<Key, TransactionRelay<?>> OPEN = new LruMap<>(MAX_RELAYS, TransactionRelay::close);
 
     private TransactionRelayRegistry() {}
 

@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.library.Architectures;
+import org.gridspace.common.EditDistance;
 import org.gridspace.testkit.ArchitectureRules;
 import org.junit.jupiter.api.Test;
 
@@ -19,22 +20,23 @@ class ArchitectureTest extends ArchitectureRules {
                 .resideInAPackage(ENGINE)
                 .should()
                 .onlyDependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
-                        ENGINE,
-                        "org.gridspace.entry..",
-                        "org.gridspace.insight",
-                        "org.gridspace.vocabulary..",
-                        "org.gridspace.wire",
-                        "org.gridspace.server.bytes..",
-                        "java.io",
-                        "java.lang",
-                        "java.lang.invoke",
-                        "java.lang.runtime",
-                        "java.nio",
-                        "java.util",
-                        "java.util.function",
-                        "java.util.stream",
-                        "it.unimi.dsi.fastutil..",
-                        "org.jspecify.."))
+                                ENGINE,
+                                "org.gridspace.entry..",
+                                "org.gridspace.insight",
+                                "org.gridspace.vocabulary..",
+                                "org.gridspace.wire",
+                                "org.gridspace.server.bytes..",
+                                "java.io",
+                                "java.lang",
+                                "java.lang.invoke",
+                                "java.lang.runtime",
+                                "java.nio",
+                                "java.util",
+                                "java.util.function",
+                                "java.util.stream",
+                                "it.unimi.dsi.fastutil..",
+                                "org.jspecify..")
+                        .or(JavaClass.Predicates.equivalentTo(EditDistance.class)))
                 .check(classesToCheck());
     }
 

@@ -25,7 +25,7 @@ import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceAddress;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.common.MachineName;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.UserFolder;
@@ -291,7 +291,8 @@ public final class WorkerNode implements AutoCloseable {
         }
         LOG.log(
                 Level.INFO,
-                "Worker " + id + " started with " + Texts.counted(config.slots(), "slot") + ", " + sandbox.describe());
+                "Worker " + id + " started with " + QuantityFormat.count(config.slots(), "slot") + ", "
+                        + sandbox.describe());
     }
 
     private void usageRecorded() {

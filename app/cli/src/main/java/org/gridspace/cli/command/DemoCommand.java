@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gridspace.cli.output.Json;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.grid.ConsoleProvider;
 import org.gridspace.local.EmbeddedGrid;
@@ -129,8 +129,9 @@ public final class DemoCommand extends BaseCommand implements ExampleRunningComm
             if (!stay) {
                 out.println("To watch the grid in a browser, run: ./gridspace demo --stay");
             }
-            out.println("Done in " + result.seconds() + " s by " + Texts.counted(workers, "worker") + ", sandbox level "
-                    + level + "." + (missing.isEmpty() ? "" : " Why the level is not higher: " + missing));
+            out.println("Done in " + result.seconds() + " s by " + QuantityFormat.count(workers, "worker")
+                    + ", sandbox level " + level + "."
+                    + (missing.isEmpty() ? "" : " Why the level is not higher: " + missing));
             out.flush();
         }
         return result.exitCode();

@@ -16,7 +16,7 @@ import org.gridspace.client.RequestRefused;
 import org.gridspace.client.SpaceClient;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.Write;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.failure.GridException;
 import org.gridspace.failure.RequestDenied;
@@ -90,8 +90,9 @@ final class EntryLoader {
             throw badLine(
                     lines.hasStarted() || !(e instanceof IllegalArgumentException)
                             ? e
-                            : new IllegalArgumentException("the input is not JSON Lines, which would start with {;"
-                                    + " convert CSV and other formats to one JSON object per line, and save it as UTF-8"),
+                            : new IllegalArgumentException(
+                                    "the input is not JSON Lines, which would start with {;"
+                                            + " convert CSV and other formats to one JSON object per line, and save it as UTF-8"),
                     lines.line());
         }
         drain();
@@ -202,7 +203,7 @@ final class EntryLoader {
     }
 
     String summary() {
-        return Texts.counted(written, "entry was written", "entries were written")
+        return QuantityFormat.count(written, "entry was written", "entries were written")
                 + (skipped == 0 ? "" : " and " + skipped + " skipped");
     }
 }

@@ -4,7 +4,7 @@ import org.gridspace.cli.output.Json;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.wire.ClaimRequest.EndDelay;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,7 +43,7 @@ public final class QueuesGiveUpCommand extends QueryCommand {
         if (output.json()) {
             Json.print(out(), Json.object("givenUp", count));
         } else {
-            out().println(Texts.counted(count, "entry was", "entries were") + " made dead");
+            out().println(QuantityFormat.count(count, "entry was", "entries were") + " made dead");
         }
     }
 }

@@ -5,7 +5,7 @@ import org.gridspace.cli.output.Json;
 import org.gridspace.client.Query;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.entry.EntryType;
 import org.gridspace.wire.ClaimRequest.EndDelay;
 import picocli.CommandLine.Command;
@@ -37,8 +37,9 @@ public final class QueuesRetryCommand extends QueryCommand {
             Long retried = count.isPresent() ? count.getAsLong() : null;
             Json.print(out(), Json.object("class", className, "state", "retried now", "retried", retried));
         } else {
-            String subject =
-                    count.isPresent() ? Texts.counted(count.getAsLong(), "entry is", "entries are") : className + " is";
+            String subject = count.isPresent()
+                    ? QuantityFormat.count(count.getAsLong(), "entry is", "entries are")
+                    : className + " is";
             out().println(subject + " retried now");
         }
     }

@@ -3,7 +3,7 @@ package org.gridspace.cli.command;
 import org.gridspace.cli.output.Json;
 import org.gridspace.client.Query;
 import org.gridspace.client.TypedSpace;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +38,7 @@ public final class RemoveCommand extends QueryCommand {
         if (output.json()) {
             Json.print(out(), Json.object("removed", count));
         } else {
-            out().println(Texts.counted(count, "entry was removed", "entries were removed"));
+            out().println(QuantityFormat.count(count, "entry was removed", "entries were removed"));
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.worker.WorkerConfig;
 
 /**
@@ -41,7 +41,7 @@ public record NodeOverrides(boolean isPaused, int slots, long memory) {
     /** Returns the limits as text for users, or an empty string if there are none. */
     String describeLimits() {
         return Stream.of(
-                        slots == 0 ? "" : Texts.counted(slots, "concurrent task"),
+                        slots == 0 ? "" : QuantityFormat.count(slots, "concurrent task"),
                         memory == 0 ? "" : (memory >> 20) + " MiB")
                 .filter(limit -> !limit.isEmpty())
                 .collect(Collectors.joining(", "));

@@ -32,7 +32,7 @@ import org.gridspace.cli.outcome.CommandFailedException;
 import org.gridspace.cli.outcome.ExitCode;
 import org.gridspace.code.ProgramJvm;
 import org.gridspace.common.JvmArguments;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,7 +136,8 @@ final class SourceCompiler {
                         + " JDK and name its version in a //JAVA line, or set JDK_JAVA_OPTIONS=--enable-preview"
                 : "";
         return new CommandFailedException(
-                ExitCode.USAGE, source.file() + " does not compile: " + Texts.counted(wrong.size(), "error") + hint);
+                ExitCode.USAGE,
+                source.file() + " does not compile: " + QuantityFormat.count(wrong.size(), "error") + hint);
     }
 
     /**

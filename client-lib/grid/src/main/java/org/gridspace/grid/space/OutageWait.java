@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gridspace.client.SpaceAddress;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.StackTraces;
 import org.gridspace.common.Texts;
 import org.gridspace.failure.DeathCertificate;
@@ -49,7 +50,7 @@ public final class OutageWait {
             throw lost(space, failure, "; gave up after " + text(limitNanos) + " (" + property + ")");
         } else if (!hasTold || nowNanos - toldNanos >= REMINDER_NANOS) {
             out.accept((hasTold ? "Still waiting" : "Waiting") + " for the space " + space + ": " + reason(failure)
-                    + ". The job has " + Texts.counted(tasks, "unfinished task") + ", and continues "
+                    + ". The job has " + QuantityFormat.count(tasks, "unfinished task") + ", and continues "
                     + (limitNanos == Long.MAX_VALUE
                             ? "when the space returns"
                             : "if the space returns within " + text(limitNanos - waitedNanos) + " (" + property + ")"));
@@ -68,7 +69,7 @@ public final class OutageWait {
         if (wasJobLost && tasks > 0) {
             out.accept("The space " + space.name() + " is back, but "
                     + (isNewSpace ? "has lost the job" : "the job's lease has expired meanwhile") + "; submitting "
-                    + Texts.counted(tasks, "unfinished task") + " again");
+                    + QuantityFormat.count(tasks, "unfinished task") + " again");
         } else if (hasTold) {
             out.accept("The space " + space.name() + " is back; the job continues");
         }

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.gridspace.common.ExitDrain;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.TokenBucket;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,7 @@ public final class ConsumerLog {
                     Level.WARNING,
                     count == 0
                             ? what
-                            : what + " (" + Texts.counted(count, "earlier warning was", "earlier warnings were")
+                            : what + " (" + QuantityFormat.count(count, "earlier warning was", "earlier warnings were")
                                     + " omitted)",
                     thrown);
         } else if (omitted.incrementAndGet() == 1 && !hasAnnouncedLimit.getAndSet(true)) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 
 /**
  * Logs which hosts replicate a space that this host leads, whenever that set changes. The command line shows the INFO
@@ -41,7 +41,7 @@ final class ReplicaSetReporter {
         } else if (all > 1 || before != null) {
             LOG.log(
                     Level.INFO,
-                    "space " + name + " has " + Texts.counted(all, "replica") + ": this host (the leader)"
+                    "space " + name + " has " + QuantityFormat.count(all, "replica") + ": this host (the leader)"
                             + (others.isEmpty() ? "" : " and " + String.join(", ", new TreeSet<>(others))));
         }
     }

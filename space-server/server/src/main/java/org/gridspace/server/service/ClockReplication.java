@@ -4,7 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.server.engine.SpaceEngine;
 import org.gridspace.server.engine.command.ClockState;
 import org.gridspace.server.engine.command.Command;
@@ -70,7 +70,7 @@ final class ClockReplication {
             LOG.log(
                     assumedMillis < LONG_DOWNTIME_MILLIS ? Level.INFO : Level.WARNING,
                     "Space " + space + ": by this machine's clock, the space was down for " + assumedMillis / 1_000
-                            + " s, so " + Texts.counted(ended, "entry or key has", "entries or keys have")
+                            + " s, so " + QuantityFormat.count(ended, "entry or key has", "entries or keys have")
                             + " expired. If the clock is wrong, restore a backup");
         }
     }

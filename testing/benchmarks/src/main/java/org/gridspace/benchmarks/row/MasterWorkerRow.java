@@ -10,7 +10,7 @@ import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.MeasurementFailedException;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 
 /**
  * Measures task throughput with a master process and 1, 2 or 4 worker processes. Every compared system runs the same
@@ -51,7 +51,7 @@ final class MasterWorkerRow implements BenchmarkRow {
     }
 
     private static String work(Program program, int workers) {
-        return program.tasks + ", " + Texts.counted(workers, "worker");
+        return program.tasks + ", " + QuantityFormat.count(workers, "worker");
     }
 
     /** The variant of the program that the master and the workers run. */

@@ -7,7 +7,7 @@ import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
 import org.gridspace.benchmarks.peer.RunningServer;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.policy.PolicyProblem;
 import org.gridspace.policy.SandboxProfile;
 import org.gridspace.worker.sandbox.Sandbox;
@@ -76,6 +76,6 @@ final class SandboxRow implements BenchmarkRow {
     }
 
     private static String trivial(int children) {
-        return "sandbox, trivial tasks, " + Texts.counted(children, "child", "children");
+        return "sandbox, trivial tasks, " + QuantityFormat.count(children, "child", "children");
     }
 }

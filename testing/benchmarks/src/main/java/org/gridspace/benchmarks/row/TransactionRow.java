@@ -4,7 +4,7 @@ import java.util.Map;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 
 /**
  * Measures transactions that take an entry, write it back and commit. The transaction manager comes from the lookup
@@ -36,6 +36,6 @@ final class TransactionRow implements BenchmarkRow {
     }
 
     private static String work(int threads) {
-        return "take + write + commit, " + Texts.counted(threads, "thread");
+        return "take + write + commit, " + QuantityFormat.count(threads, "thread");
     }
 }

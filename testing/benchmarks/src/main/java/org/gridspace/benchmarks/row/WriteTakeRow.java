@@ -4,7 +4,7 @@ import java.util.Map;
 import org.gridspace.benchmarks.order.WorkloadRequest;
 import org.gridspace.benchmarks.peer.ClientProcess;
 import org.gridspace.benchmarks.peer.PeerName;
-import org.gridspace.common.Texts;
+import org.gridspace.common.QuantityFormat;
 
 /** Measures the throughput and latency of one client process whose threads repeatedly write an entry and take one. */
 final class WriteTakeRow implements BenchmarkRow {
@@ -33,6 +33,6 @@ final class WriteTakeRow implements BenchmarkRow {
     }
 
     private static String work(int threads) {
-        return "write + take, " + Texts.counted(threads, "thread");
+        return "write + take, " + QuantityFormat.count(threads, "thread");
     }
 }

@@ -438,7 +438,7 @@ class ConsumeIT extends ShopWithCommands {
         fed.get();
         assertThat(sum).isEqualTo((long) lines * (lines - 1) / 2);
         assertThat(writer.awaitExit(LONG)).isEqualTo(1);
-        assertThat(String.join("\n", writer.err())).contains("line 1000001: ", "1000000 entries were written");
+        assertThat(String.join("\n", writer.err())).contains("line 1000001: ", "1,000,000 entries were written");
     }
 
     @Test

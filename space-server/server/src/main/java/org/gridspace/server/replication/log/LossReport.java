@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.gridspace.common.QuantityFormat;
 import org.gridspace.common.Texts;
 import org.gridspace.entry.EntryType;
 import org.gridspace.server.engine.EntryLookup;
@@ -35,7 +36,7 @@ public record LossReport(Path folder, SortedMap<Long, EntryLookup.Head> lost, Se
     }
 
     static String entries(int count) {
-        return Texts.counted(count, "entry", "entries");
+        return QuantityFormat.count(count, "entry", "entries");
     }
 
     /** Returns the failure of a host that finds the loss while it serves clients. */
