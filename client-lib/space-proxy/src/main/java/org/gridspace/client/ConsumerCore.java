@@ -80,6 +80,7 @@ final class ConsumerCore<T> implements EntryConsumer {
         driver.runner
                 .closed()
                 .thenAccept(why -> Optional.ofNullable(self.get()).ifPresent(it -> it.stop(why.orElse(null))));
+        environment.checkAfterEachEvent(machine::checkInvariants);
         threads.start();
         if (hooks != null) {
             hooks.onConsumer(
@@ -185,6 +186,7 @@ final class ConsumerCore<T> implements EntryConsumer {
         } else if (ended.isDone()) {
             return State.STOPPED;
         }
+        driver.runner.countWorkersIfDue();
         return source.isWaiting() || !driver.runner.hasWorker() || machine.isAside() || threads.areAllStuck()
                 ? State.WAITING
                 : State.RUNNING;

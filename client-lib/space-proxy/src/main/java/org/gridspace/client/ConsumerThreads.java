@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gridspace.client.consumer.ConsumerTimes;
 import org.gridspace.client.consumer.Lane;
+import org.gridspace.client.consumer.OpenClaim;
 import org.gridspace.client.session.ClientEnvironment;
 import org.gridspace.common.ExitDrain;
 import org.gridspace.failure.GridUnavailable;
@@ -33,7 +34,7 @@ final class ConsumerThreads {
     private final ConsumerCore<?> consumer;
     private final ClientEnvironment environment;
     private final List<ServedLane> lanes = new ArrayList<>();
-    private final Queue<ServedLane> vacant = new ArrayDeque<>();
+    private final Queue<ServedLane> vacant;
     private int runningLanes;
     private int abandoned;
     private volatile boolean areAllVacant;
@@ -41,6 +42,7 @@ final class ConsumerThreads {
     ConsumerThreads(ConsumerCore<?> consumer, String name, int count) {
         this.consumer = consumer;
         this.environment = consumer.environment;
+        this.vacant = new ArrayDeque<>(count + 1); // never grows, so a timeout needs no memory for it
         for (int i = 1; i <= count; i++) {
             lanes.add(new ServedLane(name + "-" + i));
         }
@@ -154,17 +156,26 @@ final class ConsumerThreads {
         }
 
         @Override
-        protected StackTraceElement[] abandonThread() {
-            Thread old = thread;
-            if (old == null) {
-                return new StackTraceElement[0];
+        protected void timeOut(OpenClaim claim) {
+            Thread stuck = thread;
+            StackTraceElement[] stack = stuck == null ? new StackTraceElement[0] : stuck.getStackTrace();
+            synchronized (consumer.machine) {
+                if (consumer.machine.onTimeout(claim, stack)) {
+                    abandonThread();
+                }
             }
-            vacant.add(this);
-            thread = null;
-            abandoned++;
-            fillVacancies();
-            warnSoon(old);
-            return old.getStackTrace();
+        }
+
+        /** Gives the lane a new thread, because the present one is stuck in a handler. */
+        private void abandonThread() {
+            Thread old = thread;
+            if (old != null) {
+                vacant.add(this);
+                thread = null;
+                abandoned++;
+                fillVacancies();
+                warnSoon(old);
+            }
         }
 
         @Override

@@ -117,7 +117,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
             context.trusted().requireKey("a consumer needs a trusted worker");
         }
         job.announcer().accept(future(null, new RunningAttempt(1, false)));
-        countIfDue();
+        countWorkersIfDue();
     }
 
     private TaskFuture<@Nullable Object> future(@Nullable T entry, RunningAttempt attempt) {
@@ -132,7 +132,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         boolean needsTrustedWorker = !areAllTrusted
                 && (running.isLast() || accepted.isEmpty() || running.number() > 1 && !lacksTrustedWorker);
         if (needsTrustedWorker && hasOnlyUntrustedWorkers()) {
-            countIfDue();
+            countWorkersIfDue();
             receiver.accept(NEEDS_TRUSTED_WORKER);
         } else {
             new Run(entry, running, new HandlerAttempt(needsTrustedWorker, mayBatch), receiver).submit();
@@ -156,7 +156,6 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
 
     @Override
     public boolean hasWorker() {
-        countIfDue();
         return noWorkerPauseNanos == 0;
     }
 
@@ -185,7 +184,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         if (hasOnlyUntrustedWorkers()) {
             withdraw(run -> run.attempt.needsTrustedWorker(), NEEDS_TRUSTED_WORKER);
         }
-        countIfDue();
+        countWorkersIfDue();
     }
 
     private void withdraw(Predicate<Run> isChosen, Verdict verdict) {
@@ -208,7 +207,8 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         }
     }
 
-    private void countIfDue() {
+    @Override
+    public void countWorkersIfDue() {
         if (System.nanoTime() - nextCountNanos >= 0 && isCounting.compareAndSet(false, true)) {
             DaemonThreads.start("gridspace-count-slots", this::count);
         }

@@ -1,5 +1,6 @@
 package org.gridspace.client.consumer;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -127,17 +128,17 @@ final class ClaimTable {
         }
     }
 
-    /** Fails the attempts whose handlers have run for too long on their lanes' threads. */
-    void failOverdue(long timeoutMillis, long nowNanos) {
+    /** Returns the actions for the handlers that have run for too long on their lanes' threads. */
+    List<Runnable> timeouts(long timeoutMillis, long nowNanos) {
+        List<Runnable> actions = new ArrayList<>();
         for (OpenClaim claim : open) {
             if (claim.phase == Phase.RUNNING
                     && TimeUnit.NANOSECONDS.toMillis(nowNanos - claim.startedNanos) >= timeoutMillis) {
-                StackTraceElement[] stack = claim.lane().abandonThread();
-                lanes.post(() -> claim.failForTimeout(stack));
-                move(claim, Phase.SETTLING);
-                claim.lane().awaited = claim;
+                Lane lane = claim.lane();
+                actions.add(() -> lane.timeOut(claim));
             }
         }
+        return actions;
     }
 
     /** Sends refused results again, because a limit of the space is not the entry's fault, and a second run would repeat effects. */
@@ -177,6 +178,29 @@ final class ClaimTable {
                 claim.isRecalled = ageNanos == 0 || nowNanos - claim.triedNanos >= ageNanos;
                 claim.triedNanos = claim.isRecalled ? nowNanos : claim.triedNanos;
             }
+        }
+    }
+
+    void checkInvariants() {
+        checkCount("settling claims", settling, claim -> claim.phase == Phase.SETTLING);
+        checkCount("returning claims", returning, claim -> claim.isReturned);
+        checkCount("refused claims", refused, claim -> claim.pauseNanos > 0);
+        checkCount("open claims", open.size(), claim -> claim.phase != Phase.ENDED);
+        for (Lane lane : lanes.working) {
+            checkCount(
+                    "running claims in a lane",
+                    lane.running,
+                    claim -> claim.phase == Phase.RUNNING && claim.lane == lane);
+        }
+    }
+
+    private void checkCount(String what, int counter, Predicate<OpenClaim> isCounted) {
+        checkCount(what, counter, open.stream().filter(isCounted).count());
+    }
+
+    static void checkCount(String what, int counter, long actual) {
+        if (counter != actual) {
+            throw new IllegalStateException("a consumer counts " + counter + " " + what + ", but has " + actual);
         }
     }
 

@@ -139,6 +139,14 @@ public final class ConsumerMachine {
         return isStopping;
     }
 
+    /** Recounts the claims and requests, and throws {@link IllegalStateException} if a counter is wrong. */
+    public synchronized void checkInvariants() {
+        claims.checkInvariants();
+        long ofLanes =
+                lanes.working.stream().filter(lane -> lane.request != null).count();
+        ClaimTable.checkCount("requests", requests, ofLanes + (refill == null ? 0 : 1));
+    }
+
     // Events
 
     /** Makes the idle lanes look at the replies to the requests for claims. */
@@ -220,6 +228,17 @@ public final class ConsumerMachine {
     public synchronized void onGraceOver() {
         lanes.post(runner::tick);
         claims.giveBack(claim -> claim.phase == Phase.RUNNING || claim.phase == Phase.REFUSED);
+    }
+
+    /** Fails an attempt whose handler has run for too long. Returns false if the attempt has ended meanwhile. */
+    public synchronized boolean onTimeout(OpenClaim claim, StackTraceElement[] stack) {
+        if (claim.phase != Phase.RUNNING) {
+            return false;
+        }
+        lanes.post(() -> claim.failForTimeout(stack));
+        claims.move(claim, Phase.SETTLING);
+        claim.lane().awaited = claim;
+        return true;
     }
 
     /** Records that the program has called {@code System.exit} on a lane. That counts only against an entry whose handler did so. */
@@ -540,9 +559,7 @@ public final class ConsumerMachine {
         lanes.working.forEach(lane -> collect(lane.request));
         List.copyOf(claims.open).forEach(this::onReplied); // in case an event was lost for lack of memory
         claims.retryRefused(isStopping ? ConsumerTimes.LAST_REFUSAL_NANOS : ConsumerTimes.REFUSAL_NANOS, now);
-        if (timeoutMillis > 0) {
-            claims.failOverdue(timeoutMillis, now);
-        }
+        List<Runnable> timeouts = timeoutMillis > 0 ? claims.timeouts(timeoutMillis, now) : List.of();
         long patienceNanos = window.patienceNanos();
         boolean recallsAll = claims.hasOverdue(patienceNanos, runner.slots(), now);
         if (recallsAll) {
@@ -558,6 +575,9 @@ public final class ConsumerMachine {
         }
         isTicking = needsTicks();
         lanes.wakeAll();
-        return runner::tick;
+        return () -> {
+            timeouts.forEach(Runnable::run); // first, because the runner then interrupts their handlers
+            runner.tick();
+        };
     }
 }

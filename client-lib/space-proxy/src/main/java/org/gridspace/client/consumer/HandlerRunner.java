@@ -34,8 +34,11 @@ public interface HandlerRunner<T> {
     /** Returns the number of handlers that can run at once, at least 1. Does not block. */
     int slots();
 
-    /** Returns whether there was a worker for the handler when they were last counted. Does not block. */
+    /** Returns whether there was a worker for the handler when they were last counted. Only reads a field. */
     boolean hasWorker();
+
+    /** Counts the workers in the background if that is due, as each {@link #tick} does. */
+    default void countWorkersIfDue() {}
 
     /** Ends the lost attempts and returns the recalled ones. Called several times a second while there are any. May block. */
     void tick();

@@ -34,8 +34,11 @@ public abstract class Lane {
     /** Makes the lane's thread ask for its next action. Must neither block nor take a lock. */
     protected abstract void wake();
 
-    /** Gives the lane a new thread, because the present one is stuck in a handler. Returns the stack of that thread. */
-    protected abstract StackTraceElement[] abandonThread();
+    /**
+     * The action for a handler that has run for too long. It calls {@link ConsumerMachine#onTimeout}, and gives the lane a new
+     * thread if that accepts the timeout.
+     */
+    protected abstract void timeOut(OpenClaim claim);
 
     final void wakeIfIdle() {
         if (isIdle) {

@@ -74,6 +74,9 @@ public class ClientEnvironment {
         ListenerThreadPool.shared().runLater(task, millis);
     }
 
+    /** Makes a simulation run a check of invariants after each of its events. The real environment never runs it. */
+    public void checkAfterEachEvent(Runnable check) {}
+
     /** Returns the memory budget that all queued events in this environment share. */
     final EventMemoryBudget eventMemoryBudget() {
         return eventMemoryBudget;

@@ -3,6 +3,7 @@ package org.gridspace.client.consumer;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +23,7 @@ class ConsumerMachineTest {
     private final Lane timer = new ManualLane();
     private final List<Request> requests = new ArrayList<>();
     private final List<Integer> started = new ArrayList<>();
+    private final List<OpenClaim> timedOut = new ArrayList<>();
     private final Map<Integer, Claim> claims = new HashMap<>();
     private final Map<Integer, Long> postponedUntilNanos = new HashMap<>();
     private ConsumerMachine machine = machineWith(new ClaimWindow(ClaimWindow.Route.WORKERS, true, () -> 0));
@@ -29,7 +31,11 @@ class ConsumerMachineTest {
     private int firstThatFits;
 
     private ConsumerMachine machineWith(ClaimWindow window) {
-        var parts = new ConsumerMachine.Parts(new Effects(), new Pool(), window, new SoloGate(), false, 0);
+        return machineWith(window, 0);
+    }
+
+    private ConsumerMachine machineWith(ClaimWindow window, long timeoutMillis) {
+        var parts = new ConsumerMachine.Parts(new Effects(), new Pool(), window, new SoloGate(), false, timeoutMillis);
         return new ConsumerMachine(parts, timer, List.of(lane), 0);
     }
 
@@ -41,7 +47,9 @@ class ConsumerMachineTest {
         for (Runnable action = machine.next(chosen, nowNanos);
                 action != null;
                 action = machine.next(chosen, nowNanos)) {
+            machine.checkInvariants();
             action.run();
+            machine.checkInvariants();
         }
     }
 
@@ -115,6 +123,30 @@ class ConsumerMachineTest {
         assertThat(machine.idleNanos(lane)).isZero();
     }
 
+    @Test
+    void timeout_ofAHandlerThatReturnsBeforeTheAction_keepsItsVerdict() {
+        machine = machineWith(new ClaimWindow(ClaimWindow.Route.THREADS, false, () -> 0), 1_000);
+        machine.next(lane, nowNanos).run();
+        answerLatestRequest(1);
+        machine.next(lane, nowNanos).run();
+        runUntilIdle(timer);
+
+        Runnable tick = machine.next(timer, SECONDS.toNanos(1));
+        assertThat(timedOut).as("the machine only decides").isEmpty();
+        claims.get(1).accept(new Verdict.Handled(List.of()));
+        tick.run();
+
+        assertThat(timedOut).containsExactly(claims.get(1));
+        assertThat(machine.onTimeout(claims.get(1), new StackTraceElement[0])).isFalse();
+    }
+
+    @Test
+    void checkInvariants_wrongCounter_namesIt() {
+        lane.running++;
+
+        assertThatThrownBy(machine::checkInvariants).hasMessageContaining("1 running claims");
+    }
+
     /** Acts as a space with 41 entries, oldest first, and as workers that finish each entry at once. */
     private void serveFor(int seconds) {
         for (long end = nowNanos + SECONDS.toNanos(seconds); nowNanos < end; nowNanos += ConsumerTimes.TICK_NANOS) {
@@ -147,13 +179,13 @@ class ConsumerMachineTest {
         assertThat(machine.openClaims()).isZero();
     }
 
-    private static final class ManualLane extends Lane {
+    private final class ManualLane extends Lane {
         @Override
         protected void wake() {}
 
         @Override
-        protected StackTraceElement[] abandonThread() {
-            throw new AssertionError();
+        protected void timeOut(OpenClaim claim) {
+            timedOut.add(claim);
         }
     }
 

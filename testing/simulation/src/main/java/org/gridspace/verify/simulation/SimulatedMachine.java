@@ -120,6 +120,11 @@ final class SimulatedMachine extends ClientEnvironment {
         kernel.inMillis(millis, () -> whenRunning(() -> call(task)));
     }
 
+    @Override
+    public void checkAfterEachEvent(Runnable check) {
+        kernel.checkAfterEachEvent(check, this::isDead);
+    }
+
     private void call(Runnable task) {
         calls.add(task);
         if (caller != null) {

@@ -1,6 +1,8 @@
 package org.gridspace.verify.simulation;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -18,10 +20,13 @@ final class SimulationKernel {
     private final PriorityQueue<Event> events =
             new PriorityQueue<>(Comparator.comparingLong(Event::atNanos).thenComparingLong(Event::order));
     private final CooperativeScheduler scheduler = new CooperativeScheduler(this::step);
+    private final List<Invariant> invariants = new ArrayList<>();
     private BooleanSupplier goal = () -> true;
     private @Nullable Throwable failure;
     private long nowNanos;
     private long lastOrder;
+
+    private record Invariant(Runnable check, BooleanSupplier isOver) {}
 
     /** A scheduled task, which runs unless it is cancelled. */
     static final class Event {
@@ -109,6 +114,11 @@ final class SimulationKernel {
         }
     }
 
+    /** Runs a check after each event until a condition holds. The simulation fails if the check throws. */
+    void checkAfterEachEvent(Runnable check, BooleanSupplier isOver) {
+        invariants.add(new Invariant(check, isOver));
+    }
+
     /** Stops the simulation with the given failure. */
     void fail(Throwable problem) {
         failure = problem;
@@ -121,6 +131,8 @@ final class SimulationKernel {
                 scheduler.resumeMain();
                 return;
             }
+            invariants.removeIf(invariant -> invariant.isOver().getAsBoolean());
+            invariants.forEach(invariant -> invariant.check().run()); // the threads of the previous event have parked
             Event next = events.poll();
             while (next != null && next.cancelled) {
                 next = events.poll();
