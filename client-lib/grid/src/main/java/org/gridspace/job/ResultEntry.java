@@ -32,6 +32,11 @@ public class ResultEntry implements Entry {
         CANCELLED,
         /** The task could not be completed for another reason, such as a result that is too large to send. */
         FAILED,
+        /**
+         * The worker could not fetch the task's code, or could not store a result that would fit into a commit. A consumer
+         * does not count this against its entry.
+         */
+        STORAGE_FAILED,
         /** The task was rejected before it started, and no other worker may run it either. */
         REFUSED,
         /**

@@ -13,8 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryHandler;
@@ -39,7 +37,6 @@ import org.gridspace.grid.state.TaskWindow;
 import org.gridspace.grid.state.WorkerPlacement;
 import org.gridspace.grid.submit.JobDispatchContext;
 import org.gridspace.job.ResultEntry;
-import org.gridspace.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,10 +54,6 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
     private static final String NO_TRUSTED_WORKER =
             "the grid has no worker that this job trusts; start a worker of this program's"
                     + " owner, or name another owner with JobOptions.Builder.trust";
-
-    /** Workers report the failures of storage only in words. */
-    private static final Pattern UNSTORED_RESULT =
-            Pattern.compile("cannot store the task's result of (\\d{1,18}) bytes");
 
     private static final Verdict NEEDS_TRUSTED_WORKER =
             new Postponed("it needs a trusted worker, but " + NO_TRUSTED_WORKER);
@@ -239,14 +232,6 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
         }
     }
 
-    /** Returns whether a worker could not fetch the code, or could not store a result that would fit into a commit. */
-    static boolean isStorageFailure(String reason) {
-        Matcher unstored = UNSTORED_RESULT.matcher(reason);
-        return unstored.lookingAt()
-                ? Long.parseLong(unstored.group(1)) <= WireLimits.FRAME_BYTES
-                : reason.startsWith("the task's code is not available");
-    }
-
     /** One task for one entry. */
     private final class Run {
         private final T entry;
@@ -327,7 +312,7 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
                     : StackTraces.summary(failure);
             boolean isWorkersFault = future.hasResult(ResultEntry.Kind.REFUSED)
                     || future.isWorkerOutdated()
-                    || future.hasResult(ResultEntry.Kind.FAILED) && isStorageFailure(reason);
+                    || future.hasResult(ResultEntry.Kind.STORAGE_FAILED);
             boolean wasNeverQueued =
                     !future.hasResult() && (failure instanceof RequestDenied || failure instanceof PolicyDenied);
             return wasNeverQueued || isWorkersFault && isTrusted ? new Postponed(reason) : new Failed(reason);

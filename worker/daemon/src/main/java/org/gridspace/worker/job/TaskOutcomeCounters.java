@@ -14,7 +14,7 @@ public final class TaskOutcomeCounters {
     public void ended(ResultEntry.Kind kind) {
         switch (kind) {
             case RETURNED, STORED -> done.increment();
-            case THREW, NOT_LOADABLE, DIED, FAILED -> failed.increment();
+            case THREW, NOT_LOADABLE, DIED, FAILED, STORAGE_FAILED -> failed.increment();
             case CANCELLED -> cancelled.increment();
             case REFUSED -> refused.increment();
         }

@@ -26,7 +26,7 @@ public record ResultEntryFactory(QueuedTaskEntry task, String worker) {
                 parts.finish(returned.value(), result);
                 return result;
             } catch (IOException e) {
-                return failure(Kind.FAILED, e.getMessage());
+                return failure(parts.isStorageAtFault() ? Kind.STORAGE_FAILED : Kind.FAILED, e.getMessage());
             }
         }
         if (reply instanceof TaskReply.Threw threw) {

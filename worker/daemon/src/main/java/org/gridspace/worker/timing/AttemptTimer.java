@@ -220,7 +220,7 @@ public final class AttemptTimer {
             case THREW -> Outcome.THREW;
             case DIED -> Outcome.DIED;
             case CANCELLED -> Outcome.CANCELLED;
-            case NOT_LOADABLE, FAILED, REFUSED -> Outcome.FAILED;
+            case NOT_LOADABLE, FAILED, STORAGE_FAILED, REFUSED -> Outcome.FAILED;
         };
     }
 

@@ -17,9 +17,13 @@ import org.gridspace.job.ResultEntry;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
+import org.gridspace.wire.WireLimits;
+import org.gridspace.worker.sandbox.TaskReply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResultAssemblerTest {
     private static final byte[] LONG = new byte[QueuedTaskEntry.MAX_BYTES + 1];
@@ -75,6 +79,16 @@ class ResultAssemblerTest {
         }
         pieces.drop(same); // the last reference, provided that close() released the other
         assertThatThrownBy(() -> read(same)).hasMessageContaining("no longer have chunk");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, storage_failed", "1, failed"})
+    void result_thatIsNotStored_blamesTheStorageOnlyIfItFitsIntoACommit(int excessBytes, String kind) {
+        var parts = new ResultAssembler(null, later::add, true, null); // stores no large result
+        var reply = new TaskReply.Returned(new byte[WireLimits.FRAME_BYTES + excessBytes]);
+
+        assertThat(new ResultEntryFactory(new QueuedTaskEntry(), "worker").of(reply, parts).kind)
+                .isEqualTo(kind);
     }
 
     @Test
