@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,6 +23,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.gridspace.server.engine.EntryLookup;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.disk.StorageDamagedException;
+import org.gridspace.server.replication.log.DamageRule.Finding;
+import org.gridspace.server.replication.log.DamageRule.Occasion;
+import org.gridspace.server.replication.log.DamageRule.Role;
 import org.gridspace.server.replication.peers.EntryCopies;
 import org.gridspace.server.values.DamageListener;
 import org.gridspace.server.values.DamagedValueException;
@@ -31,8 +35,8 @@ import org.gridspace.server.values.ValueScrubber;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a replica does about the damaged records in one store. It repairs them from the other members. An entry that is
- * in use and damaged on every member is <em>lost</em>, and only a logged command removes it. Thread-safe.
+ * Repairs the damaged records in one store from the other members, and does what {@link DamageRule} decides about the rest.
+ * Thread-safe.
  */
 public final class DamageHandler implements DamageListener {
     private static final Logger LOG = System.getLogger(DamageHandler.class.getName());
@@ -100,7 +104,6 @@ public final class DamageHandler implements DamageListener {
         }
     }
 
-    /** A replica goes on without an entry only if all others must do the same, so that their states stay equal. */
     @Override
     public boolean retriesForCommand(DamagedValueException problem) {
         long id = problem.entryId();
@@ -110,30 +113,54 @@ public final class DamageHandler implements DamageListener {
         scrubber.startSoon();
         for (long begun = System.nanoTime(); damage.contains(id); ) {
             ValueExchange.Remainder remainder = repair(List.of(id));
-            if (!remainder.lost().isEmpty() && hasLed && log.group().isAlone()) {
-                mark();
-                throw stop(new LossReport(
-                                damage.folder(), replica.lookUp(LongSet.of(id)).heads(), Set.of())
-                        .stop());
-            } else if (!remainder.lost().isEmpty()) {
-                LOG.log(
-                        Level.WARNING,
-                        problem.getMessage() + ". A query compares its large values, and treats them as empty. If this"
-                                + " replays a take from before the damage, the take may select another entry now");
-                if (log.group().isAlone()) {
-                    compared.add(id);
+            boolean isOverdue = System.nanoTime() - begun > COMMAND_WAIT_NANOS || host.isClosing();
+            switch (DamageRule.decide(Occasion.COMMAND, findingOf(remainder, isOverdue), role(), host.acceptsLoss())) {
+                case STOP -> {
+                    mark();
+                    throw stop(new LossReport(
+                                    damage.folder(),
+                                    replica.lookUp(LongSet.of(id)).heads(),
+                                    Set.of())
+                            .stop());
                 }
-                return false;
-            } else if (!remainder.outdated().isEmpty()) {
-                throw stop(toRebuild());
-            } else if (System.nanoTime() - begun > COMMAND_WAIT_NANOS || host.isClosing()) {
-                throw stop(new IOException(problem.getMessage() + ", and no other replica has sent it"));
-            } else if (damage.contains(id)) {
-                LockSupport.parkNanos(RETRY_NANOS);
+                case COMPARE_AS_EMPTY -> {
+                    compareAsEmpty(problem);
+                    return false;
+                }
+                case REBUILD -> throw stop(toRebuild());
+                case GIVE_UP ->
+                    throw stop(new IOException(problem.getMessage() + ", and no other replica has sent it"));
+                default -> LockSupport.parkNanos(damage.contains(id) ? RETRY_NANOS : 0);
             }
         }
         awaited.remove(id);
         return true;
+    }
+
+    private static Finding findingOf(ValueExchange.Remainder remainder, boolean isOverdue) {
+        if (!remainder.lost().isEmpty()) {
+            return Finding.LOST;
+        } else if (!remainder.outdated().isEmpty()) {
+            return Finding.OUTDATED;
+        }
+        return isOverdue ? Finding.OVERDUE : Finding.NO_LOSS;
+    }
+
+    private Role role() {
+        if (log.group().isAlone()) {
+            return hasLed ? Role.ALONE_SERVING : Role.ALONE_REPLAYING;
+        }
+        return log.group().leads() ? Role.LEADER : Role.FOLLOWER;
+    }
+
+    private void compareAsEmpty(DamagedValueException problem) {
+        LOG.log(
+                Level.WARNING,
+                problem.getMessage() + ". A query compares its large values, and treats them as empty. If this"
+                        + " replays a take from before the damage, the take may select another entry now");
+        if (log.group().isAlone()) {
+            compared.add(problem.entryId());
+        }
     }
 
     /** Records that the log has a command that removes the given lost entries. */
@@ -230,7 +257,7 @@ public final class DamageHandler implements DamageListener {
             EntryLookup own = ids.isEmpty() ? EntryLookup.NONE : awaitLookup(ids);
             if (own != null && isCurrent()) {
                 SortedMap<Long, EntryLookup.Head> lost = resolve(ids, own);
-                log.execute(() -> decide(new LossReport(damage.folder(), lost, compared), start), () -> {});
+                log.execute(() -> afterCheck(new LossReport(damage.folder(), lost, compared), start), () -> {});
             }
         } catch (IOException e) {
             cannotWrite(e);
@@ -262,28 +289,28 @@ public final class DamageHandler implements DamageListener {
         return heads;
     }
 
-    private void decide(LossReport report, @Nullable Runnable start) {
-        boolean isStart = start != null && start.equals(pendingStart);
-        Set<Long> lost = report.lost().keySet();
-        boolean isNew = !reported.containsAll(lost);
+    private void afterCheck(LossReport report, @Nullable Runnable start) {
         if (!isCurrent()) {
             return;
-        } else if (start != null && isStart && (lost.isEmpty() || host.acceptsLoss())) {
-            pendingStart = null;
-            hasLed = true;
-            start.run();
-            remove(report);
-        } else if (isStart) {
-            log.giveUp(report.refusal());
-        } else if (log.group().isAlone()) {
-            if (hasLed && isNew) {
-                log.giveUp(report.stop());
+        }
+        Occasion occasion = start != null && start.equals(pendingStart) ? Occasion.START : Occasion.CHECK;
+        Set<Long> lost = report.lost().keySet();
+        Finding loss = reported.containsAll(lost) ? Finding.REPORTED_LOST : Finding.LOST;
+        switch (DamageRule.decide(occasion, lost.isEmpty() ? Finding.NO_LOSS : loss, role(), host.acceptsLoss())) {
+            case SERVE -> {
+                pendingStart = null;
+                hasLed = true;
+                Objects.requireNonNull(start).run();
+                remove(report);
             }
-        } else if (host.acceptsLoss() && log.group().leads()) {
-            remove(report);
-        } else if (isNew) {
-            reported = lost;
-            LOG.log(Level.ERROR, report.onAllReplicas());
+            case REFUSE -> log.giveUp(report.refusal());
+            case STOP -> log.giveUp(report.stop());
+            case REMOVE -> remove(report);
+            case REPORT -> {
+                reported = lost;
+                LOG.log(Level.ERROR, report.onAllReplicas());
+            }
+            default -> {} // the next check decides again
         }
     }
 
