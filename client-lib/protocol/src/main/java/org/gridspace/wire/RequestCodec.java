@@ -36,14 +36,20 @@ public final class RequestCodec {
     private RequestCodec() {}
 
     /**
-     * Appends a request as a single frame.
+     * Appends a request as a single frame. If this method throws, even for lack of memory, nothing has been appended.
      *
-     * @throws IllegalArgumentException if the request exceeds the maximum frame size, in which case nothing is appended
+     * @throws IllegalArgumentException if the request exceeds the maximum frame size
      */
     public static void write(Request request, WireWriter out) {
-        int start = out.beginFrame();
-        writeMessage(request, out);
-        out.endFrame(start);
+        int end = out.size();
+        try {
+            int start = out.beginFrame();
+            writeMessage(request, out);
+            out.endFrame(start);
+            end = out.size();
+        } finally {
+            out.seek(end);
+        }
     }
 
     /** Appends a request without a frame header. */

@@ -3,6 +3,8 @@ package org.gridspace.client.session;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.RequestCodec;
 import org.gridspace.wire.WireWriter;
@@ -10,11 +12,13 @@ import org.gridspace.wire.WireWriter;
 /**
  * Buffers the outgoing requests of one connection and writes them in batches. A thread that flushes while no other
  * thread is writing becomes the writer, and also writes the requests that other threads add in the meantime. If the
- * socket buffer is full, the writer leaves the remaining bytes to the reading thread. Thread-safe: the two buffers are
+ * socket buffer is full, the writer leaves the remaining bytes to the reading thread. Requests that find the buffer full
+ * wait unencoded, so each buffer holds at most {@value #FULL_BYTES} bytes and one request. Thread-safe: the two buffers are
  * swapped under the lock, and writing happens outside the lock.
  */
 final class Outbox {
     private static final int KEPT_CAPACITY = 64 << 10;
+    private static final int FULL_BYTES = 1 << 20;
     /**
      * Maximum size of one write. For each thread that writes, the JDK keeps a direct buffer as large as its largest
      * write.
@@ -26,6 +30,10 @@ final class Outbox {
 
     @GuardedBy("this")
     private WireWriter fillBuffer = new WireWriter(4096);
+
+    /** The requests that follow those in the fill buffer. It is empty unless that buffer is full. */
+    @GuardedBy("this")
+    private final Queue<Request> waiting = new ArrayDeque<>();
 
     private WireWriter drainBuffer = new WireWriter(4096);
     private ByteBuffer unwritten = ByteBuffer.allocate(0);
@@ -45,9 +53,14 @@ final class Outbox {
         this.lastAddedNanos = lastWriteNanos;
     }
 
-    /** Adds a request, to be sent by the next {@link #flush}. */
+    /** Adds a request, to be sent by the next {@link #flush}. If this method throws, nothing has been added. */
     synchronized void add(Request request) {
-        RequestCodec.write(request, fillBuffer);
+        if (fillBuffer.size() < FULL_BYTES) {
+            RequestCodec.write(request, fillBuffer);
+        } else {
+            RequestCodec.write(request, new WireWriter(0)); // only the caller can be told that a request is invalid
+            waiting.add(request);
+        }
         lastAddedNanos = environment.nanoTime();
     }
 
@@ -148,6 +161,10 @@ final class Outbox {
         drainBuffer = full;
         lastWriteNanos = environment.nanoTime();
         unwritten = full.view();
+        while (fillBuffer.size() < FULL_BYTES && !waiting.isEmpty()) {
+            RequestCodec.write(waiting.element(), fillBuffer);
+            waiting.remove();
+        }
         return true;
     }
 }
