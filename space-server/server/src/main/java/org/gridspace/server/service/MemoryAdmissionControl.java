@@ -92,10 +92,13 @@ final class MemoryAdmissionControl {
                 || isNeededByConsumer(request, more, space) && memory.hasRoomForConsumers(bytes)) {
             return null;
         }
-        warnOfRefusal();
         if (more.entries > 0) {
             refused.add(bytes, follows(request, more, space));
         }
+        if (isTooLarge(bytes, follows(request, more, space))) {
+            return tooLarge(bytes);
+        }
+        warnOfRefusal();
         return full("full", "");
     }
 
@@ -114,12 +117,16 @@ final class MemoryAdmissionControl {
     /** Returns what the space has just refused for lack of room, or would refuse now. */
     Answer.Shortage shortage() {
         Answer.Shortage ofDisk = disk.shortage();
-        // With less room the space would count as almost full, and the report would alternate between the two.
-        long margin = Math.round(heapBudget.boundBytes() * (1 - Answer.Figures.ALMOST_FULL_RATIO));
+        long margin = marginBytes(); // with less, the report would alternate between full and almost full
         return ofDisk.refusesWrites() || memory.hasCapacity(refused.neededBytes(false, margin), false)
                 ? ofDisk
                 : new Answer.Shortage(
                         true, !memory.hasCapacity(refused.neededBytes(true, margin), true), false, state());
+    }
+
+    /** Returns the room below which the space counts as almost full. */
+    private long marginBytes() {
+        return Math.round(heapBudget.boundBytes() * (1 - Answer.Figures.ALMOST_FULL_RATIO));
     }
 
     /** A request that drains the space may load entries while the space is full, as it may build an index. */
@@ -198,6 +205,9 @@ final class MemoryAdmissionControl {
             return null;
         }
         refused.add(more, space.takenBy(request.session()).entries() > 0);
+        if (isTooLarge(more, true)) {
+            return tooLarge(bytes);
+        }
         return full(
                 "too full for a request of " + mebibytes(bytes) + " MB, which needs " + mebibytes(more)
                         + " MB while it is stored",
@@ -221,6 +231,20 @@ final class MemoryAdmissionControl {
 
     private static long bytesOf(SpaceUsage.Amount amount) {
         return amount.heapBytes() + amount.entries() * MemoryEstimator.ENTRY_BYTES;
+    }
+
+    /** Returns whether the space is not even almost full, and would lack the given room without its entries too. */
+    private boolean isTooLarge(long bytes, boolean follows) {
+        return memory.hasCapacity(marginBytes(), false)
+                && !memory.hasCapacity(Math.max(0, bytes - memory.keptBytes()), follows);
+    }
+
+    private String tooLarge(long bytes) {
+        return "a request of " + mebibytes(bytes)
+                + " MB is too large for the heap of the space's host, because it needs "
+                + mebibytes(bytes * SpaceMemory.COPIES) + " MB while it is stored: " + state()
+                + ". The request had no effect. Send fewer or smaller entries at a time, or restart the host with a"
+                + " larger heap (the node setting heap, or -Xmx)";
     }
 
     private String full(String how, String remedy) {

@@ -317,7 +317,10 @@ class BacklogServiceTest {
         assertThat(client.refuses(++sequence, MadeUpHeap.CAPACITY / 2)).isTrue();
         settle();
 
-        assertThat(replies.getLast()).asString().contains("LIMIT", "fewer or smaller entries");
+        assertThat(replies.getLast())
+                .asString()
+                .contains("LIMIT", "too large for the heap", "fewer or smaller entries", "-Xmx")
+                .doesNotContain("full", "taken");
     }
 
     @Test

@@ -220,8 +220,20 @@ class FullSpaceTest {
 
     @Test
     void account_afterTheRefusalOfOneHugeWrite_hasNoProblem() throws Exception {
-        assertFull(write(0, MadeUpHeap.CAPACITY));
+        assertThat(write(0, MadeUpHeap.CAPACITY))
+                .asString()
+                .contains("LIMIT", "too large for the heap")
+                .doesNotContain("full");
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void largeRequest_thatFitsOnceEntriesAreTaken_isNotCalledTooLarge() throws Exception {
+        write(0, MadeUpHeap.CAPACITY / 2);
+        heap.isFilled(0.55);
+
+        assertThat(client.refuses(++sequence, MadeUpHeap.CAPACITY / 5)).isTrue();
+        assertThat(replies.getLast()).asString().contains("too full for a request", "have been taken");
     }
 
     @Test
