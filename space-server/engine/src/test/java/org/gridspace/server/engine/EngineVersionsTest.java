@@ -9,6 +9,8 @@ import org.gridspace.entry.PackedFields;
 import org.gridspace.entry.WholeNumbers;
 import org.gridspace.server.engine.command.Command;
 import org.gridspace.server.engine.command.EngineLimits;
+import org.gridspace.server.engine.command.FeatureLevel;
+import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.command.ServiceCommand;
 import org.gridspace.server.engine.command.SessionId;
@@ -267,7 +269,7 @@ class EngineVersionsTest extends EngineScenario {
     }
 
     @Test
-    void versions_beyondTheMost_standAlone() {
+    void versions_beyondTheMostBelowLevel9_standAlone() {
         int last = 0;
         for (int i = 2; i <= 64; i++) {
             last = define(new EntryType(List.of(level("Order", "customer", "v" + i))));
@@ -277,5 +279,22 @@ class EngineVersionsTest extends EngineScenario {
         write(last - 1, "ada", "last");
         assertThat(take(anyOld, "ada", null)).isEqualTo("ada,last");
         assertThat(take(EntryType.ANY_VERSION + last, "ada", null)).isEqualTo("ada,beyond");
+    }
+
+    @Test
+    void versions_beyondTheMost_areRefused() {
+        apply(new ServiceCommand.RaiseLevel(FeatureLevel.LIMITED_VERSIONS));
+        for (int i = 3; i <= 64; i++) {
+            define(new EntryType(List.of(level("Order", "customer", "v" + i))));
+        }
+        var another = new EntryType(List.of(level("Order", "customer", "v65")));
+
+        for (EntryType type : List.of(another, subclass(another, "Urgent"))) {
+            assertThat(apply(new IdempotentCommand.DefineType(type)))
+                    .asString()
+                    .contains("LIMIT", "64 versions of Order", "Rename the class");
+        }
+        assertThat(define(OLD)).isEqualTo(old);
+        assertThat(define(URGENT_NEW)).isPositive();
     }
 }

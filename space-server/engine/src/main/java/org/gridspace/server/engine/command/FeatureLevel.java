@@ -87,6 +87,9 @@ public final class FeatureLevel {
     /** The first level at which the indexes of groups are extended, and their turns swept, in steps of a bounded size. */
     public static final int STEPS = 9;
 
+    /** The first level at which a version of a class is refused if it could not be matched with the other versions. */
+    public static final int LIMITED_VERSIONS = 9;
+
     /** The newest level that this release supports. */
     public static final int NEWEST = 9;
 

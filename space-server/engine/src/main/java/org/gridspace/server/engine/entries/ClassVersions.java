@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Groups the entry types that are versions of one class: they have the same class and superclass names, but different
  * fields. A template can match entries of all versions. To look up entries, the template is translated to each version.
  * To find blocked requests and registrations, a new entry is translated to each version. The cost of both translations
- * grows with the number of versions, so a group has at most {@value #MAX_VERSIONS} types. Further versions are treated
- * as unrelated types.
+ * grows with the number of versions, so a group has at most {@value #MAX_VERSIONS} types. The space refuses further versions. Those
+ * that an earlier feature level has accepted are treated as unrelated types.
  *
  * <p>Job entries (the entries with which Gridspace runs a job, such as tasks and results) have no versions, because
  * their code is shipped with them. Entries written by a task are recognized by the field that names their job. Two
@@ -29,7 +29,13 @@ final class ClassVersions {
     private final List<TypeNode> types = new ArrayList<>(1);
     private final Map<Subclass, ClassVersions> subclasses = new HashMap<>(0);
 
-    private record Subclass(String className, boolean hasJob) {}
+    private record Subclass(String className, boolean hasJob) {
+        static Subclass of(EntryType.Level level) {
+            return new Subclass(
+                    level.className(),
+                    level.fields().stream().anyMatch(field -> field.name().equals(JOB_FIELD.name())));
+        }
+    }
 
     /** The mappings from one version to another, without flags, with {@link EntryType#ANY_WIDTH}, and with {@link EntryType#BY_VALUE}. */
     record Mappings(FieldMapping sameTypes, FieldMapping anyWidth, FieldMapping byValue) {
@@ -61,13 +67,22 @@ final class ClassVersions {
         if (level.fields().contains(JOB_FIELD)) {
             return null;
         }
-        boolean hasJob = level.fields().stream().anyMatch(field -> field.name().equals(JOB_FIELD.name()));
-        return subclasses.computeIfAbsent(new Subclass(level.className(), hasJob), ignored -> new ClassVersions());
+        return subclasses.computeIfAbsent(Subclass.of(level), ignored -> new ClassVersions());
+    }
+
+    /** Like {@link #ofSubclass}, but also returns null if the subclass has no version yet. */
+    @Nullable
+    ClassVersions findSubclass(EntryType.Level level) {
+        return level.fields().contains(JOB_FIELD) ? null : subclasses.get(Subclass.of(level));
+    }
+
+    boolean isFull() {
+        return types.size() >= MAX_VERSIONS;
     }
 
     /** Adds a type and links it with all other versions. */
     void add(TypeNode added) {
-        if (types.size() >= MAX_VERSIONS) {
+        if (isFull()) {
             return;
         }
         for (TypeNode type : types) {

@@ -166,6 +166,12 @@ public final class TypeNode {
         return children;
     }
 
+    /** Returns the group of this type's versions, or null if its class cannot have versions. */
+    @Nullable
+    ClassVersions versions() {
+        return versions;
+    }
+
     /** Returns the other versions of this type's class. */
     List<ClassVersions.OtherVersion> otherVersions() {
         return otherVersions;

@@ -46,6 +46,20 @@ public final class TypeTree {
         return node;
     }
 
+    /** Returns why a type must not be defined, if it would add a version to a class that has the most, and otherwise null. */
+    public @Nullable String excessVersion(EntryType type) {
+        ClassVersions versions = nodes.getFirst().versions();
+        for (int depth = 1; versions != null && depth <= type.levels().size(); depth++) {
+            EntryType.Level each = type.levels().get(depth - 1);
+            versions = versions.findSubclass(each);
+            if (versions != null && versions.isFull() && find(prefix(type, depth)) == null) {
+                return "the space already knows " + ClassVersions.MAX_VERSIONS + " versions of " + each.className()
+                        + ", and could not match the entries of another one. Rename the class, or use a new space";
+            }
+        }
+        return null;
+    }
+
     /** Returns the node of a type, or null if the type is not defined. */
     public @Nullable TypeNode find(EntryType type) {
         return byType.get(type);

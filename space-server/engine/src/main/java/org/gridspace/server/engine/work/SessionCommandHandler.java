@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.IdempotentCommand;
 import org.gridspace.server.engine.command.Outcome;
 import org.gridspace.server.engine.entries.EntryStore;
@@ -111,6 +112,10 @@ public final class SessionCommandHandler
 
     @Override
     public Outcome defineType(IdempotentCommand.DefineType command) {
+        String excess = context.level() < FeatureLevel.LIMITED_VERSIONS ? null : types.excessVersion(command.type());
+        if (excess != null) {
+            return refused(Refusal.LIMIT, excess);
+        }
         TypeNode node = types.define(command.type());
         return node == null ? refused(Refusal.LIMIT, "too many types") : new Outcome.TypeDefined(node.id());
     }
