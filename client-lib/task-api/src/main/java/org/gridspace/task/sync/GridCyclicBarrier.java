@@ -250,7 +250,14 @@ public final class GridCyclicBarrier implements Serializable {
 
     private boolean isBroken(int round) {
         List<Long> numbers = numbers();
-        return numbers.subList(1, numbers.size()).contains((long) round);
+        return isBroken(round, numbers.subList(1, numbers.size()));
+    }
+
+    /** A round that may have been forgotten counts as broken, so that no thread passes a barrier that has not tripped. */
+    static boolean isBroken(int round, List<Long> remembered) {
+        return remembered.contains((long) round)
+                || remembered.size() >= MOST_BROKEN - 1
+                        && round - remembered.getFirst().intValue() < 0;
     }
 
     /** Returns the current state, first breaking the barrier if the process of a waiting thread has exited. */
