@@ -73,8 +73,9 @@ public record ConsumerPlan(List<Queue> queues, List<Job> jobs, long leaseMillis,
      * @param queue the index of its class
      * @param part which of the two queries of a split class it matches; 0 in other classes
      * @param workMillis the duration of its handler
+     * @param bytes the size of its body
      */
-    public record Job(int number, int queue, int part, int group, Kind kind, long workMillis) {
+    public record Job(int number, int queue, int part, int group, Kind kind, long workMillis, int bytes) {
         @Override
         public String toString() {
             return "entry " + number + " (" + kind + ")";
@@ -93,6 +94,11 @@ public record ConsumerPlan(List<Queue> queues, List<Job> jobs, long leaseMillis,
         long tokenMillis() {
             return claims == 0 ? 0 : periodMillis / claims + 1;
         }
+    }
+
+    /** Returns the total size of the entries' bodies, which is 0 in a plan without large values. */
+    public long bytes() {
+        return jobs.stream().mapToLong(Job::bytes).sum();
     }
 
     /** Returns the settings of an entry's class. */

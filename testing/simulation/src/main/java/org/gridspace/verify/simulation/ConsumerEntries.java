@@ -16,13 +16,13 @@ final class ConsumerEntries {
         int number();
     }
 
-    record Order(int number, int part, int group, boolean isReadable) implements Work {
+    record Order(int number, int part, int group, boolean isReadable, String body) implements Work {
         Order {
             requireReadable(isReadable);
         }
     }
 
-    record Mail(int number, int part, int group, boolean isReadable) implements Work {
+    record Mail(int number, int part, int group, boolean isReadable, String body) implements Work {
         Mail {
             requireReadable(isReadable);
         }
@@ -31,8 +31,9 @@ final class ConsumerEntries {
     /** A result. A long text makes it larger than its entry, so that a full space refuses it. */
     record Result(int number, String text) {
         static Result of(Job job) {
-            return new Result(
-                    job.number(), job.number() % 3 == 0 ? "" : "a text that is longer than all the fields of an entry");
+            String text = "a text that is longer than all the fields of an entry"
+                    + bodyOf(job, job.bytes() * (job.number() % 3) / 2);
+            return new Result(job.number(), job.number() % 3 == 0 ? "" : text);
         }
     }
 
@@ -42,12 +43,18 @@ final class ConsumerEntries {
     /** An entry of the idle class, whose consumer waits for a state that no entry has. */
     record Archived(String state) {}
 
-    /** Returns the entry for a job. Must be called outside the simulated programs. */
+    /** Returns the entry for a job. An unreadable one must be created outside the simulated programs. */
     static Work of(Job job) {
         boolean isReadable = job.kind() != Kind.UNREADABLE;
+        String body = bodyOf(job, job.bytes());
         return job.queue() == 0
-                ? new Order(job.number(), job.part(), job.group(), isReadable)
-                : new Mail(job.number(), job.part(), job.group(), isReadable);
+                ? new Order(job.number(), job.part(), job.group(), isReadable, body)
+                : new Mail(job.number(), job.part(), job.group(), isReadable, body);
+    }
+
+    private static String bodyOf(Job job, int bytes) {
+        String word = job.number() + " ";
+        return word.repeat(bytes / word.length());
     }
 
     private static void requireReadable(boolean isReadable) {

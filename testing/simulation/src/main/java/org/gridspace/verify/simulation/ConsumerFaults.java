@@ -23,11 +23,11 @@ final class ConsumerFaults {
     private @Nullable ConsumerProgram target;
     private boolean isStopped;
 
-    ConsumerFaults(ConsumerSimulation simulation) {
+    ConsumerFaults(ConsumerSimulation simulation, SimulatedHeap heap) {
         this.simulation = simulation;
         this.kernel = simulation.kernel();
         this.cluster = simulation.cluster();
-        this.heap = new SimulatedHeap(kernel);
+        this.heap = heap;
         this.intervalMillis = kernel.between(500, 10_000);
         this.aimedPercent = kernel.randomShare(70, 12);
         for (SimulatedHost host : cluster.hosts()) {
@@ -46,7 +46,7 @@ final class ConsumerFaults {
         enable(25, () -> onHosts(this::freezeHosts));
         enable(50, () -> onHosts(cluster::saveSnapshot));
         enable(30, () -> onHosts(cluster::installSnapshot));
-        enable(40, this::fillSpace);
+        enable(hasLargeValues() ? 90 : 40, this::fillSpace);
         boolean hasWrongPrograms = enable(
                 50,
                 () -> simulation.runningPrograms().stream()
@@ -177,8 +177,14 @@ final class ConsumerFaults {
         return error;
     }
 
+    private boolean hasLargeValues() {
+        return simulation.plan().bytes() > 0;
+    }
+
+    /** Large values fill the rest of the heap by themselves. */
     private void fillSpace() {
-        last("the space is full", millis -> setHeap((int) kernel.between(80, 95)), () -> setHeap(0));
+        int leastPercent = hasLargeValues() ? 65 : 80;
+        last("the space is full", millis -> setHeap((int) kernel.between(leastPercent, 95)), () -> setHeap(0));
     }
 
     private void setHeap(int percent) {

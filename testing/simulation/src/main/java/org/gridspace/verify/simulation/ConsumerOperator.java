@@ -67,8 +67,11 @@ final class ConsumerOperator {
         }
         try (Stream<ConsumerEntries.Result> results = typed.contents(Query.of(ConsumerEntries.Result.class));
                 Stream<ConsumerEntries.Report> reports = typed.contents(Query.of(ConsumerEntries.Report.class))) {
-            results.forEach(result ->
-                    simulation.record(new ConsumerEvent.FoundResult(plan.jobs().get(result.number()))));
+            results.forEach(result -> {
+                Job job = plan.jobs().get(result.number());
+                simulation.requireIntact(job, result, ConsumerEntries.Result.of(job));
+                simulation.record(new ConsumerEvent.FoundResult(job));
+            });
             reports.forEach(report -> simulation.record(new ConsumerEvent.FoundTime(report.dueMillis())));
         }
         simulation.finish();

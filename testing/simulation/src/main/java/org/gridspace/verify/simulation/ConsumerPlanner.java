@@ -15,9 +15,11 @@ final class ConsumerPlanner {
 
     private static final int MOST_BAD_ENTRIES = 8;
 
+    private static final int MOST_BODY_BYTES = 30_000;
+
     private ConsumerPlanner() {}
 
-    static ConsumerPlan draw(SimulationKernel kernel, int entries) {
+    static ConsumerPlan draw(SimulationKernel kernel, int entries, boolean hasLargeValues) {
         List<Queue> queues =
                 ConsumerEntries.QUEUES.stream().map(type -> queue(kernel)).toList();
         long leaseMillis = kernel.percent(25) ? 30_000 : 8_000;
@@ -44,8 +46,15 @@ final class ConsumerPlanner {
             }
             boolean isSlow = queue.claims() > 0 && queue.periodMillis() / queue.claims() > 500;
             if (!isSlow || jobs.stream().filter(job -> job.queue() == index).count() < SLOW_ENTRIES) {
+                int bytes = hasLargeValues ? kernel.randomShare(70, MOST_BODY_BYTES) : 0;
                 jobs.add(new Job(
-                        jobs.size(), index, kernel.below(queue.parts()), kernel.below(groups), kind, workMillis));
+                        jobs.size(),
+                        index,
+                        kernel.below(queue.parts()),
+                        kernel.below(groups),
+                        kind,
+                        workMillis,
+                        bytes));
             }
         }
         return new ConsumerPlan(queues, jobs, leaseMillis, scheduleMillis);

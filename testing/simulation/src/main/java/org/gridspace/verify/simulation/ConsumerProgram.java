@@ -173,6 +173,7 @@ final class ConsumerProgram {
             throw new SimulatedThread.KilledError();
         }
         Job job = plan.jobs().get(entry.number());
+        simulation.requireIntact(job, entry, ConsumerEntries.of(job));
         int run = simulation.nextRun();
         simulation.record(new ConsumerEvent.Started(run, job, number));
         simulation.faults().onHandlerStarted(this);

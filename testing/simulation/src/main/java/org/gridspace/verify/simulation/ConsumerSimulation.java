@@ -26,6 +26,8 @@ public final class ConsumerSimulation {
     private static final long ACKNOWLEDGE_MILLIS = 20;
     /** Limit on events per entry; many times the typical number. */
     private static final long MAX_EVENTS_PER_STEP = 20_000;
+    /** Holds all but the large values. With thrice their size added, only other data can keep the space full. */
+    private static final long BASE_HEAP_BYTES = 2 << 20;
 
     private final SimulationSettings settings;
     private final SimulationKernel kernel;
@@ -33,6 +35,7 @@ public final class ConsumerSimulation {
     private final SimulatedConsensus consensus;
     private final SimulatedCluster cluster;
     private final ConsumerPlan plan;
+    private final SimulatedHeap heap;
     private final ConsumerFaults faults;
     private final int programCount;
     private final int brokenPercent;
@@ -74,11 +77,17 @@ public final class ConsumerSimulation {
         recorder = new HistoryRecorder(kernel::nowMillis);
         consensus = new SimulatedConsensus(kernel, recorder, hooks);
         cluster = new SimulatedCluster(kernel, recorder, consensus, EngineLimits.DEFAULT, settings.replicas());
-        plan = ConsumerPlanner.draw(kernel, settings.steps());
+        boolean hasLargeValues = seed % 3 == 2;
+        plan = ConsumerPlanner.draw(kernel, settings.steps(), hasLargeValues);
+        if (hasLargeValues && kernel.percent(60)) {
+            cluster.hosts().forEach(SimulatedHost::keepValuesOnDisk);
+        }
+        heap = new SimulatedHeap(
+                kernel, hasLargeValues ? BASE_HEAP_BYTES + 3 * plan.bytes() : SimulatedHeap.AMPLE_BYTES);
         unfinished = new ArrayList<>(plan.jobs());
         boolean isCalm = kernel.percent(20); // the rules for broken consumers apply only between other faults
         brokenPercent = kernel.randomShare(isCalm ? 100 : 25, 30);
-        faults = new ConsumerFaults(this);
+        faults = new ConsumerFaults(this, heap);
         if (isCalm) {
             faults.stop();
         }
@@ -97,7 +106,15 @@ public final class ConsumerSimulation {
 
     private void simulate() {
         note(plan.jobs().size() + " entries in " + plan.queues() + ", sessions of " + plan.leaseMillis() + " ms");
-        consensus.onCommit(new ClaimObserver(plan, this::programOf, this::record)::apply);
+        var observer = new ClaimObserver(plan, this::programOf, this::record);
+        consensus.onCommit(slot -> {
+            observer.apply(slot);
+            cluster.hosts().stream()
+                    .filter(host -> host.isUp()
+                            && consensus.isLedBy(host.log())
+                            && host.service().isOpen())
+                    .forEach(leader -> heap.requireRoom(leader.number()));
+        });
         cluster.start();
         cluster.hosts().get(0).log().replica().raiseLevel(FeatureLevel.NEWEST);
         kernel.inMillis(100, new ConsumerOperator(this)::start);
@@ -201,6 +218,15 @@ public final class ConsumerSimulation {
         var machine = new SimulatedMachine(kernel, cluster, config, consensus.hooks());
         machine.onWarning(text -> note(name + ": " + text.lines().findFirst().orElse("")));
         return machine;
+    }
+
+    /** Ends the simulation if an entry has not arrived as it was written. An exception in a handler would only fail its attempt. */
+    void requireIntact(Job job, Object arrived, Object written) {
+        if (!arrived.equals(written)) {
+            kernel.inMillis(0, () -> {
+                throw new IllegalStateException(job + " or its result has arrived with other fields than it had");
+            });
+        }
     }
 
     int nextRun() {

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.gridspace.server.access.SpaceAccessControl;
+import org.gridspace.server.engine.SpaceUsage;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.engine.command.ValueStore;
@@ -50,7 +51,7 @@ final class SimulatedHost {
     private int captures;
     private @Nullable SimulatedValueFiles files;
     private SimulatedValueFiles.@Nullable Store store;
-    private Supplier<JvmHeapBudget> heaps = JvmHeapBudget::ofThisProcess;
+    private @Nullable SimulatedHeap heap;
     /** The events of the network and the log that wait for the end of a pause. */
     private final Deque<Runnable> deferred = new ArrayDeque<>();
 
@@ -78,7 +79,11 @@ final class SimulatedHost {
                     this::alarm,
                     this,
                     SpaceAccessControl.unsecured(),
-                    heaps.get());
+                    heap == null ? JvmHeapBudget.ofThisProcess() : heap.newBudget(number, this::usage));
+        }
+
+        private SpaceUsage usage() {
+            return service.usage();
         }
 
         private CommandLog createLog(CommandLog.Replica replica) {
@@ -158,8 +163,8 @@ final class SimulatedHost {
     }
 
     /** Makes later processes of this host use a simulated heap instead of the JVM's. */
-    void useHeap(SimulatedHeap heap) {
-        heaps = heap::newBudget;
+    void useHeap(SimulatedHeap simulated) {
+        heap = simulated;
     }
 
     /** Makes later processes of this host keep large values in files, and write short snapshots. */

@@ -103,7 +103,7 @@ final class VerdictSimulation {
         var recorder = new HistoryRecorder(kernel::nowMillis);
         consensus = new SimulatedConsensus(kernel, recorder, DefectInjectionHooks.NONE);
         cluster = new SimulatedCluster(kernel, recorder, consensus, EngineLimits.DEFAULT, 3);
-        heap = new SimulatedHeap(kernel);
+        heap = new SimulatedHeap(kernel, SimulatedHeap.AMPLE_BYTES);
     }
 
     static List<Reading> run(Fault fault, long seed) {
