@@ -21,6 +21,9 @@ import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.TypedSpace;
+import org.gridspace.discovery.GridDiscovery;
+import org.gridspace.discovery.GridNetwork;
+import org.gridspace.discovery.TrackerAddress;
 import org.gridspace.failure.RequestDenied;
 import org.gridspace.grid.Grid;
 import org.gridspace.grid.LocalOptions;
@@ -35,7 +38,7 @@ class BacklogIT {
     private static final int COUNT = Integer.getInteger("backlog.megabytes", 500) * 10;
     private static final int BATCH = 10;
     private static final Duration PATIENCE = Duration.ofSeconds(120L + COUNT / 50);
-    private static final List<String> SMALL_HEAP = List.of("-Xmx256m");
+    private static final String HEAP = "256m";
     private static final Query<Document> DOCUMENTS = Query.of(Document.class);
 
     @TempDir
@@ -69,6 +72,21 @@ class BacklogIT {
         }
     }
 
+    /** Writes 200 MB in one call. */
+    static final class BatchProgram {
+        public static void main(String[] args) throws Exception {
+            try (GridDiscovery discovery = GridDiscovery.open(GridNetwork.loopback(TrackerAddress.parse(args[0])))) {
+                var space = (RemoteSpace) discovery
+                        .awaitSpace("documents", Duration.ofMinutes(1))
+                        .orElseThrow()
+                        .proxy();
+                space.typed()
+                        .writeAll(
+                                IntStream.range(0, 2_000).mapToObj(Document::of).toList(), TypedSpace.FOREVER);
+            }
+        }
+    }
+
     @BeforeEach
     void startTracker() {
         assertThat(folder.toFile().getUsableSpace()).as("free disk space").isGreaterThan(5L * COUNT * BYTES / 4);
@@ -78,20 +96,6 @@ class BacklogIT {
     @AfterEach
     void stop() {
         grid.close();
-    }
-
-    private Launched host(String name, String... more) {
-        Stream<String> line = Stream.of(
-                "space",
-                name,
-                "--tracker",
-                grid.tracker(),
-                "--data",
-                grid.data(name).toString());
-        Launched host = grid.add(Launched.gridspaceIn(
-                folder, SMALL_HEAP, Stream.concat(line, Stream.of(more)).toArray(String[]::new)));
-        host.awaitReady();
-        return host;
     }
 
     private TypedSpace space(String name) throws Exception {
@@ -136,11 +140,11 @@ class BacklogIT {
 
     @Test
     void host_killedWithABacklog_deliversEveryByte_andFreesTheDiskAroundStragglers() throws Exception {
-        Launched first = host("documents");
+        Launched first = grid.readyHost(HEAP, "documents");
         TypedSpace space = space("documents");
         fill(space, COUNT);
         first.kill();
-        Launched second = host("documents");
+        Launched second = grid.readyHost(HEAP, "documents");
 
         assertThat(space.read(DOCUMENTS.where("number").is(COUNT - 1), Duration.ZERO)
                         .orElseThrow()
@@ -156,14 +160,14 @@ class BacklogIT {
                 .until(() -> bytesWithoutBallast(grid.data("documents").toFile()) < 300e6);
 
         second.kill();
-        host("documents");
+        grid.readyHost(HEAP, "documents");
         drain(space, DOCUMENTS, stragglers);
     }
 
     @Test
     void backupAndDirectory_largerThanTheHeap_areRestoredWithThatHeap() throws Exception {
         int count = 4_000;
-        Launched first = host("documents");
+        Launched first = grid.readyHost(HEAP, "documents");
         fill(space("documents"), count);
         Path backup = folder.resolve("backup");
         try (Launched copy =
@@ -172,17 +176,28 @@ class BacklogIT {
         }
         first.kill();
 
-        try (Launched restored = host("fromfile", "--restore", backup.toString())) {
+        try (Launched restored = grid.readyHost(HEAP, "fromfile", "--restore", backup.toString())) {
             drain(space("fromfile"), DOCUMENTS, count);
             assertThat(restored.process().isAlive()).isTrue();
         }
-        host("fromfolder", "--restore", grid.data("documents").toString());
+        grid.readyHost(HEAP, "fromfolder", "--restore", grid.data("documents").toString());
         drain(space("fromfolder"), DOCUMENTS, count);
     }
 
     @Test
+    void writeAll_ofTwoFifthsOfTheProgramsHeap_deliversEveryByte() throws Exception {
+        grid.readyHost(HEAP, "documents");
+
+        try (Launched program = Launched.program(folder, List.of("-Xmx512m"), BatchProgram.class, grid.tracker())) {
+            assertThat(program.awaitExit(PATIENCE)).as("%s", program.err()).isZero();
+        }
+
+        drain(space("documents"), DOCUMENTS, 2_000);
+    }
+
+    @Test
     void destroy_ofASpaceWithABacklog_freesTheDisk() throws Exception {
-        Launched host = host("documents");
+        Launched host = grid.readyHost(HEAP, "documents");
         fill(space("documents"), 400);
 
         try (Launched destroy = Launched.gridspace("destroy", "documents", "--yes", "--tracker", grid.tracker())) {
@@ -198,7 +213,12 @@ class BacklogIT {
         for (String step : List.of("fill", "drain")) {
             String count = Integer.toString(Math.min(COUNT, 20_000));
             try (Launched program = Launched.program(
-                    folder, SMALL_HEAP, Program.class, step, grid.data("own").toString(), count)) {
+                    folder,
+                    List.of("-Xmx" + HEAP),
+                    Program.class,
+                    step,
+                    grid.data("own").toString(),
+                    count)) {
                 assertThat(program.awaitExit(PATIENCE)).as("%s", program.err()).isZero();
             }
         }

@@ -59,10 +59,22 @@ public final class KeptGrid implements AutoCloseable {
         return hostAt(data(name), name, more);
     }
 
+    /** Like {@link #host}, with a maximum heap such as {@code 256m}. Waits until the host is ready. */
+    Launched readyHost(String heap, String name, String... more) {
+        Launched host =
+                add(Launched.gridspaceIn(folder, List.of("-Xmx" + heap), hostArguments(data(name), name, more)));
+        host.awaitReady();
+        return host;
+    }
+
     Launched hostAt(Path data, String name, String... more) {
+        return add(Launched.gridspace(hostArguments(data, name, more)));
+    }
+
+    private String[] hostArguments(Path data, String name, String... more) {
         List<String> args = new ArrayList<>(List.of("space", name, "--tracker", tracker, "--data", data.toString()));
         args.addAll(List.of(more));
-        return add(Launched.gridspace(args.toArray(String[]::new)));
+        return args.toArray(String[]::new);
     }
 
     /** Returns the data directory of a host. */

@@ -87,8 +87,8 @@ class LargeRepliesIT {
     void entries_ofAnySize_reachWatchesConsumersAndTakesWithAnyNumberOfThreads(String heap, int replicas)
             throws Exception {
         grid = new KeptGrid(folder);
-        IntStream.range(1, replicas).forEach(other -> host(heap, "other" + other));
-        host(heap, "scans", "--replicas", Integer.toString(replicas));
+        IntStream.range(1, replicas).forEach(other -> hosts.add(grid.readyHost(heap, "other" + other)));
+        hosts.add(grid.readyHost(heap, "scans", "--replicas", Integer.toString(replicas)));
         space = ((RemoteSpace) grid.find("scans")).typed();
 
         for (Backlog backlog : BACKLOGS) {
@@ -99,22 +99,6 @@ class LargeRepliesIT {
                 takeAll(backlog, threads);
             }
         }
-    }
-
-    private void host(String heap, String name, String... more) {
-        Stream<String> line = Stream.of(
-                "space",
-                name,
-                "--tracker",
-                grid.tracker(),
-                "--data",
-                grid.data(name).toString());
-        Launched host = grid.add(Launched.gridspaceIn(
-                folder,
-                List.of("-Xmx" + heap),
-                Stream.concat(line, Stream.of(more)).toArray(String[]::new)));
-        host.awaitReady();
-        hosts.add(host);
     }
 
     private void write(Backlog backlog) {
