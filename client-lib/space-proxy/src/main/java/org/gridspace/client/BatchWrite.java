@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a batch of entries to a space atomically. A batch that fits in one frame is sent as one request. A larger
- * batch is split into several requests, under a temporary transaction if the caller supplied none. That transaction is
- * aborted if the session ends before the batch is complete. Immutable.
+ * batch is split into several requests, under a temporary transaction if the caller supplied none. That transaction has no
+ * time limit, but is aborted if the session ends before the batch is complete. Immutable.
  */
 final class BatchWrite {
     private static final long REQUEST_BYTES = WireLimits.FRAME_BYTES - (1 << 20);
@@ -29,8 +29,6 @@ final class BatchWrite {
     private static final long PART_BYTES = 1 << 20;
     /** Upper bound on the encoded size of an entry, excluding its fields. */
     private static final int OVERHEAD_BYTES = 32;
-
-    private static final long TRANSACTION_MILLIS = 60_000;
 
     private final SpaceClient client;
     private final Session session;
@@ -109,7 +107,7 @@ final class BatchWrite {
     }
 
     private CompletableFuture<List<SpaceLease>> inOwnTransaction(List<Part> parts, Map<EntryType, Integer> typeIds) {
-        return send(Reply.Begun.class, number -> new Request.Begin(number, 0, TRANSACTION_MILLIS))
+        return send(Reply.Begun.class, number -> new Request.Begin(number, 0, Long.MAX_VALUE))
                 .thenCompose(begun -> {
                     long transaction = begun.transaction();
                     return write(parts, transaction, typeIds)

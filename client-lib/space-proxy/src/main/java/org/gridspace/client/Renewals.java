@@ -12,19 +12,18 @@ import org.gridspace.wire.LeaseKind;
 @Internal
 public final class Renewals {
     private static final long MATCH_SET_LEASE_MILLIS = 60_000;
-    private static final long MAX_ENTRIES = 10_000;
 
     private Renewals() {}
 
     /**
-     * Asynchronously renews the leases of up to 10,000 matching entries that have not been taken. Entries that cannot
+     * Asynchronously renews the leases of all matching entries that have not been taken. Entries that cannot
      * be renewed are skipped.
      *
      * @param leaseMillis the new lease duration from now, in milliseconds; at least 1
      */
     public static void renewAll(SpaceClient client, Entry template, long leaseMillis) {
         client.contentsPacked(
-                        List.of(new PackedTemplate(client.pack(template))), MATCH_SET_LEASE_MILLIS, MAX_ENTRIES, 0)
+                        List.of(new PackedTemplate(client.pack(template))), MATCH_SET_LEASE_MILLIS, Long.MAX_VALUE, 0)
                 .thenAccept(contents -> renew(client, contents, contents.first(), leaseMillis));
     }
 

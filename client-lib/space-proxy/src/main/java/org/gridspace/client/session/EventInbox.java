@@ -3,13 +3,13 @@ package org.gridspace.client.session;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import net.jini.core.lease.UnknownLeaseException;
 import org.gridspace.wire.Reply;
@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * no event as received. No method blocks. Thread-safe.
  */
 public final class EventInbox {
-    /** Maximum number of events that are buffered until the reply to their registration request arrives. */
+    /**
+     * Maximum number of events that are buffered until the reply to their registration request arrives. A further event
+     * replaces the newest one of its registration, so that its sequence number shows the gap.
+     */
     private static final int MAX_EARLY_EVENTS = 10_000;
     /** Maximum number of registrations that are kept although their lease appears to have expired. */
     private static final int MAX_EXPIRED_REGISTRATIONS = 10_000;
@@ -35,7 +38,7 @@ public final class EventInbox {
     private final Map<Long, Subscription> subscriptions = new LinkedHashMap<>();
 
     @GuardedBy("this")
-    private final Map<Long, Queue<Reply.Event>> early = new HashMap<>();
+    private final Map<Long, Deque<Reply.Event>> early = new HashMap<>();
 
     @GuardedBy("this")
     private int earlyEvents;
@@ -96,10 +99,12 @@ public final class EventInbox {
             }
             lastNumber = event.number();
             target = subscriptions.get(event.registration());
-            if (target == null && registering > 0 && earlyEvents < MAX_EARLY_EVENTS) {
-                early.computeIfAbsent(event.registration(), id -> new ArrayDeque<>())
-                        .add(event);
-                earlyEvents++;
+            if (target == null && registering > 0) {
+                Deque<Reply.Event> before = early.computeIfAbsent(event.registration(), id -> new ArrayDeque<>());
+                if (earlyEvents < MAX_EARLY_EVENTS || before.pollLast() == null) {
+                    earlyEvents++;
+                }
+                before.add(event);
             }
         }
         if (target != null) {
@@ -146,7 +151,7 @@ public final class EventInbox {
         synchronized (this) {
             registering--;
             if (subscription != null) {
-                Queue<Reply.Event> before = early.remove(subscription.id());
+                Deque<Reply.Event> before = early.remove(subscription.id());
                 if (before != null) {
                     earlyEvents -= before.size();
                     before.forEach(subscription::add);
