@@ -10,6 +10,7 @@ import japicmp.filter.BehaviorFilter;
 import japicmp.filter.ClassFilter;
 import japicmp.model.AccessModifier;
 import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiMethod;
 import japicmp.model.JApiSemanticVersionLevel;
@@ -55,6 +56,10 @@ class PreviousApiIT {
     private static final List<String> REMOVED = List.of(
             "org.gridspace.failure.EntryUnusable.others()",
             "org.gridspace.failure.EntryUnusable(java.lang.String,java.lang.Throwable,java.util.List)");
+
+    /** The types that have lost constructors or supertypes which the manual has never shown. Only their methods are compared. */
+    private static final Pattern RESHAPED =
+            Pattern.compile("org\\.gridspace\\.grid\\.(JobOptions|LocalOptions|ConnectOptions|GridExecutor)");
 
     private static final Pattern OWN_TYPE = Pattern.compile("L(org/gridspace/[^;]+);");
 
@@ -148,8 +153,12 @@ class PreviousApiIT {
         options.getFilters().getExcludes().add((BehaviorFilter) PreviousApiIT::isInternal);
         options.getFilters().getExcludes().add((BehaviorFilter) member -> REMOVED.contains(member.getLongName()));
         // Programs implement only the functional interfaces, to which the compiler lets nobody add an abstract method.
-        options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
-                JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE, true, true, JApiSemanticVersionLevel.MINOR));
+        for (var change : List.of(
+                JApiCompatibilityChangeType.METHOD_ADDED_TO_INTERFACE,
+                JApiCompatibilityChangeType.METHOD_NOW_ABSTRACT)) {
+            options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
+                    change, true, true, JApiSemanticVersionLevel.MINOR));
+        }
         List<JApiClass> types =
                 new JarArchiveComparator(options).compare(clientJars(oldClassPath), clientJars(newClassPath));
         // The comparator also reports package-private members, which programs cannot link to.
@@ -193,8 +202,14 @@ class PreviousApiIT {
 
     private static List<JApiClass> incompatible(List<JApiClass> types) {
         return types.stream()
-                .filter(type -> !type.isBinaryCompatible() || !type.isSourceCompatible())
+                .filter(type -> RESHAPED.matcher(type.getFullyQualifiedName()).matches()
+                        ? type.getMethods().stream().anyMatch(PreviousApiIT::isBroken)
+                        : isBroken(type))
                 .toList();
+    }
+
+    private static boolean isBroken(JApiCompatibility element) {
+        return !element.isBinaryCompatible() || !element.isSourceCompatible();
     }
 
     private static String report(List<JApiClass> types) {

@@ -2,7 +2,6 @@ package org.gridspace.local;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.gridspace.annotation.Internal;
 import org.gridspace.failure.GridUnavailable;
 import org.gridspace.grid.LocalOptions;
@@ -78,19 +77,18 @@ public final class CommandLineAccess {
         }
         access.wasUsed = true;
         access.onLocalGrid.run();
-        return new LocalOptions(
-                options.workers(),
-                options.memoryBytes(),
-                options.time(),
-                options.network(),
-                options.policy(),
-                options.jvmOptions(),
-                options.consolePort(),
-                Stream.concat(options.read().stream(), access.read.stream()).toList(),
-                Stream.concat(options.write().stream(), access.write.stream()).toList(),
-                options.unconfined() || access.isUnconfined,
-                options.programs() || access.hasPrograms,
-                access.data == null ? options.data() : access.data,
-                options.openTimeout());
+        LocalOptions.Builder more = options.toBuilder(options.jvmOptions());
+        access.read.forEach(more::read);
+        access.write.forEach(more::write);
+        if (access.isUnconfined) {
+            more.unconfined();
+        }
+        if (access.hasPrograms) {
+            more.programs();
+        }
+        if (access.data != null) {
+            more.data(access.data);
+        }
+        return more.build();
     }
 }

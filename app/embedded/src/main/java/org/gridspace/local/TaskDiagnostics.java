@@ -5,7 +5,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,8 +30,7 @@ final class TaskDiagnostics implements AutoCloseable {
 
     /** Returns options with one slot for a debugger, and with the right to write the folder of a recording. */
     LocalOptions prepare(LocalOptions options) throws IOException {
-        List<String> jvmOptions = new ArrayList<>();
-        List<Path> write = new ArrayList<>(options.write());
+        LocalOptions.Builder prepared = options.toBuilder(List.of());
         for (String given : options.jvmOptions()) {
             String option = given;
             if (JvmArguments.isRecording(option)) {
@@ -46,35 +44,22 @@ final class TaskDiagnostics implements AutoCloseable {
                 if (options.policy() == null && recordings == null) {
                     recordings =
                             Files.createTempDirectory(Files.createDirectories(file.resolveSibling("")), "recording-");
-                    write.add(recordings);
+                    prepared.write(recordings);
                     names = patternOf(String.valueOf(file.getFileName()));
                     file = recordings.resolve(file.getFileName());
                 }
                 option = name.replaceFirst(Matcher.quoteReplacement(file.toString()));
             }
-            jvmOptions.add(option);
+            prepared.jvmOptions(option);
         }
-        boolean isDebugged = jvmOptions.stream().anyMatch(JvmArguments::isDebugger);
-        if (isDebugged) {
+        if (options.jvmOptions().stream().anyMatch(JvmArguments::isDebugger)) {
+            prepared.workers(1);
             System.getLogger(TaskDiagnostics.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
                             "For the debugger, tasks run one at a time and can use this machine's network");
         }
-        return new LocalOptions(
-                isDebugged ? 1 : options.workers(),
-                options.memoryBytes(),
-                options.time(),
-                options.network(),
-                options.policy(),
-                jvmOptions,
-                options.consolePort(),
-                options.read(),
-                write,
-                options.unconfined(),
-                options.programs(),
-                options.data(),
-                options.openTimeout());
+        return prepared.build();
     }
 
     /** Each further process adds a number, and newer JDKs replace {@code %p} and {@code %t}. */

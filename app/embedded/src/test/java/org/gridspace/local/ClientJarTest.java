@@ -6,12 +6,12 @@ import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
-import org.gridspace.grid.ConnectOptions;
 import org.gridspace.grid.Grid;
+import org.gridspace.job.OfferedJava;
+import org.gridspace.job.SandboxDemand;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -24,8 +24,8 @@ import org.objectweb.asm.tree.MethodNode;
 class ClientJarTest {
     private static final ClassLoader LOADER = Grid.class.getClassLoader();
 
-    /** The same components as {@link ConnectOptions}, with the methods that the JVM generates. */
-    private record Reference(Duration timeout, boolean insecureNetwork, Path credentials) {}
+    /** The same components as {@link OfferedJava}, with the methods that the JVM generates. */
+    private record Reference(int feature, SandboxDemand level, boolean isOpen) {}
 
     @Test
     void lambdaClasses_always_passVerificationAndMayCallTheirTargets() throws Exception {
@@ -75,14 +75,12 @@ class ClientJarTest {
 
     @Test
     void recordMethods_always_agreeWithThoseOfTheJvm() {
-        var options = new ConnectOptions(Duration.ofSeconds(3), true, null);
-
-        assertThat(options)
-                .isEqualTo(new ConnectOptions(Duration.ofSeconds(3), true, null))
-                .isNotEqualTo(new ConnectOptions(Duration.ofSeconds(4), true, null))
-                .isNotEqualTo(new ConnectOptions(Duration.ofSeconds(3), false, null))
-                .isNotEqualTo(new ConnectOptions(Duration.ofSeconds(3), true, Path.of("keys")))
+        assertThat(new OfferedJava(25, null, true))
+                .isEqualTo(new OfferedJava(25, null, true))
+                .isNotEqualTo(new OfferedJava(26, null, true))
+                .isNotEqualTo(new OfferedJava(25, null, false))
+                .isNotEqualTo(new OfferedJava(25, SandboxDemand.OS, true))
                 .isNotEqualTo("another class")
-                .hasSameHashCodeAs(new Reference(Duration.ofSeconds(3), true, null));
+                .hasSameHashCodeAs(new Reference(25, null, true));
     }
 }

@@ -34,6 +34,7 @@ record GridspaceProperties(
     }
 
     ConnectOptions connectOptions() {
-        return new ConnectOptions(null, insecureNetwork, credentials.isEmpty() ? null : Path.of(credentials));
+        ConnectOptions.Builder options = ConnectOptions.builder().insecureNetwork(insecureNetwork);
+        return (credentials.isEmpty() ? options : options.credentials(Path.of(credentials))).build();
     }
 }

@@ -22,32 +22,23 @@ import org.jspecify.annotations.Nullable;
  * var options = ConnectOptions.builder().insecureNetwork(true).timeout(Duration.ofMinutes(2)).build();
  * Grid grid = Grid.connect("jini://10.0.0.1:4160/render", options);
  * }</pre>
- *
- * @param timeout how long to wait for the tracker and the space, which may still be starting; null for the default,
- *     which is 5 seconds for a tracker or space that is absent, 15 seconds for one that does not respond at all, and one minute for one that is slow
- * @param insecureNetwork whether to allow a grid on another machine even though the connection is not encrypted and
- *     anyone who can reach a port can use it
- * @param credentials the directory with the credentials of the member to connect as; null for the default credentials
  */
 @PublicApi
-public record ConnectOptions(
-        @Nullable Duration timeout,
-        boolean insecureNetwork,
-        @Nullable Path credentials) {
+public final class ConnectOptions {
     /**
      * The system property that, if set to {@code true}, makes {@link #insecureNetwork} the default for the whole
      * program. {@code gridspace run --insecure-network} sets it.
      */
     public static final String INSECURE_NETWORK = "gridspace.insecure-network";
 
-    /**
-     * Creates options that use the default credentials.
-     *
-     * @param timeout how long to wait for the tracker and the space, or null for the default
-     * @param insecureNetwork whether to allow unencrypted connections to a grid on another machine
-     */
-    public ConnectOptions(@Nullable Duration timeout, boolean insecureNetwork) {
-        this(timeout, insecureNetwork, null);
+    private final @Nullable Duration timeout;
+    private final boolean insecureNetwork;
+    private final @Nullable Path credentials;
+
+    private ConnectOptions(Builder builder) {
+        timeout = builder.timeout;
+        insecureNetwork = builder.insecureNetwork;
+        credentials = builder.credentials;
     }
 
     /**
@@ -61,6 +52,21 @@ public record ConnectOptions(
     /** Returns a builder that is initialized with the default options. */
     public static Builder builder() {
         return new Builder();
+    }
+
+    /** Returns how long to wait for the tracker and the space, or null for the {@linkplain Builder#timeout default}. */
+    public @Nullable Duration timeout() {
+        return timeout;
+    }
+
+    /** Returns whether unencrypted connections to a grid on another machine are allowed. */
+    public boolean insecureNetwork() {
+        return insecureNetwork;
+    }
+
+    /** Returns the directory with the credentials of the member to connect as, or null for the default credentials. */
+    public @Nullable Path credentials() {
+        return credentials;
     }
 
     /** Builds {@link ConnectOptions}. Confined to one thread. */
@@ -114,7 +120,7 @@ public record ConnectOptions(
 
         /** Returns the options that have been set. */
         public ConnectOptions build() {
-            return new ConnectOptions(timeout, insecureNetwork, credentials);
+            return new ConnectOptions(this);
         }
     }
 

@@ -32,78 +32,38 @@ import org.jspecify.annotations.Nullable;
 /**
  * Options for running a job, passed to {@link Grid#executor(String, JobOptions)}. Immutable, except for the byte arrays
  * of the resources, which must not be modified while the job is open.
- *
- * @param resources the resources that tasks can load with {@code getResourceAsStream("/name")}, keyed by name without
- *     the slash; at most 32 MiB together with the job's classes
- * @param sandbox the weakest acceptable sandbox level. Tasks wait while no worker of the grid provides it. A task
- *     always runs at the strongest level that its worker supports, and a worker runs untrusted tasks below the level
- *     {@code full} only if its owner allows it
- * @param lease how long the job's entries stay in the space after the master has stopped renewing them; at least 1
- *     second
- * @param inputs input files and folders of any size, keyed by the name under which tasks request them
- *     ({@link org.gridspace.task.JobSpace#input})
- * @param output how the lines that tasks print or log are handled
- * @param scheduling which workers run the tasks, and how many times
- * @param trust whom the job trusts, and what it exchanges with untrusted workers
- * @param progress how the job reports its progress
- * @param failOnWarnings whether warnings about differences from threads are failures
- * @param kryoSerializers the Kryo serializer of each class that has one
- * @param cache where results are kept for later runs; null if they are not
  */
 @PublicApi
-public record JobOptions(
-        Map<String, byte[]> resources,
-        SandboxDemand sandbox,
-        Duration lease,
-        Map<String, Path> inputs,
-        TaskOutput output,
-        @Internal Scheduling scheduling,
-        @Internal JobTrust trust,
-        @Internal ProgressOptions progress,
-        boolean failOnWarnings,
-        @Internal Map<Class<?>, Class<?>> kryoSerializers,
-        @Internal @Nullable CacheSettings cache) {
+public final class JobOptions {
     private static final JobOptions STANDARD = builder().build();
 
-    /**
-     * Copies the maps and validates the lease.
-     *
-     * @throws IllegalArgumentException if the lease is shorter than 1 second
-     */
-    @Internal
-    public JobOptions {
-        resources = Map.copyOf(resources);
-        inputs = Map.copyOf(inputs);
-        kryoSerializers = Collections.unmodifiableMap(new LinkedHashMap<>(kryoSerializers));
-        if (lease.compareTo(Duration.ofSeconds(1)) < 0) {
-            throw new IllegalArgumentException("the lease of a job must be 1 second or more, but was " + lease);
+    private final Map<String, byte[]> resources;
+    private final SandboxDemand sandbox;
+    private final Duration lease;
+    private final Map<String, Path> inputs;
+    private final TaskOutput output;
+    private final Scheduling scheduling;
+    private final JobTrust trust;
+    private final ProgressOptions progress;
+    private final boolean failOnWarnings;
+    private final Map<Class<?>, Class<?>> kryoSerializers;
+    private final @Nullable CacheSettings cache;
+
+    private JobOptions(Builder builder) {
+        if (builder.lease.compareTo(Duration.ofSeconds(1)) < 0) {
+            throw new IllegalArgumentException("the lease of a job must be 1 second or more, but was " + builder.lease);
         }
-    }
-
-    /** Creates options with the default scheduling, in which any free worker takes the next task. */
-    public JobOptions(
-            Map<String, byte[]> resources,
-            SandboxDemand sandbox,
-            Duration lease,
-            Map<String, Path> inputs,
-            TaskOutput output) {
-        this(
-                resources,
-                sandbox,
-                lease,
-                inputs,
-                output,
-                Scheduling.STANDARD,
-                JobTrust.STANDARD,
-                ProgressOptions.NONE,
-                false,
-                Map.of(),
-                null);
-    }
-
-    /** Creates options with no inputs, the default scheduling and {@link TaskOutput#SHOWN}. */
-    public JobOptions(Map<String, byte[]> resources, SandboxDemand sandbox, Duration lease) {
-        this(resources, sandbox, lease, Map.of(), TaskOutput.SHOWN);
+        resources = Map.copyOf(builder.resources);
+        sandbox = builder.sandbox;
+        lease = builder.lease;
+        inputs = Map.copyOf(builder.inputs);
+        output = builder.output;
+        scheduling = builder.scheduling();
+        trust = builder.jobTrust();
+        progress = builder.progress;
+        failOnWarnings = builder.failOnWarnings;
+        kryoSerializers = Collections.unmodifiableMap(new LinkedHashMap<>(builder.kryoSerializers));
+        cache = builder.cache;
     }
 
     /**
@@ -117,6 +77,66 @@ public record JobOptions(
     /** Returns a builder that is initialized with the default options. */
     public static Builder builder() {
         return new Builder();
+    }
+
+    /** Returns the {@linkplain Builder#resource resources} by name. */
+    public Map<String, byte[]> resources() {
+        return resources;
+    }
+
+    /** Returns the weakest acceptable sandbox level. */
+    public SandboxDemand sandbox() {
+        return sandbox;
+    }
+
+    /** Returns how long the job's entries stay in the space after the master has stopped renewing them. */
+    public Duration lease() {
+        return lease;
+    }
+
+    /** Returns the {@linkplain Builder#input input files and folders} by name. */
+    public Map<String, Path> inputs() {
+        return inputs;
+    }
+
+    /** Returns how the lines that tasks print or log are handled. */
+    public TaskOutput output() {
+        return output;
+    }
+
+    /** Returns which workers run the tasks, and how many times. */
+    @Internal
+    public Scheduling scheduling() {
+        return scheduling;
+    }
+
+    /** Returns whom the job trusts, and what it exchanges with untrusted workers. */
+    @Internal
+    public JobTrust trust() {
+        return trust;
+    }
+
+    /** Returns how the job reports its progress. */
+    @Internal
+    public ProgressOptions progress() {
+        return progress;
+    }
+
+    /** Returns whether warnings about differences from threads are failures. */
+    public boolean failOnWarnings() {
+        return failOnWarnings;
+    }
+
+    /** Returns the Kryo serializer of each class that has one. */
+    @Internal
+    public Map<Class<?>, Class<?>> kryoSerializers() {
+        return kryoSerializers;
+    }
+
+    /** Returns where results are kept for later runs, or null if they are not. */
+    @Internal
+    public @Nullable CacheSettings cache() {
+        return cache;
     }
 
     /** Builds {@link JobOptions}. Confined to one thread. */
@@ -159,7 +179,8 @@ public record JobOptions(
         private Builder() {}
 
         /**
-         * Adds a resource that tasks can load with {@code getResourceAsStream("/name")}.
+         * Adds a resource that tasks can load with {@code getResourceAsStream("/name")}. All resources may have at most 32 MiB
+         * together with the job's classes.
          *
          * @param name the name of the resource, without the leading slash
          * @param bytes the content; must not be modified while the job is open
@@ -189,7 +210,7 @@ public record JobOptions(
 
         /**
          * Sets the weakest acceptable sandbox level. The default is {@link SandboxDemand#PROCESS}, which accepts any
-         * sandbox.
+         * sandbox. Tasks wait while no worker provides the level, and always run at the strongest level of their worker.
          *
          * @param weakest the minimum sandbox level
          */
@@ -550,22 +571,17 @@ public record JobOptions(
          * @throws IllegalArgumentException if a value is out of range
          */
         public JobOptions build() {
+            return new JobOptions(this);
+        }
+
+        private Scheduling scheduling() {
             var needs = new JobNeeds(labels, memoryBytes, slots, quorum);
-            var scheduling = new Scheduling(
+            return new Scheduling(
                     priority, needs, same, checksAll, retries, deadline, secondCopies, picksWorkers, isIdempotent);
-            var trust = new JobTrust(admission, trustedOwners, acceptedResults, properties, variables, maxResultBytes);
-            return new JobOptions(
-                    resources,
-                    sandbox,
-                    lease,
-                    inputs,
-                    output,
-                    scheduling,
-                    trust,
-                    progress,
-                    failOnWarnings,
-                    kryoSerializers,
-                    cache);
+        }
+
+        private JobTrust jobTrust() {
+            return new JobTrust(admission, trustedOwners, acceptedResults, properties, variables, maxResultBytes);
         }
     }
 }

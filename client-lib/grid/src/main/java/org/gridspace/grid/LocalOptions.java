@@ -25,37 +25,9 @@ import org.jspecify.annotations.Nullable;
  *         .build();
  * try (Grid grid = Grid.local(options)) { … }
  * }</pre>
- *
- * @param workers the number of tasks that run at a time, each in its own process; at least 1
- * @param memoryBytes the maximum heap size of a task in bytes, at least 16 MiB
- * @param time the maximum run time of a task, at least 10 ms; null for no limit
- * @param network the hosts and ports to which tasks may connect
- * @param policy a policy file that defines what tasks may do and replaces {@code memoryBytes}, {@code time} and
- *     {@code network}; null for none
- * @param jvmOptions the options for the JVMs that run tasks; see {@link Builder#jvmOptions}
- * @param consolePort the preferred port of the web console, 0 for any, or -1 for no console; see {@link Builder#console()}
- * @param read the files and folders that tasks may read besides the working directory
- * @param write the files and folders that tasks may read and change
- * @param unconfined whether tasks run without a sandbox
- * @param programs whether tasks may start programs inside their sandbox
- * @param data the folder in which the space is stored; null to keep it in memory
- * @param openTimeout the time to wait for a {@code data} folder that is in use
  */
 @PublicApi
-public record LocalOptions(
-        int workers,
-        long memoryBytes,
-        @Nullable Duration time,
-        @Internal List<HostPort> network,
-        @Nullable Path policy,
-        List<String> jvmOptions,
-        int consolePort,
-        List<Path> read,
-        List<Path> write,
-        boolean unconfined,
-        boolean programs,
-        @Nullable Path data,
-        Duration openTimeout) {
+public final class LocalOptions {
     private static final int MAX_PORT = 65_535;
     private static final long MIN_MEMORY = 16L << 20;
     private static final Duration MIN_TIME = Duration.ofMillis(10);
@@ -66,20 +38,44 @@ public record LocalOptions(
     private static final String INHERITED_OPTIONS =
             "(?s)-D(file\\.encoding|user\\.(timezone|language|country|region|script|variant))=.*";
 
-    /**
-     * Validates the options.
-     *
-     * @throws IllegalArgumentException if a value is below its minimum, or a JVM option cannot take effect
-     */
-    @Internal
-    public LocalOptions {
-        network = List.copyOf(network);
-        read = read.stream().map(path -> path.toAbsolutePath().normalize()).toList();
-        write = write.stream().map(path -> path.toAbsolutePath().normalize()).toList();
-        if (data != null && data.toString().isBlank()) {
-            throw new IllegalArgumentException("the name of the data folder is empty");
-        }
-        data = data == null ? null : data.toAbsolutePath();
+    private final int workers;
+    private final long memoryBytes;
+    private final @Nullable Duration time;
+    private final List<HostPort> network;
+    private final @Nullable Path policy;
+    private final List<String> jvmOptions;
+    private final int consolePort;
+    private final List<Path> read;
+    private final List<Path> write;
+    private final boolean unconfined;
+    private final boolean programs;
+    private final @Nullable Path data;
+    private final Duration openTimeout;
+
+    private LocalOptions(Builder builder) {
+        workers = builder.workers;
+        memoryBytes = builder.memoryBytes == null
+                ? Math.max(MIN_MEMORY, Runtime.getRuntime().maxMemory())
+                : builder.memoryBytes;
+        time = builder.time;
+        network = List.copyOf(builder.network);
+        policy = builder.policy;
+        jvmOptions = joined(builder.jvmOptions);
+        consolePort = builder.consolePort;
+        read = absolute(builder.read);
+        write = absolute(builder.write);
+        unconfined = builder.unconfined;
+        programs = builder.programs;
+        data = builder.data == null ? null : builder.data.toAbsolutePath();
+        openTimeout = builder.openTimeout;
+        validate();
+    }
+
+    private static List<Path> absolute(List<Path> paths) {
+        return paths.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+    }
+
+    private void validate() {
         if (openTimeout.isNegative()) {
             throw new IllegalArgumentException("the time to wait for the folder must not be negative: " + openTimeout);
         }
@@ -88,7 +84,6 @@ public record LocalOptions(
                     "read, write, programs and unconfined cannot be combined with a policy file; grant the access in the file instead: "
                             + policy);
         }
-        jvmOptions = joined(jvmOptions);
         jvmOptions.forEach(LocalOptions::checkJvmOption);
         if (workers < 1) {
             throw new IllegalArgumentException("the number of workers must be 1 or more, but was " + workers);
@@ -100,86 +95,6 @@ public record LocalOptions(
         if (time != null && time.compareTo(MIN_TIME) < 0) {
             throw new IllegalArgumentException("the time limit of a task must be 10 ms or more, but was " + time);
         }
-    }
-
-    /** Creates options that do not wait for the folder. */
-    @Internal
-    public LocalOptions(
-            int workers,
-            long memoryBytes,
-            @Nullable Duration time,
-            List<HostPort> network,
-            @Nullable Path policy,
-            List<String> jvmOptions,
-            int consolePort,
-            List<Path> read,
-            List<Path> write,
-            boolean unconfined,
-            boolean programs,
-            @Nullable Path data) {
-        this(
-                workers,
-                memoryBytes,
-                time,
-                network,
-                policy,
-                jvmOptions,
-                consolePort,
-                read,
-                write,
-                unconfined,
-                programs,
-                data,
-                Duration.ZERO);
-    }
-
-    /** Creates options for a space in memory. */
-    @Internal
-    public LocalOptions(
-            int workers,
-            long memoryBytes,
-            @Nullable Duration time,
-            List<HostPort> network,
-            @Nullable Path policy,
-            List<String> jvmOptions,
-            int consolePort,
-            List<Path> read,
-            List<Path> write,
-            boolean unconfined,
-            boolean programs) {
-        this(
-                workers,
-                memoryBytes,
-                time,
-                network,
-                policy,
-                jvmOptions,
-                consolePort,
-                read,
-                write,
-                unconfined,
-                programs,
-                null);
-    }
-
-    /** Creates options that give tasks no further files. */
-    @Internal
-    public LocalOptions(
-            int workers,
-            long memoryBytes,
-            @Nullable Duration time,
-            List<HostPort> network,
-            @Nullable Path policy,
-            List<String> jvmOptions,
-            int consolePort) {
-        this(workers, memoryBytes, time, network, policy, jvmOptions, consolePort, List.of(), List.of(), false, false);
-    }
-
-    /** Creates options without JVM options and without a console. */
-    @Internal
-    public LocalOptions(
-            int workers, long memoryBytes, @Nullable Duration time, List<HostPort> network, @Nullable Path policy) {
-        this(workers, memoryBytes, time, network, policy, List.of(), ConsoleProvider.NO_PORT);
     }
 
     /** Joins a long option with the value that follows it, as in {@code --add-modules=NAME}. */
@@ -223,6 +138,92 @@ public record LocalOptions(
     /** Returns a builder that is initialized with the default options. */
     public static Builder builder() {
         return new Builder();
+    }
+
+    /** Returns a builder that is initialized with these options, except that it has the given JVM options. */
+    @Internal
+    public Builder toBuilder(List<String> newJvmOptions) {
+        var copy = new Builder();
+        copy.workers = workers;
+        copy.memoryBytes = policy == null ? memoryBytes : null;
+        copy.time = time;
+        copy.network.addAll(network);
+        copy.policy = policy;
+        copy.jvmOptions.addAll(newJvmOptions);
+        copy.consolePort = consolePort;
+        copy.read.addAll(read);
+        copy.write.addAll(write);
+        copy.unconfined = unconfined;
+        copy.programs = programs;
+        copy.data = data;
+        copy.openTimeout = openTimeout;
+        return copy;
+    }
+
+    /** Returns the number of tasks that run at a time, each in its own process. */
+    public int workers() {
+        return workers;
+    }
+
+    /** Returns the maximum heap size of a task. */
+    public long memoryBytes() {
+        return memoryBytes;
+    }
+
+    /** Returns the maximum run time of a task, or null if there is no limit. */
+    public @Nullable Duration time() {
+        return time;
+    }
+
+    /** Returns the hosts and ports to which tasks may connect. */
+    @Internal
+    public List<HostPort> network() {
+        return network;
+    }
+
+    /** Returns the {@linkplain Builder#policy policy file}, or null if there is none. */
+    public @Nullable Path policy() {
+        return policy;
+    }
+
+    /** Returns the options for the JVMs that run tasks. */
+    public List<String> jvmOptions() {
+        return jvmOptions;
+    }
+
+    /** Returns the preferred port of the web console, 0 for any, or -1 for no console. */
+    public int consolePort() {
+        return consolePort;
+    }
+
+    /** Returns the files and folders that tasks may read besides the working directory. */
+    public List<Path> read() {
+        return read;
+    }
+
+    /** Returns the files and folders that tasks may read and change. */
+    public List<Path> write() {
+        return write;
+    }
+
+    /** Returns whether tasks run without a sandbox. */
+    public boolean unconfined() {
+        return unconfined;
+    }
+
+    /** Returns whether tasks may start programs inside their sandbox. */
+    public boolean programs() {
+        return programs;
+    }
+
+    /** Returns the folder in which the space is stored, or null if it is in memory. */
+    public @Nullable Path data() {
+        return data;
+    }
+
+    /** Returns the time to wait for a {@link #data()} folder that is in use. */
+    public Duration openTimeout() {
+        return openTimeout;
     }
 
     /** Builds {@link LocalOptions}. Confined to one thread. */
@@ -435,23 +436,10 @@ public record LocalOptions(
                 throw new IllegalArgumentException("memory, time and network cannot be combined with a policy"
                         + " file; set them in the file instead: " + policy);
             }
-            long most = memoryBytes == null
-                    ? Math.max(MIN_MEMORY, Runtime.getRuntime().maxMemory())
-                    : memoryBytes;
-            return new LocalOptions(
-                    workers,
-                    most,
-                    time,
-                    network,
-                    policy,
-                    jvmOptions,
-                    consolePort,
-                    read,
-                    write,
-                    unconfined,
-                    programs,
-                    data,
-                    openTimeout);
+            if (data != null && data.toString().isBlank()) {
+                throw new IllegalArgumentException("the name of the data folder is empty");
+            }
+            return new LocalOptions(this);
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.gridspace.vocabulary.HostPort;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,13 +31,34 @@ class LocalOptionsTest {
                 .network("api.example.org:443")
                 .build();
 
-        assertThat(options)
-                .isEqualTo(new LocalOptions(
-                        3,
-                        1L << 30,
-                        Duration.ofHours(2),
-                        java.util.List.of(new HostPort("api.example.org", 443)),
-                        null));
+        assertThat(options.workers()).isEqualTo(3);
+        assertThat(options.memoryBytes()).isEqualTo(1L << 30);
+        assertThat(options.time()).hasHours(2);
+        assertThat(options.network()).containsExactly(new HostPort("api.example.org", 443));
+    }
+
+    @Test
+    void toBuilder_always_keepsEveryOption() {
+        Path folder = Path.of("folder");
+        LocalOptions.Builder granted = LocalOptions.builder()
+                .workers(77)
+                .memory("1g")
+                .time(Duration.ofHours(2))
+                .network("api.example.org:443")
+                .jvmOptions("--add-modules", "java.sql")
+                .console()
+                .read(folder)
+                .write(folder.resolve("out"))
+                .unconfined()
+                .programs()
+                .data(folder)
+                .openTimeout(Duration.ofSeconds(1));
+
+        for (LocalOptions options :
+                List.of(granted.build(), LocalOptions.builder().policy(folder).build())) {
+            LocalOptions copy = options.toBuilder(options.jvmOptions()).build();
+            assertThat(copy).usingRecursiveComparison().isEqualTo(options);
+        }
     }
 
     @Test
