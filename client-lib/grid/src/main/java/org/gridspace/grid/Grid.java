@@ -373,9 +373,7 @@ public interface Grid extends AutoCloseable {
      * @throws org.gridspace.task.heap.HeapFailure if the object has been removed, if the space already keeps 5,000
      *     objects or cannot be reached, or if it is below feature level 6
      */
-    default <T> T keep(T object) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot keep named objects");
-    }
+    <T> T keep(T object);
 
     /**
      * Removes a named map, queue or atomic variable with its contents, whether or not it is {@linkplain #keep kept}.
@@ -386,9 +384,7 @@ public interface Grid extends AutoCloseable {
      * @throws IllegalArgumentException if the object is not such a result of this grid
      * @throws org.gridspace.task.heap.HeapFailure if the space cannot be reached, or if it is below feature level 6
      */
-    default void remove(Object object) {
-        throw new UnsupportedOperationException(getClass().getName() + " cannot remove named objects");
-    }
+    void remove(Object object);
 
     /**
      * Starts a job with the {@linkplain JobOptions#standard default options}.

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * is killed, the job ends when its lease ({@link JobOptions#lease}) expires.
  */
 @PublicApi
-public interface GridExecutor extends FirstSubmissions, AutoCloseable {
+public interface GridExecutor extends ExecutorService, AutoCloseable {
     /**
      * Returns the ID of the job, which all of its entries in the space carry. See {@link org.gridspace.task.JobBound}.
      */
@@ -75,7 +75,6 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
      * @throws IllegalArgumentException if the task cannot be serialized
      * @throws RejectedExecutionException if the executor has been shut down
      */
-    @Override
     <T extends @Nullable Object> GridFuture<T> submit(GridCallable<T> task);
 
     /**
@@ -86,7 +85,6 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
      * @throws IllegalArgumentException if the task cannot be serialized
      * @throws RejectedExecutionException if the executor has been shut down
      */
-    @Override
     GridFuture<?> submit(GridRunnable task);
 
     /**
@@ -99,7 +97,6 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
      * @throws IllegalArgumentException if the task cannot be serialized
      * @throws RejectedExecutionException if the executor has been shut down
      */
-    @Override
     <T extends @Nullable Object> GridFuture<T> submit(GridRunnable task, T result);
 
     /**
@@ -186,14 +183,14 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
     }
 
     /**
-     * Like {@link #consume(Query, ConsumeOptions, EntryHandler)}, but gives up if the space is unreachable for longer than
-     * {@code gridspace.timeout.space-outage}.
+     * Like {@link #consume(Query, ConsumeOptions, EntryHandler)}, with these settings and the defaults for all others.
      *
      * @param results the lease of the returned entries, and whether untrusted workers run the handler
      */
     default <T> EntryConsumer consume(
             Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
-        throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");
+        return consume(
+                query, ConsumeOptions.builder().retry(retry).results(results).build(), handler);
     }
 
     /**
@@ -212,18 +209,14 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
      * @throws RejectedExecutionException if the executor has been shut down
      * @throws UnsupportedOperationException if called in a task
      */
-    default <T> EntryConsumer consume(Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
-        throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");
-    }
+    <T> EntryConsumer consume(Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler);
 
     /**
      * Like {@link #consume(Query, ConsumeOptions, EntryHandler)}, for the entries of another space. With the executor of a
      * {@code Grid.local}, this makes the program a sandboxed worker of that space.
      */
-    default <T> EntryConsumer consume(
-            TypedSpace space, Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
-        throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");
-    }
+    <T> EntryConsumer consume(
+            TypedSpace space, Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler);
 
     /** Like {@link #consume(Query, EntryHandler)}, for the entries of another space. */
     default <T> EntryConsumer consume(TypedSpace space, Query<T> query, EntryHandler<? super T> handler) {
@@ -238,7 +231,11 @@ public interface GridExecutor extends FirstSubmissions, AutoCloseable {
     /** Like {@link #consume(Query, Retry, ResultOptions, EntryHandler)}, for the entries of another space. */
     default <T> EntryConsumer consume(
             TypedSpace space, Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
-        throw new UnsupportedOperationException("only an executor from Grid.executor can consume entries");
+        return consume(
+                space,
+                query,
+                ConsumeOptions.builder().retry(retry).results(results).build(),
+                handler);
     }
 
     /**

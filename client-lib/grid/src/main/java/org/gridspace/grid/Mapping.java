@@ -42,9 +42,7 @@ public interface Mapping<R extends @Nullable Object> {
      * @param next the function, which runs on the workers like a task
      * @return a mapping that has not started yet
      */
-    default <V extends @Nullable Object> Mapping<V> map(GridFunction<? super R, ? extends V> next) {
-        throw new UnsupportedOperationException(getClass().getName() + " does not implement map");
-    }
+    <V extends @Nullable Object> Mapping<V> map(GridFunction<? super R, ? extends V> next);
 
     /**
      * Delivers results as they arrive, instead of in the order of the elements. A slow element then delays no results

@@ -9,6 +9,11 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.gridspace.client.ConsumeOptions;
+import org.gridspace.client.EntryConsumer;
+import org.gridspace.client.EntryHandler;
+import org.gridspace.client.Query;
+import org.gridspace.client.TypedSpace;
 import org.gridspace.grid.state.TaskFuture;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridRunnable;
@@ -22,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PoolInTask extends AbstractExecutorService implements GridExecutor, Serializable {
     private static final long serialVersionUID = 1L;
+    private static final String NO_CONSUMERS = "only an executor from Grid.executor can consume entries";
 
     /** Holds the thread pool, which is created on first use because masters never need it. */
     private static final class Threads {
@@ -60,6 +66,17 @@ final class PoolInTask extends AbstractExecutorService implements GridExecutor, 
     @Override
     public UUID jobId() {
         return job;
+    }
+
+    @Override
+    public <T> EntryConsumer consume(Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
+        throw new UnsupportedOperationException(NO_CONSUMERS);
+    }
+
+    @Override
+    public <T> EntryConsumer consume(
+            TypedSpace space, Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
+        throw new UnsupportedOperationException(NO_CONSUMERS);
     }
 
     @Override

@@ -23,8 +23,6 @@ import org.gridspace.client.ConsumeOptions;
 import org.gridspace.client.EntryConsumer;
 import org.gridspace.client.EntryHandler;
 import org.gridspace.client.Query;
-import org.gridspace.client.ResultOptions;
-import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceClients;
 import org.gridspace.client.TypedSpace;
 import org.gridspace.code.GeneratorUse;
@@ -143,19 +141,6 @@ final class SpaceExecutor extends AbstractExecutorService
     }
 
     @Override
-    public <T> EntryConsumer consume(
-            Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
-        return consume(master.space(), query, retry, results, handler);
-    }
-
-    @Override
-    public <T> EntryConsumer consume(
-            TypedSpace space, Query<T> query, Retry retry, ResultOptions results, EntryHandler<? super T> handler) {
-        ConsumeOptions options = ConsumeOptions.builder().results(results).build();
-        return SpaceClients.consume(space, query, retry, results, tasksOf(options, handler), consumers);
-    }
-
-    @Override
     public <T> EntryConsumer consume(Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
         return consume(master.space(), query, options, handler);
     }
@@ -163,11 +148,8 @@ final class SpaceExecutor extends AbstractExecutorService
     @Override
     public <T> EntryConsumer consume(
             TypedSpace space, Query<T> query, ConsumeOptions options, EntryHandler<? super T> handler) {
-        return SpaceClients.consume(space, query, options, tasksOf(options, handler), consumers);
-    }
-
-    private <T> HandlerTasks<T> tasksOf(ConsumeOptions options, EntryHandler<? super T> handler) {
-        return new HandlerTasks<>(master.forConsumers(), creator, options, handler);
+        var tasks = new HandlerTasks<T>(master.forConsumers(), creator, options, handler);
+        return SpaceClients.consume(space, query, options, tasks, consumers);
     }
 
     @Override

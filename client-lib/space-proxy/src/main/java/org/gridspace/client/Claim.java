@@ -39,9 +39,7 @@ public interface Claim<T> extends AutoCloseable {
     void retryIn(Duration delay, String reason);
 
     /** Returns the entry to the space after a delay, without using an attempt. */
-    default void postpone(Duration delay, String reason) {
-        throw new UnsupportedOperationException("only a claim from TypedSpace.claim can be postponed");
-    }
+    void postpone(Duration delay, String reason);
 
     /** Fails this attempt and makes the entry dead, even if it has attempts left. */
     void reject(String reason);

@@ -10,7 +10,7 @@ import org.gridspace.vocabulary.Timeout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a consumer. A consumer that is started with these options outlasts any outage of its space. Immutable.
+ * The settings of a consumer. Immutable.
  *
  * <pre>{@code
  * ConsumeOptions options = ConsumeOptions.builder().threads(8).retry(Retry.during(Duration.ofDays(1))).build();
@@ -77,7 +77,7 @@ public final class ConsumeOptions {
         return settings.outlastsOutages;
     }
 
-    /** Returns a copy for a consumer that gives up after {@link Timeout#SPACE_OUTAGE}, as those without options do. */
+    /** Returns a copy for a consumer that gives up after {@link Timeout#SPACE_OUTAGE}, as {@code gridspace consume} does by default. */
     ConsumeOptions withOutageLimit() {
         var limited = new Builder(settings);
         limited.outlastsOutages = false;

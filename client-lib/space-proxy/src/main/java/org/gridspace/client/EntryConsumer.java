@@ -25,16 +25,13 @@ public interface EntryConsumer extends AutoCloseable {
     }
 
     /** Returns what the consumer is doing, for example for a health check. Does not block. */
-    default State state() {
-        throw new UnsupportedOperationException("only a consumer that Gridspace has started has a state");
-    }
+    State state();
 
     /**
      * Waits until the consumer has ended, because it, its executor or its space's client was closed.
      *
      * @throws org.gridspace.failure.GridException if the consumer has failed for good: the member lacks a right or is
-     *     revoked, or the job has failed. A consumer without {@link ConsumeOptions} also fails if the space is unreachable for
-     *     longer than {@code gridspace.timeout.space-outage}
+     *     revoked, or the job has failed. An outage of the space does not end a consumer
      */
     void await() throws InterruptedException;
 

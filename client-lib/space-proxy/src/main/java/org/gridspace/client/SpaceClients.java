@@ -138,19 +138,6 @@ public final class SpaceClients {
         return shared(address, ProcessCredentials.identity());
     }
 
-    /** Like {@link #consume(TypedSpace, Query, ConsumeOptions, HandlerRunner, Collection)}, with a limit on outages. */
-    public static <T> EntryConsumer consume(
-            TypedSpace space,
-            Query<T> query,
-            Retry retry,
-            ResultOptions results,
-            HandlerRunner<T> runner,
-            Collection<EntryConsumer> running) {
-        ConsumeOptions options =
-                ConsumeOptions.builder().retry(retry).results(results).build();
-        return consume(space, query, options.withOutageLimit(), runner, running);
-    }
-
     /** Returns options with which a consumer gives up after {@code gridspace.timeout.space-outage}. */
     public static ConsumeOptions withOutageLimit(ConsumeOptions options) {
         return options.withOutageLimit();
@@ -259,18 +246,6 @@ public final class SpaceClients {
      */
     public static ResultOptions reviewing(ResultOptions options, UnaryOperator<Verdict> reviewer) {
         return options.reviewedBy(reviewer);
-    }
-
-    /**
-     * Returns options that convert the results of a handler.
-     *
-     * @deprecated Use {@link #reviewing}. This method stays because a release has frozen it.
-     */
-    @Deprecated
-    public static ResultOptions encoding(ResultOptions options, Function<Collection<?>, List<?>> encoder) {
-        return options.reviewedBy(verdict -> verdict instanceof Verdict.Handled handled
-                ? new Verdict.Handled(encoder.apply(handled.results()))
-                : verdict);
     }
 
     /** Returns an identity's view of the locks of a space. */

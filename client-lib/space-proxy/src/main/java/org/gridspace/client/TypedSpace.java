@@ -396,8 +396,7 @@ public interface TypedSpace {
     }
 
     /**
-     * Like {@link #consume(Query, ConsumeOptions, EntryHandler)}, but gives up if the space is unreachable for longer than
-     * {@code gridspace.timeout.space-outage}.
+     * Like {@link #consume(Query, ConsumeOptions, EntryHandler)}, with these settings and the defaults for all others.
      *
      * @param threads the number of entries that are handled at the same time
      */
@@ -408,7 +407,7 @@ public interface TypedSpace {
                 .results(results)
                 .threads(threads)
                 .build();
-        return consume(query, options.withOutageLimit(), handler);
+        return consume(query, options, handler);
     }
 
     /**

@@ -39,9 +39,10 @@ class ConsumerEnduranceTest extends ConsumerRig {
 
     @Test
     @SetSystemProperty(key = "gridspace.timeout.session-lease", value = "1s")
-    void outage_ofADay_endsOnlyTheConsumerWithoutOptions() throws Exception {
+    void outage_ofADay_endsOnlyTheConsumerWithALimit() throws Exception {
         EntryConsumer patient = space.consume(WORK, OPTIONS, ConsumerRig::solve);
-        EntryConsumer limited = space.consume(WORK, 1, ConsumerRig::solve);
+        EntryConsumer plain = space.consume(WORK, 1, ConsumerRig::solve);
+        EntryConsumer limited = space.consume(WORK, OPTIONS.withOutageLimit(), ConsumerRig::solve);
         write(0, 1);
         awaitDone(1);
         assertThat(patient.state()).isEqualTo(State.RUNNING);
@@ -56,7 +57,7 @@ class ConsumerEnduranceTest extends ConsumerRig {
         assertThat(patient.state()).isEqualTo(State.WAITING);
         startSpace(port);
 
-        await().until(() -> patient.state() == State.RUNNING);
+        await().until(() -> patient.state() == State.RUNNING && plain.state() == State.RUNNING);
         space.write(new Work(1), TypedSpace.FOREVER);
         assertThat(space.take(DONE.where("number").is(1), LONG)).isPresent();
         patient.close();
