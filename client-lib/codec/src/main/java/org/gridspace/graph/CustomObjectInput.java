@@ -290,7 +290,7 @@ final class CustomObjectInput extends ObjectInputStream {
     }
 
     @Override
-    @Deprecated
+    @SuppressWarnings("deprecation") // the JDK's class declares it
     public @Nullable String readLine() throws IOException {
         StringBuilder line = new StringBuilder();
         int next = read();

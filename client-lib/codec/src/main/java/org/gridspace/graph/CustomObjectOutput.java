@@ -131,7 +131,7 @@ final class CustomObjectOutput extends ObjectOutputStream {
         }
 
         @Override
-        @Deprecated
+        @SuppressWarnings("removal") // the JDK's class declares it
         public void write(ObjectOutput out) {
             throw new UnsupportedOperationException("use ObjectOutputStream.writeFields() instead");
         }

@@ -117,16 +117,6 @@ public final class FrameBody {
             return in;
         }
 
-        /**
-         * Returns whether anything is left to read.
-         *
-         * @deprecated No frame has an optional end.
-         */
-        @Deprecated
-        public boolean hasMore() {
-            return in.hasRemaining();
-        }
-
         /** Reads a number. */
         public long number() throws ProtocolException {
             return require(Long.BYTES).getLong();

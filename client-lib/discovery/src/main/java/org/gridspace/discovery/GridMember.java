@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import net.jini.admin.JoinAdmin;
 import net.jini.core.entry.Entry;
 import net.jini.core.lookup.ServiceID;
 import net.jini.core.lookup.ServiceItem;
@@ -223,11 +222,6 @@ public final class GridMember implements AutoCloseable {
      * multicast (initially none if trackers are specified). Changes take effect immediately and last until the member
      * is closed.
      */
-    public JoinAdmin administration() {
-        return control();
-    }
-
-    /** Like {@link #administration()}, but supports attributes of any class. */
     public AttributeAdmin control() {
         return new RegistrationAdmin(join, marks, search);
     }

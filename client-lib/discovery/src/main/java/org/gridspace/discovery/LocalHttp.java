@@ -95,25 +95,6 @@ public final class LocalHttp implements AutoCloseable {
     }
 
     /**
-     * Does nothing.
-     *
-     * @deprecated Every server closes slow connections.
-     */
-    @Deprecated
-    public static void dropSlow() {}
-
-    /**
-     * Returns true.
-     *
-     * @deprecated The server needs no optional module.
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // kept only so that programs link
-    public static boolean isPossible() {
-        return true;
-    }
-
-    /**
      * Starts a server without any pages.
      *
      * @param host the address to listen on

@@ -45,13 +45,6 @@ public record WorkerNeeds(
     public enum Purpose {
         /** To run tasks. */
         TASKS,
-        /**
-         * To run the tasks of an obsolete master.
-         *
-         * @deprecated No host announces it.
-         */
-        @Deprecated
-        LEGACY_TASKS,
         /** To collect credits, which only a worker of the {@code user} that is not a lender does. */
         CREDITS
     }

@@ -23,7 +23,7 @@ public class JobEntry implements Entry {
     public @Nullable String sandbox;
     /** The lease of this entry and of the job's code, in milliseconds. The lease of results is five times as long. */
     public @Nullable Long leaseMillis;
-    /** The proof of ownership from {@link OwnerSecret#proof(JobEntry)}, or null if the master has no secret. */
+    /** Always null. Without this field, a worker could not find the jobs of the previous release in order to refuse them. */
     public byte @Nullable [] proof;
 
     /** The owner of jobs whose master has no secret. */

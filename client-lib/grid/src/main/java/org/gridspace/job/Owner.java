@@ -5,7 +5,6 @@ import org.gridspace.annotation.Internal;
 import org.gridspace.keys.Attestation;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
-import org.gridspace.keys.ProcessCredentials;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,12 +43,6 @@ public record Owner(String key, String name) {
                         .replaceAll("_");
     }
 
-    /** Returns the owner of this process's default credentials; see {@link #of(MemberCredentials, String)}. */
-    @Deprecated
-    public static Owner here(String id) {
-        return of(ProcessCredentials.ofProcess(), id);
-    }
-
     /**
      * Returns the owner of the given credentials.
      *
@@ -68,21 +61,9 @@ public record Owner(String key, String name) {
         return new Owner(member.owner(), member.owner());
     }
 
-    /** Signs a text with this process's default credentials. Returns null if the process has none. */
-    @Deprecated
-    public static byte @Nullable [] attest(String words) {
-        return attest(ProcessCredentials.ofProcess(), words);
-    }
-
     /** Signs a text. Returns null if there are no credentials. */
     public static byte @Nullable [] attest(@Nullable MemberCredentials credentials, String words) {
         return credentials == null ? null : Attestation.sign(credentials, words);
-    }
-
-    /** Like {@link #behind(MemberCredentials, String, byte[], Owner)}, with this process's default credentials. */
-    @Deprecated
-    public static Owner behind(String words, byte @Nullable [] attestation, Owner claimed) {
-        return behind(ProcessCredentials.ofProcess(), words, attestation, claimed);
     }
 
     /**
@@ -107,12 +88,6 @@ public record Owner(String key, String name) {
     public static Owner of(@Nullable String told) {
         String[] halves = told == null ? new String[0] : told.split(" ", 2);
         return halves.length == 2 ? new Owner(halves[0], halves[1]) : UNPROVEN;
-    }
-
-    /** Like {@link #byKey(MemberCredentials)}, with this process's default credentials. */
-    @Deprecated
-    public Owner byKey() {
-        return byKey(ProcessCredentials.ofProcess());
     }
 
     /**

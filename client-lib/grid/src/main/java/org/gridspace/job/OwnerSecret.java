@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -183,34 +182,9 @@ public final class OwnerSecret {
         return owner;
     }
 
-    /** Returns the authentication code of a job, which covers its ID, owner and required sandbox level. */
-    public byte[] proof(JobEntry job) {
-        return key.mac("job", id(job.job), part(job.owner), part(job.sandbox));
-    }
-
-    /**
-     * Returns the authentication code of a task, which covers its job, number, ancestry, owner, required sandbox level,
-     * code hash and serialized bytes.
-     */
-    public byte[] proof(TaskEntry task) {
-        return key.mac(
-                "task",
-                id(task.job),
-                part(task.number + " " + task.subtask + " " + task.parent + " " + task.root + " " + task.depth),
-                part(task.owner),
-                part(task.sandbox),
-                part(task.code),
-                part(task.task));
-    }
-
     /** Returns the authentication code of a credit entry, which covers the creditor, the amount and the time. */
     public byte[] proof(ThanksEntry thanks) {
         return key.mac("thanks", part(thanks.giver), part(thanks.millis + " " + thanks.atMillis));
-    }
-
-    /** Returns the authentication code of a result, which covers its job, task number and kind, and the given value. */
-    byte[] proof(ResultEntry result, byte[] value) {
-        return key.mac("result", id(result.job), part(String.valueOf(result.number)), part(result.kind), value);
     }
 
     /**
@@ -227,16 +201,6 @@ public final class OwnerSecret {
      */
     public byte[] open(byte[] sealed) {
         return key.open(sealed);
-    }
-
-    /** Returns whether the holder of this secret wrote the given job entry. */
-    public boolean isProvenBy(JobEntry job) {
-        return job.proof != null && MessageDigest.isEqual(job.proof, proof(job));
-    }
-
-    /** Returns whether the holder of this secret wrote the given task and it has not been modified. */
-    public boolean isProvenBy(TaskEntry task) {
-        return task.proof != null && MessageDigest.isEqual(task.proof, proof(task));
     }
 
     /** Returns the key from which the keys of this user's jobs are derived in an unsecured grid. */

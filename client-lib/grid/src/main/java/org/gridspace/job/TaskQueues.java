@@ -17,14 +17,6 @@ public final class TaskQueues {
     /** The queue for the subtasks of assigned tasks, which the workers that have made an offer to the job serve. */
     public static final String OFFERED = "offered";
 
-    /**
-     * The queue that held the subtasks of obsolete masters.
-     *
-     * @deprecated No worker serves it.
-     */
-    @Deprecated
-    public static final String LEGACY = "legacy";
-
     /** The worker registration attribute that tells which release's tasks the worker runs. */
     public static final String ATTRIBUTE = "task-protocol";
 

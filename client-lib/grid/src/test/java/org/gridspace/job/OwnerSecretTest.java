@@ -10,11 +10,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,38 +64,6 @@ class OwnerSecretTest {
     }
 
     @Test
-    void isProvenBy_anyOtherTask_isFalse() throws Exception {
-        OwnerSecret secret = OwnerSecret.load(folder.resolve("local"));
-        TaskEntry task = task();
-        task.proof = secret.proof(task);
-        assertThat(secret.isProvenBy(task)).isTrue();
-
-        List<Consumer<TaskEntry>> changes = List.of(
-                t -> t.job = new UUID(1, 3),
-                t -> t.number = 8,
-                t -> t.owner = "somebody",
-                t -> t.sandbox = "full",
-                t -> t.code = "aabb",
-                t -> t.task = new byte[] {1, 2, 4},
-                t -> t.proof = null);
-        for (Consumer<TaskEntry> change : changes) {
-            TaskEntry other = task();
-            other.proof = task.proof;
-            change.accept(other);
-            assertThat(secret.isProvenBy(other)).isFalse();
-        }
-    }
-
-    @Test
-    void isProvenBy_otherSecret_isFalse() throws Exception {
-        JobEntry job = JobEntry.template(new UUID(1, 2));
-        job.proof = OwnerSecret.load(folder.resolve("one")).proof(job);
-
-        assertThat(OwnerSecret.load(folder.resolve("one")).isProvenBy(job)).isTrue();
-        assertThat(OwnerSecret.load(folder.resolve("two")).isProvenBy(job)).isFalse();
-    }
-
-    @Test
     void toString_always_saysNothingOfTheSecret() throws Exception {
         Path file = folder.resolve("local");
         OwnerSecret secret = OwnerSecret.load(file);
@@ -105,15 +71,6 @@ class OwnerSecretTest {
         String hex = HexFormat.of().formatHex(Files.readAllBytes(file));
         assertThat(hex).doesNotContain(secret.owner());
         assertThat(secret.toString()).isEqualTo("OwnerSecret[" + secret.owner() + "]");
-    }
-
-    private static TaskEntry task() {
-        TaskEntry task = TaskEntry.template(new UUID(1, 2), 7);
-        task.owner = "me";
-        task.sandbox = "jvm";
-        task.code = "aa";
-        task.task = new byte[] {1, 2, 3};
-        return task;
     }
 
     @Test

@@ -14,25 +14,9 @@ public final class Subtasks {
 
     private Subtasks() {}
 
-    /**
-     * Returns true to indicate that this worker supports packing subtasks. Workers of the first release do not have
-     * this class.
-     */
-    public static boolean arePacked() {
-        return true;
-    }
-
     /** Sets the function that packs the subtasks of the running task. */
     public static void packWith(UnaryOperator<byte[]> how) {
         packing = how;
-    }
-
-    /**
-     * Returns whether the running task has its program's class path. If so, objects are serialized between the task and
-     * its subtasks in the same way as between the task and its master.
-     */
-    public static boolean areOfProgram() {
-        return packing != null;
     }
 
     /** Clears the packing function before another task starts. */

@@ -3,20 +3,18 @@ package org.gridspace.travel;
 import java.util.Arrays;
 
 /**
- * The header that precedes the object graph of a result or exception. It consists of a magic number and space
- * for an authentication code, which proves that a worker of the program's own user wrote the result. Stateless.
+ * The header that precedes the object graph of a result or exception. It consists of a magic number and 32 unused
+ * bytes, which stored values and cached results also have. Stateless.
  */
 public final class ResultHeader {
     /** The length of the header in bytes. */
     public static final int BYTES = 36;
-    /** The offset of the authentication code in the header. */
-    public static final int PROOF_OFFSET = 4;
 
     private static final byte[] MAGIC = {'G', 'R', 1, 0};
 
     private ResultHeader() {}
 
-    /** Returns a header without an authentication code. */
+    /** Returns a new header. */
     public static byte[] blank() {
         return Arrays.copyOf(MAGIC, BYTES);
     }

@@ -3,13 +3,16 @@ package org.gridspace.client;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import net.jini.core.entry.Entry;
 import net.jini.core.lease.Lease;
+import net.jini.space.MatchSet;
 import org.gridspace.grid.Grid;
 import stranger.Goods.Call;
 import stranger.Goods.Scan;
@@ -20,9 +23,12 @@ final class StoredBacklog {
 
     /** These are names, because the stored entries must stay when a later release changes or deletes their classes. */
     private static final List<String> JOB_CLASSES = Stream.of(
-                    "JobSpecEntry", "CodeEntry", "QueuedTaskEntry", "TaskResultEntry", "StatusEntry", "TaskEntry")
+                    "JobSpecEntry", "CodeEntry", "QueuedTaskEntry", "TaskResultEntry", "StatusEntry")
             .map("org.gridspace.job."::concat)
             .toList();
+
+    /** The release 82ec8ff6e has also stored an entry of this class, which no longer exists. */
+    private static final String REMOVED_CLASS = "org.gridspace.job.TaskEntry";
 
     private StoredBacklog() {}
 
@@ -59,12 +65,29 @@ final class StoredBacklog {
         assertThat(claimAndCommit(space)).isEqualTo(new Call("ada", 2));
     }
 
-    /** Checks the job entries that {@link #create} has left. */
+    /** Checks that the job entries of {@link #create} are there, and that one whose class no longer exists does not end a listing. */
     static void requireJobEntries(RemoteSpace remote) throws Exception {
         assertThat(remote.client().census().get(30, SECONDS))
                 .filteredOn(count -> count.type().isJobEntry() && count.entries() == 1)
                 .extracting(count -> count.type().className())
-                .containsAll(JOB_CLASSES);
+                .containsAll(JOB_CLASSES)
+                .contains(REMOVED_CLASS);
+        MatchSet all = remote.contents(Collections.singletonList(null), null, Lease.FOREVER, Long.MAX_VALUE);
+        List<String> listed = new ArrayList<>();
+        for (String next = describeNext(all); next != null; next = describeNext(all)) {
+            listed.add(next);
+        }
+        assertThat(listed).containsAll(JOB_CLASSES).anyMatch(text -> text.contains(REMOVED_CLASS));
+    }
+
+    /** Returns a text that names the class of the next entry, or null at the end. */
+    private static String describeNext(MatchSet entries) throws Exception {
+        try {
+            Entry next = entries.next();
+            return next == null ? null : next.getClass().getName();
+        } catch (UnreadEntry e) {
+            return e.getMessage();
+        }
     }
 
     private static Call claimAndCommit(TypedSpace space) throws InterruptedException {

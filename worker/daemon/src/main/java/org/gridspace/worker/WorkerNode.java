@@ -29,7 +29,6 @@ import org.gridspace.common.QuantityFormat;
 import org.gridspace.discovery.MemberInfo;
 import org.gridspace.disk.ControlGroup;
 import org.gridspace.disk.UserFolder;
-import org.gridspace.grid.ProgramTravel;
 import org.gridspace.job.JobNeeds;
 import org.gridspace.job.OfferedJava;
 import org.gridspace.job.Owner;
@@ -415,7 +414,6 @@ public final class WorkerNode implements AutoCloseable {
                 MachineSharingSettings.UPLOAD_ATTRIBUTE,
                 config.lending().uploads().upload().toString());
         attributes.put("owner", admission.owner());
-        attributes.put(ProgramTravel.ATTRIBUTE, ProgramTravel.WHOLE);
         attributes.put(TaskQueues.ATTRIBUTE, TaskQueues.VERSION);
         attributes.put("missing", String.join("; ", sandbox.missing()));
         attributes.put(OfferedJava.ATTRIBUTE, javas());

@@ -1,27 +1,22 @@
 package org.gridspace.server.access;
 
 import java.util.List;
-import org.gridspace.job.AnnouncementEntry;
-import org.gridspace.job.AttestedResultEntry;
 import org.gridspace.job.ChunkHolderEntry;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.ControlEntry;
 import org.gridspace.job.ElementCountEntry;
-import org.gridspace.job.GrantedTaskEntry;
 import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobDetailsEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobKeyEntry;
 import org.gridspace.job.JobKeyRequestEntry;
 import org.gridspace.job.JobSpecEntry;
-import org.gridspace.job.LaterTaskEntry;
 import org.gridspace.job.LogEntry;
 import org.gridspace.job.OfferEntry;
 import org.gridspace.job.OutputEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.ThanksEntry;
 import org.gridspace.job.TimingEntry;
@@ -29,7 +24,6 @@ import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.task.JobBound;
 import org.gridspace.task.SharedEntry;
-import org.gridspace.task.SubtaskResult;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.task.TaskAttempt;
 import org.gridspace.task.TaskCheckpoint;
@@ -41,12 +35,12 @@ enum EntryKind {
     APPLICATION,
     /** The null template or {@link JobBound}, which match both application entries and job entries. */
     SUPERTYPE,
-    /** An unknown subclass of a job entry class, or a class with the name of one but with other fields. */
+    /** Any other type in the packages of job entries or below such a type, including stored entries whose class no longer exists. */
     IMITATION,
     JOB(JobEntry.class, JobSpecEntry.class),
-    TASK(QueuedTaskEntry.class, TaskEntry.class, LaterTaskEntry.class, GrantedTaskEntry.class),
-    RESULT(ResultEntry.class, TaskResultEntry.class, AttestedResultEntry.class),
-    SUBTASK_RESULT(SubtaskResultEntry.class, SubtaskResult.class),
+    TASK(QueuedTaskEntry.class),
+    RESULT(ResultEntry.class, TaskResultEntry.class),
+    SUBTASK_RESULT(SubtaskResultEntry.class),
     OUTPUT(OutputEntry.class),
     ATTEMPT(TaskAttempt.class),
     CHECKPOINT(TaskCheckpoint.class),
@@ -65,7 +59,7 @@ enum EntryKind {
     CHUNK_HOLDER(ChunkHolderEntry.class),
     THANKS(ThanksEntry.class),
     /** Entries that only the masters of early releases wrote, and that a space may still store. */
-    DESCRIPTION(AnnouncementEntry.class, InputEntry.class);
+    DESCRIPTION(InputEntry.class);
 
     @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
     private final List<Class<?>> classes;

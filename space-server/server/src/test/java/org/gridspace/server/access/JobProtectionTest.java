@@ -15,7 +15,6 @@ import org.gridspace.entry.PackedEntry;
 import org.gridspace.entry.PackedFields;
 import org.gridspace.job.CodeEntry;
 import org.gridspace.job.ControlEntry;
-import org.gridspace.job.GrantedTaskEntry;
 import org.gridspace.job.InputEntry;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.JobIds;
@@ -27,13 +26,13 @@ import org.gridspace.job.OutputEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.ResultEntry;
 import org.gridspace.job.StatusEntry;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.TaskResultEntry;
 import org.gridspace.job.ThanksEntry;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.keys.Role;
+import org.gridspace.server.RemovedJobEntries;
 import org.gridspace.task.SharedEntry;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.task.TaskAttempt;
@@ -107,12 +106,9 @@ class JobProtectionTest extends JobScenario {
     @EnumSource(names = {"LENDER", "WORKER", "USER"})
     void entriesOfAnotherOwnersJob_cannotBeWrittenTakenOrLocked(Role role) throws Exception {
         RawSession member = open(role);
-        var grant = new GrantedTaskEntry();
-        grant.job = job;
         for (Entry entry : List.of(
                 JobEntry.template(job),
                 task(job, 1),
-                grant,
                 ControlEntry.cancelJob(job),
                 CodeEntry.template(job, "hash", 0),
                 InputEntry.template(job, "input"),
@@ -430,18 +426,18 @@ class JobProtectionTest extends JobScenario {
 
     @ParameterizedTest
     @EnumSource(names = {"LENDER", "WORKER", "USER"})
-    @SuppressWarnings("deprecation")
     void storedJobOfAnEarlyRelease_isOnlyAnAdministratorsToChange(Role role) throws Exception {
         UUID old = UUID.randomUUID();
         RawSession member = open(role);
         long entry = admin.put(JobEntry.template(old));
-        admin.put(TaskEntry.template(old, 0));
+        Template task = admin.template(RemovedJobEntries.task(old));
 
         assertDenied(member.write(JobEntry.template(UUID.randomUUID())));
         assertDenied(member.write(ResultEntry.of(old, 0, ResultEntry.Kind.CANCELLED)));
         assertDenied(member.write(OfferEntry.template(old), 3_000));
-        assertDenied(member.match(MatchKind.TAKE, 0, member.template(new TaskEntry()), LONG));
+        assertDenied(member.ask(n -> new Request.Write(n, 0, new NewEntry(task.typeId(), task.fields(), LONG))));
+        assertDenied(member.match(MatchKind.TAKE, 0, task, LONG));
         assertDenied(member.cancel(entry));
-        assertAccepted(admin.take(TaskEntry.template(old, 0)));
+        assertThat(admin.match(MatchKind.TAKE, 0, task, 0)).isInstanceOf(Reply.NothingFound.class);
     }
 }

@@ -16,7 +16,6 @@ import org.gridspace.job.TaskQueues;
 import org.gridspace.job.WorkerOfferEntry;
 import org.gridspace.keys.Role;
 import org.gridspace.task.SharedEntry;
-import org.gridspace.task.SubtaskResult;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.task.TaskAttempt;
 import org.gridspace.task.TaskCheckpoint;
@@ -113,7 +112,6 @@ class LenderLimitsTest extends JobScenario {
         task.put(subtask(job, 0, 7));
         long twin = lender.lease(subtask(job, 0, 7));
         assertDenied(lender.commit(twin, SubtaskResultEntry.template(job, 1, 7)));
-        assertDenied(lender.commit(twin, SubtaskResult.template(job, 7)));
         SubtaskResultEntry anyRoot = SubtaskResultEntry.template(job, 1, 7);
         anyRoot.root = null;
         assertDenied(lender.commit(twin, anyRoot));

@@ -39,7 +39,6 @@ import org.gridspace.job.WorkerReportEntry;
 import org.gridspace.keys.Role;
 import org.gridspace.server.contract.Note;
 import org.gridspace.task.JobBound;
-import org.gridspace.task.SubtaskResult;
 import org.gridspace.task.SubtaskResultEntry;
 import org.gridspace.vocabulary.ChunkHash;
 import org.gridspace.vocabulary.ConditionalEntry;
@@ -76,20 +75,16 @@ class LenderRightsTest extends JobScenario {
      * timings that name the lender's worker in {@link TimingRightsTest}, and complete holder entries in {@link ChunkHolderRightsTest}.
      */
     private static final String ENTRIES = """
-            AnnouncementEntry   |                    |                    |
-            AttestedResultEntry |                    |                    |
             ChunkHolderEntry    |                    |                    |
             CodeEntry           |                    | read               |
             ControlEntry        |                    | read               |
             ElementCountEntry   |                    |                    |
-            GrantedTaskEntry    |                    |                    |
             InputEntry          |                    |                    |
             JobDetailsEntry     |                    |                    |
             JobEntry            | read list notify   | read list notify   |
             JobKeyEntry         | read               | read               |
             JobKeyRequestEntry  | write              | write commit       |
             JobSpecEntry        | read list notify   | read list notify   |
-            LaterTaskEntry      |                    |                    |
             LogEntry            |                    |                    |
             OfferEntry          |                    |                    |
             OutputEntry         |                    | write commit       |
@@ -97,11 +92,9 @@ class LenderRightsTest extends JobScenario {
             ResultEntry         |                    |                    |
             SharedEntry         |                    |                    | read take batch write
             StatusEntry         |                    |                    |
-            SubtaskResult       |                    |                    |
             SubtaskResultEntry  |                    |                    | read take batch
             TaskAttempt         |                    | write commit       |
             TaskCheckpoint      |                    |                    | read take batch write
-            TaskEntry           |                    |                    |
             TaskProgress        |                    |                    | read take batch write
             TaskResultEntry     |                    | commit             |
             ThanksEntry         |                    |                    |
@@ -189,8 +182,6 @@ class LenderRightsTest extends JobScenario {
         }
         if (entry instanceof WorkerReportEntry report) {
             report.worker = workerOf(Role.LENDER);
-        } else if (entry instanceof SubtaskResult result) {
-            result.subtask = 9L;
         } else if (entry instanceof SubtaskResultEntry result) {
             result.root = 0;
             result.subtask = 9L;
@@ -205,8 +196,8 @@ class LenderRightsTest extends JobScenario {
             task = subtask(job, 0, 9);
         } else if (entry instanceof TaskResultEntry) {
             task = task(job, 0);
-        } else if (entry instanceof SubtaskResult || entry instanceof ResultEntry) {
-            return ada.put(tile(job)); // nobody can write these obsolete results
+        } else if (entry instanceof ResultEntry) {
+            return ada.put(tile(job)); // nobody can write a result of the base class
         } else {
             return ada.put(entry);
         }

@@ -28,9 +28,9 @@ import org.gridspace.job.JobNeeds;
 import org.gridspace.job.JobSpecEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.StatusEntry;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.job.TaskQueues;
 import org.gridspace.job.ThanksEntry;
+import org.gridspace.server.RemovedJobEntries;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
@@ -196,11 +196,10 @@ class DemandMonitorTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation")
     void storedJob_ofAnEarlyRelease_callsNoWorker() throws Exception {
         UUID old = UUID.randomUUID();
         write(JobEntry.template(old));
-        write(TaskEntry.template(old, 0));
+        client.writePacked(RemovedJobEntries.task(old), LONG).get();
         write(spec());
         write(task(job, 0));
 

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import net.jini.core.lease.Lease;
 import org.gridspace.client.RemoteSpace;
 import org.gridspace.client.SpaceClient;
-import org.gridspace.job.TaskEntry;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.server.contract.Note;
 import org.gridspace.vocabulary.MatchKind;
 import org.gridspace.vocabulary.Template;
@@ -62,7 +62,7 @@ class FloodTest {
         ConnectionLimits limits = ConnectionLimits.standard();
         server = SpaceServer.start(new SpaceServerConfig("flooded", "127.0.0.1", 0, UUID.randomUUID(), limits));
         var space = new RemoteSpace(server.address());
-        var large = new TaskEntry();
+        var large = new QueuedTaskEntry();
         large.task = new byte[2 << 20];
         space.write(large, null, Lease.FOREVER);
         long before = directBytes();
@@ -80,7 +80,8 @@ class FloodTest {
         }
 
         closeAll();
-        assertThat(((TaskEntry) space.take(new TaskEntry(), null, 0)).task).hasSize(2 << 20);
+        assertThat(((QueuedTaskEntry) space.take(new QueuedTaskEntry(), null, 0)).task)
+                .hasSize(2 << 20);
         space.client().close();
     }
 

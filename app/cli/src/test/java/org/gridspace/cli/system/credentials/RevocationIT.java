@@ -216,7 +216,6 @@ class RevocationIT {
         job.job = JobIds.create(otherUser.client().credentials());
         job.owner = secret.owner();
         job.keyId = JobKey.derive(job.job, null, secret).id();
-        job.proof = secret.proof(job);
         job.attestation = Owner.attest(signer, job.statement());
         return new JobDescriptor(worker, job.job, job, secret).isOwn();
     }

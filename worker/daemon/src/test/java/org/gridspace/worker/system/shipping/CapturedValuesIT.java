@@ -34,8 +34,8 @@ import org.gridspace.grid.GridExecutor;
 import org.gridspace.grid.GridFuture;
 import org.gridspace.grid.JobOptions;
 import org.gridspace.grid.TaskOutput;
+import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.job.TaskBatch;
-import org.gridspace.job.TaskEntry;
 import org.gridspace.task.GridCallable;
 import org.gridspace.testkit.CompiledSources;
 import org.gridspace.travel.value.MutationDetector;
@@ -154,7 +154,7 @@ class CapturedValuesIT {
                         WireLimits.CHUNK_BYTES,
                         MIN_NEW_BYTES,
                         BlobStore.MIN_BLOB_BYTES,
-                        TaskEntry.MAX_BYTES)
+                        QueuedTaskEntry.MAX_BYTES)
                 .distinct()
                 .flatMap(threshold -> IntStream.of(threshold - threshold / 10, threshold + threshold / 10));
     }
