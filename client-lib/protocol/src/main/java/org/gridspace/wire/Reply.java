@@ -34,15 +34,8 @@ public sealed interface Reply {
         }
     }
 
-    /**
-     * Reports that the request was rejected and had no effect. {@code detail} is the text as it is stored and sent;
-     * show {@link #message()} to users instead.
-     */
+    /** Reports that the request was rejected and had no effect. {@code detail} is the explanation for users. */
     record Refused(long sequence, Refusal reason, String detail) implements Reply {
-        /** Returns the explanation for users, which is the detail itself unless the detail needs translation. */
-        public String message() {
-            return RefusalMessages.of(detail);
-        }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {

@@ -20,7 +20,7 @@ final class RefusalTranslator {
             return new RemoteException(
                     "the space sent an unexpected reply: " + reply.getClass().getSimpleName());
         }
-        String message = refused.message();
+        String message = refused.detail();
         return switch (refused.reason()) {
             case UNKNOWN_LEASE -> new UnknownLeaseException(message);
             case UNKNOWN_TRANSACTION -> new HoldLost(message);

@@ -95,9 +95,9 @@ public final class ChunkConnection implements AutoCloseable {
                 known = await(this);
             }
             if (known instanceof Reply.Refused refused) {
-                var refusal = new Refused(place + ": " + refused.message(), refused.reason() == Refusal.UNREACHABLE);
+                var refusal = new Refused(place + ": " + refused.detail(), refused.reason() == Refusal.UNREACHABLE);
                 if (refused.reason() == Refusal.DENIED) {
-                    refusal.initCause(new PolicyDenied(refused.message()));
+                    refusal.initCause(new PolicyDenied(refused.detail()));
                 }
                 throw refusal;
             }

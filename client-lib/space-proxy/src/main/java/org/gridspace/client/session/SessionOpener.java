@@ -131,7 +131,7 @@ final class SessionOpener {
         if (reply instanceof Reply.Refused refused) {
             return refused.reason() == Refusal.SESSION_ENDED
                     ? new SessionEndedException("the space has ended the session")
-                    : new IOException("the space refused the session: " + refused.reason() + " " + refused.message());
+                    : new IOException("the space refused the session: " + refused.reason() + " " + refused.detail());
         } else if (reply instanceof Reply.Farewell farewell) {
             return farewell.reason() == CloseReason.ELSEWHERE
                     ? new ReplicaNotLeaderException(hasLeader)

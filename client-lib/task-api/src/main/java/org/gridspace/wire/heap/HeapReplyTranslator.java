@@ -46,7 +46,7 @@ public final class HeapReplyTranslator {
 
     private static HeapFailure failure(Reply reply) {
         return reply instanceof Reply.Refused refused
-                ? new HeapFailure(reason(refused.reason()), refused.message(), null)
+                ? new HeapFailure(reason(refused.reason()), refused.detail(), null)
                 : new HeapFailure(
                         Reason.UNREACHABLE,
                         "unexpected reply from the space: " + reply.getClass().getSimpleName(),

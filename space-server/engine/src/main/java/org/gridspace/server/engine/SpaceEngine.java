@@ -1,7 +1,5 @@
 package org.gridspace.server.engine;
 
-import static org.gridspace.server.engine.entries.RequestValidator.refused;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Set;
@@ -46,7 +44,6 @@ import org.gridspace.server.engine.work.SessionCommandHandler;
 import org.gridspace.server.engine.work.SessionRequestDispatcher;
 import org.gridspace.server.engine.work.SpaceState;
 import org.gridspace.server.engine.work.TerminationHandler;
-import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -377,7 +374,7 @@ public final class SpaceEngine {
         Operation request = command.request();
         Session session = sessions.get(command.session());
         if (session == null) {
-            return refused(Refusal.SESSION_ENDED, "no such session");
+            return Outcome.Refused.SESSION_ENDED;
         }
         state.history().actAs(session);
         Outcome before = requestWork.before(request, session);
@@ -404,7 +401,7 @@ public final class SpaceEngine {
         if (command instanceof IdempotentCommand plain) {
             Session session = sessions.get(plain.session());
             if (session == null && plain.session() != 0) {
-                return refused(Refusal.SESSION_ENDED, "no such session");
+                return Outcome.Refused.SESSION_ENDED;
             }
             state.history().actAs(session);
             SessionScope scope = session == null ? null : session.scope();

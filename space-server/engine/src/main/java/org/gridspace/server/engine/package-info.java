@@ -8,9 +8,6 @@
  * the JDK's collections, fastutil, {@code org.gridspace.entry}, {@code org.gridspace.insight},
  * {@code org.gridspace.vocabulary}, the requests in {@code org.gridspace.wire}, and {@code org.gridspace.server.bytes}.
  * It must not use I/O, threads, clocks, random numbers or logging, which the architecture tests check.
- *
- * <p>The texts of refusals are stored identifiers that must never change; the messages that users see for them are in
- * {@code org.gridspace.wire.RefusalMessages}.
  */
 @NullMarked
 package org.gridspace.server.engine;

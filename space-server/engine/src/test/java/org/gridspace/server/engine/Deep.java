@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import org.gridspace.server.engine.command.Outcome;
 
 /**
  * Formats records as text, including the contents of their arrays, so that the output of two engines can be compared.
@@ -27,12 +28,14 @@ final class Deep {
 
     private static String record(Object value) {
         var text = new StringBuilder(value.getClass().getSimpleName()).append('(');
+        boolean isRefusal = value.getClass().getName().equals(Outcome.Refused.class.getName());
         try {
             for (RecordComponent component : value.getClass().getRecordComponents()) {
                 var accessor = component.getAccessor();
                 accessor.setAccessible(true);
                 Object part = accessor.invoke(value);
-                if (part != null) { // omit nulls: an earlier release may lack the component
+                // An earlier release may lack a component that is null, and may word a refusal differently.
+                if (part != null && !(isRefusal && part instanceof String)) {
                     text.append(component.getName())
                             .append('=')
                             .append(text(part))

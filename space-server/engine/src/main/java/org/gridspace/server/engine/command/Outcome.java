@@ -355,6 +355,29 @@ public sealed interface Outcome permits Outcome.Transient, Outcome.Retained {
         }
     }
 
-    /** The command was refused and changed nothing. */
-    record Refused(Refusal reason, String detail) implements Transient {}
+    /** The command was refused and changed nothing. Users see the detail, which is not stored and may change. */
+    record Refused(Refusal reason, String detail) implements Transient {
+        public static final Refused TOO_MANY_ENTRIES = new Refused(
+                Refusal.BAD_REQUEST,
+                "the request has more entries than the space accepts at once; split it into several requests");
+        public static final Refused TOO_MANY_TYPES = new Refused(
+                Refusal.LIMIT,
+                "the space has reached its limit on the number of entry classes; use a class that it already has, or another space");
+        public static final Refused TOO_MANY_SESSIONS = new Refused(
+                Refusal.LIMIT, "the space has reached its limit on the sessions of clients and tasks; try again later");
+        public static final Refused TOO_MANY_TRANSACTIONS = new Refused(
+                Refusal.LIMIT,
+                "the space has reached its limit on open transactions and held entries; try again when some have ended");
+        public static final Refused TOO_MANY_WAITING = new Refused(
+                Refusal.LIMIT, "the space has reached its limit on waiting requests; try again when some have ended");
+        public static final Refused LEASE_NOT_POSITIVE =
+                new Refused(Refusal.BAD_REQUEST, "the lease duration must be positive");
+        public static final Refused TRANSACTION_ID_UNAVAILABLE =
+                new Refused(Refusal.BAD_REQUEST, "the requested transaction ID is already in use or is out of range");
+        public static final Refused NEEDS_TWO_PHASE_COMMIT = new Refused(
+                Refusal.BAD_REQUEST,
+                "the transaction uses two-phase commit, so it must be committed through its transaction manager");
+        public static final Refused SESSION_ENDED =
+                new Refused(Refusal.SESSION_ENDED, "the client's session with the space has expired or was closed");
+    }
 }

@@ -19,9 +19,7 @@ import org.gridspace.vocabulary.Template;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates the entries and templates that clients send, and compiles templates for matching. The messages with which
- * it refuses a request are stored and serve as identifiers, so they must never change;
- * {@code org.gridspace.wire.RefusalMessages} translates them for users.
+ * Validates the entries and templates that clients send, and compiles templates for matching.
  */
 public final class RequestValidator {
     /**
@@ -72,7 +70,7 @@ public final class RequestValidator {
     /** Returns the reason why the entries cannot be written as one batch, or null if they are valid. */
     public Outcome.@Nullable Refused refusalOfAll(List<NewEntry> entries) {
         if (entries.size() > limits.batchEntries()) {
-            return refused(Refusal.BAD_REQUEST, "too many entries");
+            return Outcome.Refused.TOO_MANY_ENTRIES;
         }
         for (NewEntry entry : entries) {
             Outcome.Refused refusal = refusalOf(entry);
@@ -93,13 +91,17 @@ public final class RequestValidator {
             return malformed();
         }
         if (template.conditions().size() > RequestLimits.CONDITIONS) {
-            return refused(Refusal.BAD_REQUEST, "too many conditions");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "a template cannot have more than " + RequestLimits.CONDITIONS + " conditions");
         }
         for (Condition condition : template.conditions()) {
             if (condition.field() < 0
                     || condition.field() >= type.fieldCount()
                     || condition.value().length > PackedFields.MAX_BYTES) {
-                return refused(Refusal.BAD_REQUEST, "a condition on a field that isn't there");
+                return refused(
+                        Refusal.BAD_REQUEST,
+                        "a condition refers to a field that the entry type does not have, or its value is too large");
             } else if (condition.isOrder() && level.getAsInt() < FeatureLevel.CONSUMERS) {
                 return refused(Refusal.BAD_REQUEST, "an order by a field requires feature level 6");
             }
@@ -110,7 +112,9 @@ public final class RequestValidator {
     /** Returns the reason why the templates cannot be used in one request, or null if they are valid. */
     public Outcome.@Nullable Refused refusalOfTemplates(List<Template> templates) {
         if (templates.isEmpty() || templates.size() > RequestLimits.TEMPLATES) {
-            return refused(Refusal.BAD_REQUEST, "no template, or too many");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the request must have between 1 and " + RequestLimits.TEMPLATES + " templates");
         }
         for (Template template : templates) {
             Outcome.Refused refusal = refusalOf(template);
@@ -140,7 +144,10 @@ public final class RequestValidator {
     /** Returns a refusal if one request could need too many scans for the given valid templates, and otherwise null. */
     public Outcome.@Nullable Refused refusalOfScans(List<Template> templates) {
         return templates.size() > MAX_SCANS && needsTooManyScans(templates)
-                ? refused(Refusal.BAD_REQUEST, "too many templates with conditions or of different shapes")
+                ? refused(
+                        Refusal.BAD_REQUEST,
+                        "the request has too many templates that have conditions, or that differ in their type or in which"
+                                + " fields are set; split it into several requests")
                 : null;
     }
 
@@ -211,23 +218,28 @@ public final class RequestValidator {
     }
 
     public static Outcome.Refused malformed() {
-        return refused(Refusal.BAD_REQUEST, "fields that don't fit the type");
+        return refused(
+                Refusal.BAD_REQUEST, "the fields of the entry or template are too large or do not match its type");
     }
 
     public static Outcome.Refused badLease() {
-        return refused(Refusal.BAD_REQUEST, "a lease is longer than nothing");
+        return Outcome.Refused.LEASE_NOT_POSITIVE;
     }
 
     public static Outcome.Refused unknownLease() {
-        return refused(Refusal.UNKNOWN_LEASE, "nothing has this lease");
+        return refused(
+                Refusal.UNKNOWN_LEASE,
+                "the lease has expired, was cancelled or does not exist; renew a lease before it expires, or request a longer one");
     }
 
     public static Outcome.Refused unknownType() {
-        return refused(Refusal.UNKNOWN_TYPE, "no such type");
+        return refused(Refusal.UNKNOWN_TYPE, "the entry type is not defined in the space");
     }
 
     public static Outcome.Refused unknownTransaction(long id) {
-        return refused(Refusal.UNKNOWN_TRANSACTION, "no transaction " + id + " of this session");
+        return refused(
+                Refusal.UNKNOWN_TRANSACTION,
+                "transaction " + id + " does not exist, has ended or belongs to another session; begin a new one");
     }
 
     public static Outcome.Refused refused(Refusal reason, String detail) {

@@ -121,14 +121,15 @@ public final class HeapNodeTable {
         var made = new LongOpenHashSet();
         for (HeapChange change : changes) {
             if (!changed.add(change.node())) {
-                return new Problem(Refusal.BAD_REQUEST, "two changes of one node");
+                return new Problem(
+                        Refusal.BAD_REQUEST, "the request contains two changes to the same shared object or array");
             }
             if (change instanceof HeapChange.Made) {
                 made.add(change.node());
             }
         }
         if (nodes.size() + made.size() > HeapLimits.NODES) {
-            return new Problem(Refusal.LIMIT, "one job, or one name, has at most 1,000,000 shared objects");
+            return new Problem(Refusal.LIMIT, "a job or a name cannot have more than 1,000,000 shared objects");
         }
         long more = 0;
         for (HeapChange change : changes) {
@@ -148,8 +149,7 @@ public final class HeapNodeTable {
         boolean fits = more <= 0 || weight + more <= HeapLimits.BYTES;
         return fits || hasCapacityFor(changes)
                 ? null
-                : new Problem(
-                        Refusal.LIMIT, "the shared objects of one job, or of one name, have at most 512 MB together");
+                : new Problem(Refusal.LIMIT, "the shared objects of a job or a name cannot exceed 512 MiB in total");
     }
 
     private boolean hasCapacityFor(List<HeapChange> changes) {
@@ -171,11 +171,18 @@ public final class HeapNodeTable {
                 && made.type().length() <= HeapLimits.TYPE;
         return node == null && made.node() != 0 && fits
                 ? null
-                : new Problem(Refusal.BAD_REQUEST, "a node that can't be, or is there");
+                : new Problem(
+                        Refusal.BAD_REQUEST,
+                        "cannot create the shared object or array: its ID is invalid or already in use, its length is out of"
+                                + " range, or its type name is too long");
     }
 
     private static @Nullable Problem problemOf(@Nullable HeapNode node) {
-        return node == null ? new Problem(Refusal.UNKNOWN_NODE, "a node that is written isn't there") : null;
+        return node == null
+                ? new Problem(
+                        Refusal.UNKNOWN_NODE,
+                        "cannot write to a shared object or array that does not exist or has been removed")
+                : null;
     }
 
     private @Nullable Problem problemOf(HeapChange change, @Nullable HeapNode node, LongOpenHashSet made) {
@@ -185,18 +192,24 @@ public final class HeapNodeTable {
         for (HeapPart part : change.parts()) {
             if (kind == HeapKind.BLOCK) {
                 if (part.at() < 0 || part.bound() || (long) part.at() + part.bytes().length > length) {
-                    return new Problem(Refusal.BAD_REQUEST, "bytes beyond those of a node");
+                    return new Problem(
+                            Refusal.BAD_REQUEST,
+                            "the write to a shared array is outside the array's bounds or is otherwise invalid");
                 }
                 continue;
             }
             length += grows && part.at() == length ? 1 : 0;
             if (part.at() < 0 || part.at() >= length || part.bytes().length > HeapLimits.SLOT) {
-                return new Problem(Refusal.BAD_REQUEST, "a slot that can't be");
+                return new Problem(
+                        Refusal.BAD_REQUEST,
+                        "the write to a shared object or array has an index that is out of range, or a value that is too large");
             }
             if (HeapReference.isArrayReference(part.bytes())) {
                 long target = HeapReference.node(part.bytes());
                 if (isMissing(target, made)) {
-                    return new Problem(Refusal.UNKNOWN_NODE, "an array that is referred to isn't there");
+                    return new Problem(
+                            Refusal.UNKNOWN_NODE,
+                            "cannot store a reference to a shared array that does not exist or has been removed");
                 }
             }
         }
@@ -210,7 +223,8 @@ public final class HeapNodeTable {
     private @Nullable Problem problemOfObjects(List<HeapPart> parts, LongOpenHashSet made) {
         for (HeapPart part : parts) {
             if (!part.bound() && !HeapReference.allReferencesMatch(part.bytes(), target -> !isMissing(target, made))) {
-                return new Problem(Refusal.UNKNOWN_NODE, "a shared object that is referred to isn't there any more");
+                return new Problem(
+                        Refusal.UNKNOWN_NODE, "cannot store a reference to a shared object that has been removed");
             }
         }
         return null;

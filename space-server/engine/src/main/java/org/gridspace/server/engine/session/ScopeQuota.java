@@ -45,7 +45,10 @@ public final class ScopeQuota {
                     : SpaceTime.after(nowMillis, PAUSE_MILLIS);
         }
         if (!hasRoom(entries, moreBytes)) {
-            throw new OutOfScopeException(Refusal.LIMIT, "too many entries, or bytes of them, are there for this job");
+            throw new OutOfScopeException(
+                    Refusal.LIMIT,
+                    "the write would exceed the limit on the number or total size of the entries that a job's tasks may"
+                            + " have in the space; take the entries that are no longer needed");
         }
     }
 

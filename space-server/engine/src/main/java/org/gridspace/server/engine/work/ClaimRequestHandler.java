@@ -70,7 +70,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
                     Refusal.BAD_REQUEST,
                     "a limit for each group requires feature level 8, groups and a number in range");
         } else if (state.transactions().isFull()) {
-            return refused(Refusal.LIMIT, "too many transactions");
+            return Outcome.Refused.TOO_MANY_TRANSACTIONS;
         }
         return state.matcher()
                 .takeBatch(
@@ -166,7 +166,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         } else if (request.claim() != 0 && (claim == null || claim.claim() == null)) {
             return unknownTransaction(request.claim());
         } else if (claim != null && claim.commitProtocol() != null) {
-            return refused(Refusal.BAD_REQUEST, "not alone this session's to commit");
+            return Outcome.Refused.NEEDS_TWO_PHASE_COMMIT;
         }
         return new Outcome.Committed(write(session).apply(claim, request.entries()));
     }
@@ -328,7 +328,7 @@ final class ClaimRequestHandler implements OperationHandlers.Claims<Session, Out
         if (state.context().level() < FeatureLevel.CONDITIONS) {
             return needsConditions();
         } else if (entries.size() > state.limits().batchEntries()) {
-            return refused(Refusal.BAD_REQUEST, "too many entries");
+            return Outcome.Refused.TOO_MANY_ENTRIES;
         }
         var templates = new ArrayList<Template>(0);
         for (ConditionalEntry each : entries) {

@@ -32,7 +32,6 @@ import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.Transaction;
 import org.gridspace.server.engine.session.TransactionTable;
 import org.gridspace.vocabulary.MatchKind;
-import org.gridspace.vocabulary.Refusal;
 import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Operation;
 import org.gridspace.wire.Request;
@@ -90,7 +89,7 @@ public final class EntryMatcher {
             Request.Match request, CompiledTemplate pattern, Session session, @Nullable Transaction transaction) {
         MatchParameters parameters = MatchParameters.of(request, session);
         if (request.holdMillis() > 0 && transactions.isFull()) {
-            return new Outcome.Refused(Refusal.LIMIT, "too many transactions");
+            return Outcome.Refused.TOO_MANY_TRANSACTIONS;
         }
         if (parameters.takes()) {
             noteTaker(session, pattern, parameters);
@@ -130,7 +129,7 @@ public final class EntryMatcher {
             Session session,
             @Nullable Transaction transaction) {
         if (waits.isFull()) {
-            return new Outcome.Refused(Refusal.LIMIT, "too many blocked requests");
+            return Outcome.Refused.TOO_MANY_WAITING;
         }
         waits.add(
                 parameters,

@@ -63,7 +63,7 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
             return refusal;
         }
         if (request.entries().isEmpty()) {
-            return refused(Refusal.BAD_REQUEST, "a batch of nothing");
+            return refused(Refusal.BAD_REQUEST, "a batch write must contain at least one entry");
         }
         Transaction transaction = transactions.get(session, request.transaction());
         if (request.transaction() != 0 && transaction == null) {
@@ -86,7 +86,10 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
         if (request.timeoutMillis() < 0
                 || request.holdMillis() < 0
                 || holds && (request.transaction() != 0 || !request.kind().takes())) {
-            return refused(Refusal.BAD_REQUEST, "a negative time, or a hold that is no plain take");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the timeout and the lease of a held entry must not be negative, and only a take outside a transaction"
+                            + " can hold an entry");
         }
         Outcome.Refused refusal = validator.refusalOfSearch(request.template(), StoredVersions.Search.LIVING);
         if (refusal != null) {
@@ -104,7 +107,9 @@ final class EntryRequestHandler implements OperationHandlers.Entries<Session, Ou
     @Override
     public Outcome takeBatch(Request.TakeBatch request, Session session) {
         if (request.timeoutMillis() < 0 || request.maxEntries() <= 0) {
-            return refused(Refusal.BAD_REQUEST, "a negative time, or a batch of nothing");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "a batch take must request at least one entry, and its timeout must not be negative");
         }
         Outcome.Refused refusal = validator.refusalOfSearch(request.templates());
         if (refusal != null) {

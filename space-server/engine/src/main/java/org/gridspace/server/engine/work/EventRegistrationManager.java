@@ -77,7 +77,9 @@ public final class EventRegistrationManager {
             Session session,
             @Nullable Transaction transaction) {
         if (grants.isFull()) {
-            return new Outcome.Refused(Refusal.LIMIT, "too many registrations");
+            return new Outcome.Refused(
+                    Refusal.LIMIT,
+                    "the space has reached its limit on event registrations; cancel the leases of unused ones");
         }
         long expiresAt = SpaceTime.after(context.nowMillis(), request.leaseMillis());
         var registration = new Registration(grants.nextId(), request.kind(), patterns, session, transaction, expiresAt);
@@ -222,7 +224,10 @@ public final class EventRegistrationManager {
      */
     public Outcome inherit(Request.InheritRegistrations request, Session successor, SessionTable sessions) {
         if (context.level() < 2) {
-            return new Outcome.Refused(Refusal.BAD_REQUEST, "registrations end with their session");
+            return new Outcome.Refused(
+                    Refusal.BAD_REQUEST,
+                    "the space cannot transfer event registrations to a new session at its current feature level; upgrade"
+                            + " all hosts of the space");
         }
         var earlier = new SessionId(request.idHigh(), request.idLow());
         Session open = sessions.get(earlier);

@@ -60,10 +60,10 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
             return enlisted(known, session.originOf(request), session);
         }
         if (!transactions.isFree(request.transaction())) {
-            return new Outcome.Refused(Refusal.BAD_REQUEST, "this number can't be had");
+            return Outcome.Refused.TRANSACTION_ID_UNAVAILABLE;
         }
         if (transactions.isFull()) {
-            return new Outcome.Refused(Refusal.LIMIT, "too many transactions");
+            return Outcome.Refused.TOO_MANY_TRANSACTIONS;
         }
         var part = new ExternalTransaction(form);
         Transaction transaction = transactions.enlist(
@@ -318,6 +318,7 @@ public final class ExternalTransactionParticipant implements Transaction.CommitP
     }
 
     private static Outcome unknown() {
-        return new Outcome.Refused(Refusal.UNKNOWN_TRANSACTION, "the space takes no part in this transaction");
+        return new Outcome.Refused(
+                Refusal.UNKNOWN_TRANSACTION, "the space has not joined this transaction, or has already finished it");
     }
 }

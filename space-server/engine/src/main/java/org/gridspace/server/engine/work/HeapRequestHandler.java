@@ -30,7 +30,8 @@ import org.gridspace.wire.OperationHandlers;
  */
 final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outcome> {
     private static final String TOO_MANY =
-            "a space has room for 10,000 names, and jobs with shared objects, at a time; a name goes a minute after its last use";
+            "the space has reached its combined limit of 10,000 names in use and jobs with shared objects; a name"
+                    + " is released one minute after its last use, unless it is kept or has contents";
 
     private final SharedHeapTable heaps;
     private final LockTable locks;
@@ -52,7 +53,10 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
         if (context.level() < 2) {
             return levelTooLow();
         } else if (context.level() < 3 && step.holder() != 0) {
-            return refused(Refusal.BAD_REQUEST, "the space doesn't know holders yet");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the space does not support garbage collection of shared objects at its current feature level; upgrade"
+                            + " all hosts of the space");
         }
         SharedHeap known = heaps.get(step.heap());
         if (known == null && (step.leaseMillis() <= 0 || step.epoch() > 0)) {
@@ -67,7 +71,7 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
         }
         boolean waits = request.timeoutMillis() > 0;
         if (refusal == null && waits && locks.waitCount() >= maxWaits) {
-            refusal = refused(Refusal.LIMIT, "too many blocked requests");
+            refusal = Outcome.Refused.TOO_MANY_WAITING;
         }
         if (refusal != null) {
             return refusal;
@@ -195,11 +199,13 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
     static Outcome read(SharedHeap heap, HeapReading reading) {
         HeapNode node = heap.nodes().get(reading.node());
         if (node == null) {
-            return refused(Refusal.UNKNOWN_NODE, "no such node, or no longer");
+            return refused(Refusal.UNKNOWN_NODE, "the shared object or array does not exist or has been removed");
         } else if (node.version() != reading.version()) {
-            return refused(Refusal.NODE_CHANGED, "the node has changed");
+            return refused(Refusal.NODE_CHANGED, "the shared object or array has changed since the requested version");
         } else if (reading.from() < 0 || reading.from() > node.length() || reading.since() < 0) {
-            return refused(Refusal.BAD_REQUEST, "a stretch that can't be");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the requested position or version of the shared object or array is out of range");
         }
         var content = new NodeReadBuffer(reading.since(), HeapLimits.SEGMENT_BYTES);
         int next = node.gather(reading.from(), content);
@@ -213,14 +219,15 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
         } else if (request.leaseMillis() <= 0) {
             return badLease();
         } else if (request.name().isEmpty() || request.name().length() > HeapLimits.NAME) {
-            return refused(Refusal.BAD_REQUEST, "no name of a heap");
+            return refused(
+                    Refusal.BAD_REQUEST, "the name of a shared heap must have 1 to " + HeapLimits.NAME + " characters");
         }
         SharedHeap known = heaps.named(request.name());
         if (known != null) {
             extendLease(known, request.leaseMillis());
             return new Outcome.HeapIs(known.id());
         } else if (heaps.get(request.proposed()) != null) {
-            return refused(Refusal.BAD_REQUEST, "the heap that is proposed is there already");
+            return refused(Refusal.BAD_REQUEST, "the ID that was proposed for a new shared heap is already in use");
         } else if (heaps.size() >= SharedHeapTable.MAX_HEAPS) {
             return refused(Refusal.LIMIT, TOO_MANY);
         } else if (heaps.hasNoRoomToLast(request.name())) {
@@ -255,6 +262,8 @@ final class HeapRequestHandler implements OperationHandlers.Heaps<Session, Outco
     }
 
     private static Outcome.Refused levelTooLow() {
-        return refused(Refusal.BAD_REQUEST, "the space doesn't know shared objects yet");
+        return refused(
+                Refusal.BAD_REQUEST,
+                "the space does not support shared objects at its current feature level; upgrade all hosts of the space");
     }
 }

@@ -43,7 +43,9 @@ final class HeapStepValidator {
     /** Returns the reason why the step cannot be applied, or null if it can. */
     Outcome.@Nullable Refused refusal() {
         if (!isWellFormed()) {
-            return refused(Refusal.BAD_REQUEST, "a step that can't be");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the request for shared objects has too many items, an invalid timeout or an invalid holder ID");
         }
         Outcome.Refused lost = lost();
         if (lost != null) {
@@ -58,10 +60,10 @@ final class HeapStepValidator {
         if (problem.reason() != Refusal.LIMIT || step.holder() == 0) {
             return "";
         } else if (!heap.collector().isOn()) {
-            return "; those that nothing reaches count, too, as a program, worker or host of an earlier release has had to do with them";
+            return "; unreachable objects count too, because an earlier release has stored these objects without garbage collection";
         }
         return heap.collector().holders().hasMissedHolders()
-                ? "; those count, too, that a program may have which doesn't answer, until it has been silent for ten minutes"
+                ? "; objects that an unresponsive program may still reference count too, until that program has been unresponsive for ten minutes"
                 : "";
     }
 
@@ -103,7 +105,9 @@ final class HeapStepValidator {
             NamedLock monitor = heap.monitor(signal.node());
             LockOwnership hold = monitor == null ? null : monitor.holder();
             if (hold == null || !held.contains(hold.token())) {
-                return refused(Refusal.LOCK_LOST, "a signal at a monitor that the thread isn't in");
+                return refused(
+                        Refusal.LOCK_LOST,
+                        "cannot notify the waiting threads of a shared object, because this thread does not hold its monitor; call notify inside a synchronized block");
             }
         }
         if (step.then() instanceof HeapStep.Await await
@@ -119,7 +123,8 @@ final class HeapStepValidator {
     }
 
     private static Outcome.Refused lost(long token) {
-        return refused(Refusal.LOCK_LOST, "no monitor is held under the token " + token);
+        return refused(
+                Refusal.LOCK_LOST, "the monitor of a shared object is no longer held with fencing token " + token);
     }
 
     /** Returns the fencing tokens of the monitors that the thread keeps while it waits. */
@@ -135,7 +140,9 @@ final class HeapStepValidator {
         }
         NamedLock wanted = heap.monitor(enter.node());
         if (wanted == null && heap.monitors().isFull()) {
-            return refused(Refusal.LIMIT, "too many monitors");
+            return refused(
+                    Refusal.LIMIT,
+                    "the limit on the number of shared objects whose monitors are in use has been reached; synchronize on fewer objects at a time");
         }
         return enter.timeoutMillis() == Long.MAX_VALUE ? refusalOfDeadlock(wanted) : null;
     }
@@ -154,7 +161,10 @@ final class HeapStepValidator {
             if (holder == null || released.contains(holder.token())) {
                 return null;
             } else if (kept.contains(holder.token())) {
-                return refused(Refusal.DEADLOCK, "it would wait for itself, by the monitors of these: " + names(seen));
+                return refused(
+                        Refusal.DEADLOCK,
+                        "waiting for this monitor would cause a deadlock; the cycle consists of the monitors of: "
+                                + names(seen) + "; lock shared objects in the same order everywhere");
             }
             BlockedLockRequest wait = holder.blocked().isEmpty()
                     ? null

@@ -64,15 +64,19 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
     @Override
     public Outcome acquireLock(Request.AcquireLock request, Session session) {
         if (request.timeoutMillis() < 0 || !isName(request.lock())) {
-            return refused(Refusal.BAD_REQUEST, "a negative time, or no name of a lock");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the lock name must have 1 to " + RequestLimits.LOCK_NAME
+                            + " characters, and the timeout must not be negative");
         }
         if (session.scope() == null && types.define(LockTokenEntries.TYPE) == null) {
-            return refused(Refusal.LIMIT, "too many types");
+            return Outcome.Refused.TOO_MANY_TYPES;
         }
         LockNamespace names = locks.of(session);
         NamedLock known = names.get(request.lock());
         if (known == null && names.isFull()) {
-            return refused(Refusal.LIMIT, "too many locks");
+            return refused(
+                    Refusal.LIMIT, "the limit on the number of locks in use has been reached; release some first");
         }
         if (known == null || known.isFree()) { // any requests in the queue of a free lock are inactive
             return grant(names.getOrCreate(request.lock()), session, false);
@@ -81,7 +85,7 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
             return new Outcome.NothingFound();
         }
         if (locks.waitCount() >= maxWaits) {
-            return refused(Refusal.LIMIT, "too many blocked requests");
+            return Outcome.Refused.TOO_MANY_WAITING;
         }
         locks.add(known, request, session, null);
         return new Outcome.Blocked();
@@ -100,14 +104,17 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
     @Override
     public Outcome awaitSignal(Request.AwaitSignal request, Session session) {
         if (request.timeoutMillis() <= 0 || !isName(request.condition())) {
-            return refused(Refusal.BAD_REQUEST, "no time to wait, or no name of a condition");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the condition name must have 1 to " + RequestLimits.LOCK_NAME
+                            + " characters, and the timeout must be positive");
         }
         LockOwnership hold = hold(request.lock(), request.token(), session);
         if (hold == null) {
             return lost(request.lock(), request.token());
         }
         if (locks.waitCount() >= maxWaits) {
-            return refused(Refusal.LIMIT, "too many blocked requests");
+            return Outcome.Refused.TOO_MANY_WAITING;
         }
         locks.add(hold.lock(), request, session, request.condition());
         locks.end(hold);
@@ -131,7 +138,10 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
         if (guarded.guards().isEmpty()
                 || guarded.guards().size() > RequestLimits.GUARDS
                 || !(guarded.request() instanceof Operation.Guardable)) {
-            return refused(Refusal.BAD_REQUEST, "not to be guarded, or by too many locks");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "this kind of request cannot be guarded by locks, or the number of locks is not between 1 and "
+                            + RequestLimits.GUARDS);
         }
         for (Request.Guard guard : guarded.guards()) {
             if (hold(guard) == null) {
@@ -272,7 +282,9 @@ public final class LockRequestHandler implements OperationHandlers.Locks<Session
     }
 
     private static Outcome.Refused lost(String lock, long token) {
-        return refused(Refusal.LOCK_LOST, "the lock " + lock + " isn't held under the token " + token);
+        return refused(
+                Refusal.LOCK_LOST,
+                "the lock " + lock + " was released or lost: it is not held with fencing token " + token);
     }
 
     private static boolean isName(String name) {

@@ -50,7 +50,9 @@ public final class MatchSetManager {
             Session session,
             @Nullable Transaction transaction) {
         if (grants.isFull()) {
-            return new Outcome.Refused(Refusal.LIMIT, "too many match sets");
+            return new Outcome.Refused(
+                    Refusal.LIMIT,
+                    "the space has reached its limit on open match sets; cancel the leases of unused ones");
         }
         long expiresAt = SpaceTime.after(context.nowMillis(), request.leaseMillis());
         var set = new MatchSet(

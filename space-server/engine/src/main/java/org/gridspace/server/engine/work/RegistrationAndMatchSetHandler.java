@@ -39,7 +39,9 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
             return badLease();
         }
         if (request.maxEntries() <= 0 || request.count() < 0) { // a count of 0 is valid and only opens the match set
-            return refused(Refusal.BAD_REQUEST, "a match set of nothing");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the maximum number of entries in a match set must be positive, and its page size must not be negative");
         }
         Outcome.Refused refusal = validator.refusalOfSearch(request.templates());
         if (refusal != null) {
@@ -59,7 +61,9 @@ final class RegistrationAndMatchSetHandler implements OperationHandlers.Subscrip
     @Override
     public Outcome readContents(Request.ReadContents request, Session session) {
         if (request.afterEntryId() < 0 || request.count() <= 0) {
-            return refused(Refusal.BAD_REQUEST, "a page of nothing");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the size of a match set's page must be positive, and its start position must not be negative");
         }
         MatchSet set = matchSets.grants().get(request.contents());
         return set == null || set.session() != session

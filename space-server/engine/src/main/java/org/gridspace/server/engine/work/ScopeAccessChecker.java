@@ -77,7 +77,9 @@ public final class ScopeAccessChecker {
 
     Template template(Template template) {
         if (template.typeId() == 0) {
-            throw new OutOfScopeException(Refusal.OUT_OF_SCOPE, "a scoped session can't look for anything at all");
+            throw new OutOfScopeException(
+                    Refusal.OUT_OF_SCOPE,
+                    "a task cannot use a template that matches entries of every class; specify an entry class");
         }
         TypeNode type = type(template.typeId());
         var own = new Template(type.id(), template.fields(), template.conditions());
@@ -100,7 +102,9 @@ public final class ScopeAccessChecker {
             requireCovered(type, scoped.fields());
             if (!scope.types().isOwn(type)) {
                 throw new OutOfScopeException(
-                        Refusal.OUT_OF_SCOPE, "a superclass of it has fields, and not that of the scope");
+                        Refusal.OUT_OF_SCOPE,
+                        "a task cannot write this entry, because a superclass has fields but no field named 'job'; let the"
+                                + " topmost class that has fields extend JobBound");
             }
             bytes += scoped.fields().length;
             own.add(scoped);
@@ -140,7 +144,9 @@ public final class ScopeAccessChecker {
             case ENTRY -> entry(number);
             case TRANSACTION -> existing(number);
             case REGISTRATION, CONTENTS ->
-                throw new OutOfScopeException(Refusal.OUT_OF_SCOPE, "a scoped session has no such leases");
+                throw new OutOfScopeException(
+                        Refusal.OUT_OF_SCOPE,
+                        "a task cannot use the leases of event registrations or match sets; wait with read or take instead");
         };
     }
 
@@ -179,7 +185,9 @@ public final class ScopeAccessChecker {
     private void requireCovered(TypeNode type, byte[] fields) {
         if (!scope.covers(type, fields)) {
             throw new OutOfScopeException(
-                    Refusal.OUT_OF_SCOPE, "its field isn't there, or isn't filled with the scope's value");
+                    Refusal.OUT_OF_SCOPE,
+                    "a task can access only the entries of its own job: the entry or template must have a field named"
+                            + " 'job' that contains the job's ID; let the entry class extend JobBound");
         }
     }
 

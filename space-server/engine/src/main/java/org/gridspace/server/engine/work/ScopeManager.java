@@ -111,7 +111,7 @@ public final class ScopeManager {
         }
         var id = new SessionId(request.idHigh(), request.idLow());
         if (sessions.get(id) != null) {
-            return refused(Refusal.BAD_REQUEST, "another session has this name");
+            return refused(Refusal.BAD_REQUEST, "the requested session ID is already in use");
         }
         byte[] value;
         try {
@@ -120,11 +120,13 @@ public final class ScopeManager {
             return e.refusal();
         }
         if (parent.scopes() >= MAX_SCOPED_SESSIONS_PER_PARENT) {
-            return refused(Refusal.LIMIT, "too many scoped sessions of this session");
+            return refused(
+                    Refusal.LIMIT,
+                    "cannot open a scoped session: the parent session already has the maximum number of scoped sessions");
         }
         Session session = sessions.open(id, request.leaseMillis(), nowMillis);
         if (session == null) {
-            return refused(Refusal.LIMIT, "too many sessions");
+            return Outcome.Refused.TOO_MANY_SESSIONS;
         }
         session.detach();
         removeUnusedScopes(nowMillis);
@@ -194,17 +196,22 @@ public final class ScopeManager {
             }
         }
         if (chars > MAX_TYPE_CHARS) {
-            throw new OutOfScopeException(Refusal.LIMIT, "a type with too long names");
+            throw new OutOfScopeException(
+                    Refusal.LIMIT,
+                    "the class, field and field type names of the entry class are too long in total for use in a task; shorten them");
         }
         SharedScopeState ledger = scope.ledger();
         if (!scope.types().knows(types.find(type)) && scope.types().defined() >= MAX_TYPES) {
-            throw new OutOfScopeException(Refusal.LIMIT, "too many types of one session");
+            throw new OutOfScopeException(Refusal.LIMIT, "the task uses too many different entry classes; use fewer");
         }
         if (!ledger.hasDefined(type)) {
             int missing = types.missing(type);
             if (ledger.levels() + type.levels().size() > MAX_CLASSES_PER_SCOPE
                     || missing > 0 && createdTypes + missing > maxCreatedTypes) {
-                throw new OutOfScopeException(Refusal.LIMIT, "too many types of one scope");
+                throw new OutOfScopeException(
+                        Refusal.LIMIT,
+                        "the job uses too many different entry classes, or the space has reached its limit on entry classes"
+                                + " defined by tasks; use fewer, or let the program use them first");
             }
             createdTypes += missing;
             ledger.addDefinedType(type, missing > 0);
@@ -220,7 +227,9 @@ public final class ScopeManager {
 
     private byte[] value(Transaction hold, String field) {
         if (hold.taken().size() != 1 || !store.table().contains(hold.taken().firstLong())) {
-            throw new OutOfScopeException(Refusal.BAD_REQUEST, "the transaction hasn't taken one entry");
+            throw new OutOfScopeException(
+                    Refusal.BAD_REQUEST,
+                    "cannot open a scoped session: the transaction must have taken exactly one entry, which must still exist");
         }
         long id = hold.taken().firstLong();
         byte[] fields = store.largeValues().fieldsForCommand(id);
@@ -231,18 +240,25 @@ public final class ScopeManager {
             if (each.name().equals(field)) {
                 int start = PackedFields.valueStart(fields, at);
                 if (start < 0 || next - start > SharedScopeState.MAX_VALUE_BYTES) {
-                    throw new OutOfScopeException(Refusal.BAD_REQUEST, "the entry's field is null or too large");
+                    throw new OutOfScopeException(
+                            Refusal.BAD_REQUEST,
+                            "cannot open a scoped session: the field that defines the scope is null or too large in the taken entry");
                 }
                 byte[] candidate = Arrays.copyOfRange(fields, start, next);
                 if (value != null && !Arrays.equals(value, candidate)) {
-                    throw new OutOfScopeException(Refusal.BAD_REQUEST, "the entry has two such fields that differ");
+                    throw new OutOfScopeException(
+                            Refusal.BAD_REQUEST,
+                            "cannot open a scoped session: the taken entry has two fields with the name of the scope's field, and"
+                                    + " their values differ");
                 }
                 value = candidate;
             }
             at = next;
         }
         if (value == null) {
-            throw new OutOfScopeException(Refusal.BAD_REQUEST, "the entry has no such field");
+            throw new OutOfScopeException(
+                    Refusal.BAD_REQUEST,
+                    "cannot open a scoped session: the taken entry does not have the field that defines the scope");
         }
         return value;
     }

@@ -69,7 +69,8 @@ public final class ScopedCommandFilter {
     static OutOfScopeException notAllowed(Record command) {
         return new OutOfScopeException(
                 Refusal.OUT_OF_SCOPE,
-                "not done for a scoped session: " + command.getClass().getSimpleName());
+                "tasks are not allowed to send this kind of request: "
+                        + command.getClass().getSimpleName());
     }
 
     private record PlainCommands(ScopeManager scopes, ScopeAccessChecker view)

@@ -40,7 +40,8 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     @Override
     public Operation match(Request.Match request, ScopeAccessChecker view) {
         if (request.holdMillis() != 0) {
-            throw new OutOfScopeException(Refusal.OUT_OF_SCOPE, "a scoped session holds nothing");
+            throw new OutOfScopeException(
+                    Refusal.OUT_OF_SCOPE, "a task cannot hold an entry; take it in a transaction instead");
         }
         requireWaitCapacity(request, view.session());
         return new Request.Match(
@@ -55,7 +56,9 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     @Override
     public Operation takeBatch(Request.TakeBatch request, ScopeAccessChecker view) {
         if (request.templates().size() > ScopedCommandFilter.MAX_TEMPLATES) {
-            throw new OutOfScopeException(Refusal.LIMIT, "too many templates for a scoped session");
+            throw new OutOfScopeException(
+                    Refusal.LIMIT,
+                    "the request has more templates than a task may use at once; split it into several requests");
         }
         requireWaitCapacity(request, view.session());
         long transaction = view.transaction(request.transaction());
@@ -177,10 +180,13 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     @Override
     public Operation begin(Request.Begin request, ScopeAccessChecker view) {
         if (request.transaction() != 0) {
-            throw new OutOfScopeException(Refusal.OUT_OF_SCOPE, "a scoped session has no shared transactions");
+            throw new OutOfScopeException(
+                    Refusal.OUT_OF_SCOPE,
+                    "a task cannot start a transaction that is shared with other sessions; use JobSpace.begin");
         }
         if (view.session().transactions().size() >= ScopedCommandFilter.MAX_TRANSACTIONS) {
-            throw new OutOfScopeException(Refusal.LIMIT, "too many transactions of one session");
+            throw new OutOfScopeException(
+                    Refusal.LIMIT, "the task has too many open transactions; commit or abort some of them first");
         }
         return request;
     }
@@ -306,7 +312,9 @@ final class ScopedRequestFilter implements OperationHandlers.All<ScopeAccessChec
     private static void requireWaitCapacity(Operation.Waiting request, Session session) {
         if (request.timeoutMillis() > 0
                 && session.waits().size() + session.lockWaits().size() >= ScopedCommandFilter.MAX_WAITS) {
-            throw new OutOfScopeException(Refusal.LIMIT, "too many blocked requests of one session");
+            throw new OutOfScopeException(
+                    Refusal.LIMIT,
+                    "the task has too many requests that are waiting for entries or locks; let some finish first");
         }
     }
 }

@@ -1,7 +1,6 @@
 package org.gridspace.server.engine.work;
 
 import static org.gridspace.server.engine.entries.RequestValidator.badLease;
-import static org.gridspace.server.engine.entries.RequestValidator.refused;
 
 import it.unimi.dsi.fastutil.longs.LongOpenHashSet;
 import org.gridspace.server.engine.command.FeatureLevel;
@@ -13,7 +12,6 @@ import org.gridspace.server.engine.session.ApplyContext;
 import org.gridspace.server.engine.session.BlockedRequestTable;
 import org.gridspace.server.engine.session.Session;
 import org.gridspace.server.engine.session.SessionTable;
-import org.gridspace.vocabulary.Refusal;
 
 /**
  * Handles the commands that the space service itself submits, such as opening a session, starting a leader term or
@@ -50,14 +48,14 @@ public final class ServiceCommandHandler implements ServiceCommand.Visitor<Outco
             return attach(known);
         }
         Session session = sessions.open(command.id(), command.leaseMillis(), context.nowMillis());
-        return session == null ? refused(Refusal.LIMIT, "too many sessions") : opened(session);
+        return session == null ? Outcome.Refused.TOO_MANY_SESSIONS : opened(session);
     }
 
     @Override
     public Outcome attachSession(ServiceCommand.AttachSession command) {
         Session session = sessions.get(command.id());
         if (session == null) {
-            return refused(Refusal.SESSION_ENDED, "no such session");
+            return Outcome.Refused.SESSION_ENDED;
         }
         session.events().acknowledge(command.eventsArrived());
         return attach(session);

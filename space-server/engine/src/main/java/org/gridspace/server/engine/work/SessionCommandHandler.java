@@ -95,7 +95,7 @@ public final class SessionCommandHandler
             terminations.failClaim(transaction, "an administrator has aborted its claim");
             transactionHandler.fence(transaction);
         } else {
-            return refused(Refusal.BAD_REQUEST, "it has ended already");
+            return refused(Refusal.BAD_REQUEST, "the blocked request or transaction has already ended");
         }
         return new Outcome.Done();
     }
@@ -117,7 +117,7 @@ public final class SessionCommandHandler
             return refused(Refusal.LIMIT, excess);
         }
         TypeNode node = types.define(command.type());
-        return node == null ? refused(Refusal.LIMIT, "too many types") : new Outcome.TypeDefined(node.id());
+        return node == null ? Outcome.Refused.TOO_MANY_TYPES : new Outcome.TypeDefined(node.id());
     }
 
     @Override
@@ -158,7 +158,7 @@ public final class SessionCommandHandler
     private Outcome with(Command command, Consumer<Session> action) {
         Session session = sessions.get(command.session());
         if (session == null) {
-            return refused(Refusal.SESSION_ENDED, "no such session");
+            return Outcome.Refused.SESSION_ENDED;
         }
         action.accept(session);
         return new Outcome.Done();

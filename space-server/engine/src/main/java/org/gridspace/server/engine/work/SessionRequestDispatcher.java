@@ -59,10 +59,13 @@ public final class SessionRequestDispatcher {
         long sequence = request.sequence();
         session.renew(context.nowMillis());
         if (sequence <= 0) {
-            return refused(Refusal.BAD_REQUEST, "sequence numbers begin at 1");
+            return refused(Refusal.BAD_REQUEST, "the request is invalid: its sequence number must be at least 1");
         }
         if (session.isFinished(sequence)) {
-            return refused(Refusal.STALE_SEQUENCE, "request " + sequence + " was acknowledged");
+            return refused(
+                    Refusal.STALE_SEQUENCE,
+                    "request " + sequence
+                            + " cannot be repeated, because the client has already acknowledged its reply");
         }
         if (session.waitsFor(sequence)) {
             reactivate(sequence, session);
@@ -75,7 +78,7 @@ public final class SessionRequestDispatcher {
                     : before;
         }
         if (session.isFull() && !releasesResources(request, session)) {
-            return refused(Refusal.LIMIT, "too many outcomes are not acknowledged");
+            return refused(Refusal.LIMIT, "the session has too many replies that the client has not acknowledged yet");
         }
         return null;
     }

@@ -302,7 +302,9 @@ public final class SharedHeapTable implements DeadlineQueue.DeadlineSource {
     }
 
     static Outcome.Refused unknown() {
-        return new Outcome.Refused(Refusal.UNKNOWN_HEAP, "no such heap, or no longer");
+        return new Outcome.Refused(
+                Refusal.UNKNOWN_HEAP,
+                "the shared objects of this job or name do not exist, have expired or were removed");
     }
 
     DeadlineQueue deadlines() {

@@ -53,7 +53,10 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
             return ended ? refused(Refusal.CANNOT_JOIN, "the transaction is no longer active") : unknown();
         }
         if (transaction.session() != null || transaction.external() != null) {
-            return refused(Refusal.CANNOT_JOIN, "nobody else can take part in this transaction");
+            return refused(
+                    Refusal.CANNOT_JOIN,
+                    "no participant can join the transaction, because it is private to one session or belongs to an"
+                            + " external transaction manager");
         }
         TwoPhaseCommitState commitState = transaction.commitState();
         if (commitState == null) {
@@ -70,7 +73,9 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
                     : new Outcome.Done();
         }
         if (commitState.members().size() >= MAX_PARTICIPANTS) {
-            return refused(Refusal.LIMIT, "too many participants");
+            return refused(
+                    Refusal.LIMIT,
+                    "the transaction already has the maximum number of participants; split it into several transactions");
         }
         TwoPhaseCommitState.Participant member = commitState.add(request.participant(), request.crashCount());
         context.emitEffect(new TransactionEffect.Examine(transaction.id(), member.number, member.participant));
@@ -110,17 +115,17 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
     /** Commits or aborts a transaction, provided that the session is allowed to. */
     Outcome settle(Request.Settle request, Session session) {
         if (request.waitMillis() < 0) {
-            return refused(Refusal.BAD_REQUEST, "a negative time");
+            return refused(Refusal.BAD_REQUEST, "the timeout must not be negative");
         }
         Transaction transaction = localTransaction(request.transaction());
         if (transaction == null || transaction.session() != null && transaction.session() != session) {
             return unknown();
         }
         if (transaction.state() == Transaction.State.COMMITTED && !request.commit()) {
-            return refused(Refusal.CANNOT_ABORT, "the transaction is committed");
+            return refused(Refusal.CANNOT_ABORT, "the transaction cannot be aborted, because it is already committed");
         }
         if (transaction.state() == Transaction.State.ABORTED && request.commit()) {
-            return refused(Refusal.CANNOT_COMMIT, "the transaction is aborted");
+            return refused(Refusal.CANNOT_COMMIT, "the transaction cannot be committed, because it is already aborted");
         }
         if (!transaction.isDecided()) {
             if (!request.commit()) {
@@ -307,7 +312,10 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
         if (transaction.isActive()) {
             abort(transaction);
         }
-        return refused(Refusal.CRASH_COUNT, "the participant has lost what it did under the transaction");
+        return refused(
+                Refusal.CRASH_COUNT,
+                "the participant joined again with a different crash count, so it has lost its state for the"
+                        + " transaction");
     }
 
     /** Returns the transaction with this ID, in any state, if this space manages it, and null otherwise. */
@@ -340,7 +348,8 @@ final class TransactionCoordinator implements Transaction.CommitProtocol {
     }
 
     private static Outcome unknown() {
-        return refused(Refusal.UNKNOWN_TRANSACTION, "no such transaction");
+        return refused(
+                Refusal.UNKNOWN_TRANSACTION, "the transaction does not exist, or has already ended; begin a new one");
     }
 
     private static Outcome refused(Refusal reason, String detail) {

@@ -79,7 +79,7 @@ public final class TransactionRequestHandler implements OperationHandlers.Transa
             return unknownTransaction(request.transaction());
         }
         if (transaction.commitProtocol() != null) {
-            return refused(Refusal.BAD_REQUEST, "not alone this session's to commit");
+            return Outcome.Refused.NEEDS_TWO_PHASE_COMMIT;
         }
         long[] written = terminations.commit(transaction, request.lastWrites());
         store.chargeTo(context.partyOf(session), written);
@@ -98,7 +98,9 @@ public final class TransactionRequestHandler implements OperationHandlers.Transa
             return unknownTransaction(id);
         }
         if (transaction.external() != null) {
-            return refused(Refusal.BAD_REQUEST, "its manager aborts it");
+            return refused(
+                    Refusal.BAD_REQUEST,
+                    "the transaction belongs to an external transaction manager, so it must be aborted through that manager");
         }
         coordinator.abort(transaction);
         return new Outcome.Done();
@@ -136,14 +138,14 @@ public final class TransactionRequestHandler implements OperationHandlers.Transa
     @Override
     public Outcome begin(Request.Begin request, Session session) {
         if (request.leaseMillis() <= 0) {
-            return refused(Refusal.BAD_REQUEST, "a lease is longer than nothing");
+            return Outcome.Refused.LEASE_NOT_POSITIVE;
         }
         boolean shared = request.transaction() != 0;
         if (shared && !transactions.isFree(request.transaction())) {
-            return refused(Refusal.BAD_REQUEST, "this number can't be had");
+            return Outcome.Refused.TRANSACTION_ID_UNAVAILABLE;
         }
         if (transactions.isFull()) {
-            return refused(Refusal.LIMIT, "too many transactions");
+            return Outcome.Refused.TOO_MANY_TRANSACTIONS;
         }
         Transaction transaction = shared
                 ? transactions.beginShared(request.transaction(), request.leaseMillis(), context.nowMillis())

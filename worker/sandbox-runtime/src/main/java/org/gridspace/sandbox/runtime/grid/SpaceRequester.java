@@ -203,19 +203,19 @@ final class SpaceRequester {
     private static JobSpaceException refusal(Reply.Refused refused) {
         if (refused.reason() == Refusal.SESSION_ENDED) {
             return new JobSpaceException(
-                    Reason.SPACE_LOST, Happened.NO, "the connection to the space was lost: " + refused.message(), null);
+                    Reason.SPACE_LOST, Happened.NO, "the connection to the space was lost: " + refused.detail(), null);
         }
         if (refused.reason() == Refusal.UNREACHABLE) {
             return new JobSpaceException(
                     Reason.SPACE_LOST,
                     Happened.UNKNOWN,
-                    "the connection to the space was lost before it replied: " + refused.message(),
+                    "the connection to the space was lost before it replied: " + refused.detail(),
                     null);
         }
         return new JobSpaceException(
                 refused.reason() == Refusal.LIMIT ? Reason.FULL : Reason.REFUSED,
                 Happened.NO,
-                "the space refused the request (" + refused.reason().name() + "): " + refused.message(),
+                "the space refused the request (" + refused.reason().name() + "): " + refused.detail(),
                 null);
     }
 
