@@ -21,7 +21,6 @@ import javax.net.ssl.SSLSession;
 import org.gridspace.discovery.TrackerFrame;
 import org.gridspace.keys.Admission;
 import org.gridspace.keys.AuthRequest;
-import org.gridspace.keys.AuthResponse;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.PlaintextRejection;
@@ -43,8 +42,6 @@ final class ConnectionOpener extends ByteToMessageDecoder {
     private enum State {
         FIRST_BYTE,
         AUTHENTICATION,
-        /** Further authentication requests, with which a member of the level 3 release checks the tracker. */
-        CHECKS,
         DISCOVERY,
         /** The tracker's own answer to the last request. */
         ANSWER,
@@ -73,7 +70,7 @@ final class ConnectionOpener extends ByteToMessageDecoder {
         }
         switch (state) {
             case FIRST_BYTE -> startTls(context, in);
-            case AUTHENTICATION, CHECKS -> readAuthRequest(context, in);
+            case AUTHENTICATION -> readAuthRequest(context, in);
             case DISCOVERY -> readDiscoveryRequest(context, in);
             case ANSWER -> TrackerFrame.checkLength(in.readableBytes(), MAX_EARLY_BYTES);
             case END -> in.skipBytes(in.readableBytes());
@@ -116,15 +113,6 @@ final class ConnectionOpener extends ByteToMessageDecoder {
         }
         in.skipBytes(Integer.BYTES).readBytes(bytes);
         AuthRequest request = AuthRequest.read(ByteBuffer.wrap(bytes));
-        if (state == State.CHECKS) {
-            if (!context.channel().isWritable()) {
-                throw new ProtocolException("the member does not read the answers to its checks");
-            }
-            connection.heard();
-            connection.send(
-                    keys().authResponse(request, AuthResponse.Kind.WELCOME, "").frame());
-            return;
-        }
         state = State.ANSWER;
         SSLSession session = context.pipeline().get(SslHandler.class).engine().getSession();
         InetAddress from = connection.address();
@@ -132,22 +120,18 @@ final class ConnectionOpener extends ByteToMessageDecoder {
                 port.threads.handshakes,
                 connection,
                 () -> Admission.of(request, session, from, keys(), port.desk),
-                admission -> admit(context, request.purpose(), admission, session));
+                admission -> admit(context, admission, session));
     }
 
-    private void admit(
-            ChannelHandlerContext context, AuthRequest.Purpose purpose, Admission admission, SSLSession tls) {
+    private void admit(ChannelHandlerContext context, Admission admission, SSLSession tls) {
         Member member = admission.member();
-        if (member != null) {
-            connection.authenticated(member, certificateEnd(tls));
-        }
-        boolean stays = purpose == AuthRequest.Purpose.STAY;
-        if (member == null || (stays && connection.stay().isPresent())) {
+        if (member == null) {
             finish(admission.response().frame());
             return;
         }
+        connection.authenticated(member, certificateEnd(tls));
         connection.send(admission.response().frame());
-        state = stays ? State.CHECKS : State.DISCOVERY;
+        state = State.DISCOVERY;
         if (actualReadableBytes() > 0) {
             context.pipeline().replace(this, null, new ConnectionOpener(port, connection, state)); // reads these bytes
         }

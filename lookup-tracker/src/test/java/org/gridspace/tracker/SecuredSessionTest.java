@@ -31,7 +31,6 @@ import org.gridspace.keys.GridSockets;
 import org.gridspace.keys.Identity;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
-import org.gridspace.keys.TrackerConnection;
 import org.gridspace.tracker.authority.CertificateAuthority;
 import org.gridspace.vocabulary.HostPort;
 import org.junit.jupiter.api.AfterEach;
@@ -222,16 +221,9 @@ class SecuredSessionTest {
     }
 
     @Test
-    void memberOfTheLevel3Release_discoversAndChecksTheTracker() throws Exception {
-        Identity old = member("old", Role.WORKER);
-        var locator = new LookupLocator(place.host(), place.port(), GridSockets.toServers(old));
+    void jiniLocator_withCredentials_discoversTheTracker() throws Exception {
+        Identity jini = member("jini", Role.WORKER);
+        var locator = new LookupLocator(place.host(), place.port(), GridSockets.toServers(jini));
         assertThat(locator.getRegistrar().getServiceID()).isNotNull();
-        try (var connection = new TrackerConnection(old.credentials())) {
-            for (int i = 0; i < 3; i++) {
-                assertThat(connection.ping(place, (int) PATIENCE.toMillis())).isTrue();
-            }
-            authority.revoke("old");
-            await().atMost(PATIENCE).until(() -> !connection.ping(place, (int) PATIENCE.toMillis()));
-        }
     }
 }

@@ -113,7 +113,7 @@ final class ValueContent {
         }
     }
 
-    /** Workers differ in their umask, and those up to feature level 5 send no permissions. */
+    /** Workers differ in their umask. */
     private static boolean isFileModes(SerializedField slot) {
         return slot.name().equals("modes") && slot.owner().getName().equals("org.gridspace.task.file.FileContent");
     }

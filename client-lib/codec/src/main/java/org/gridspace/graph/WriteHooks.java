@@ -85,10 +85,7 @@ public interface WriteHooks {
         return false;
     }
 
-    /**
-     * Returns the index with which constants and singletons are recognized, or null if the reader may be of a release
-     * up to feature level 3, which can neither resolve them nor compute stored hash codes again.
-     */
+    /** Returns the index with which constants and singletons are recognized, or null to write them like other objects. */
     default @Nullable StaticFieldIndex staticFields() {
         return null;
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sender the authenticated member that sent the message; null in a grid without credentials, and in a message
  *     that this process sends
- * @param knownMembers the number of members that the sender knows; 0 if it runs the level 3 release
+ * @param knownMembers the number of members that the sender knows; 0 if the message has no valid summary
  * @param query selects members that the reply is to include; null for none
  */
 record GossipMessage(
@@ -32,7 +32,7 @@ record GossipMessage(
     private static final int MAX_PARAMETERS = 64;
     private static final List<String> FIELDS = List.of("kind", "name", "id", "address", "since", "attributes");
 
-    /** The kind of the record that holds the size and the query. It has no time, so the level 3 release skips it. */
+    /** The kind of the record that holds the size and the query. Unlike the record of a member, it has no time. */
     private static final String SUMMARY = "gossip-summary";
 
     private static final String HAS_QUERY = "query";
@@ -105,7 +105,7 @@ record GossipMessage(
         return summary == null ? new GossipMessage(sender, all, 0, null) : withSummary(sender, all, summary);
     }
 
-    /** Ignores a summary that this release does not understand, as the level 3 release ignores every summary. */
+    /** Ignores a summary that is malformed. */
     private static GossipMessage withSummary(@Nullable Member sender, List<MemberSighting> all, MemberInfo summary) {
         try {
             boolean hasQuery =

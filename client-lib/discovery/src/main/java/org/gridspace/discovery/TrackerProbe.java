@@ -15,7 +15,6 @@ import org.gridspace.keys.LocalUsers;
 import org.gridspace.keys.MemberCredentials;
 import org.gridspace.keys.NotAdmitted;
 import org.gridspace.keys.Sockets;
-import org.gridspace.keys.TrackerConnection;
 import org.gridspace.keys.WatchedSocket;
 import org.gridspace.vocabulary.HostPort;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +25,6 @@ import org.jspecify.annotations.Nullable;
  * {@link #ask}, and the first call after each pause does the work. Thread-safe.
  */
 public final class TrackerProbe {
-    /**
-     * Interval between full discovery requests to a secured tracker without sessions. The groups may have changed, or a
-     * certificate may have expired.
-     */
-    private static final long FULL_DISCOVERY_NANOS = TimeUnit.MINUTES.toNanos(5);
-
     private static final Backoff READ_TIMEOUT_MILLIS = new Backoff(UnicastDiscovery.READ_MILLIS, 24_000);
 
     /** The probes that have users. Guarded by itself. */
@@ -42,15 +35,10 @@ public final class TrackerProbe {
     private final TrackerAddress address;
     private final List<Runnable> users = new CopyOnWriteArrayList<>();
 
-    /** Held during a probe. Guards the next three fields. */
+    /** Held during a probe. Guards the next field. */
     private final Object probing = new Object();
 
     private int readMillis = UnicastDiscovery.READ_MILLIS;
-    private long answeredNanos;
-    private long connectionFailedNanos = System.nanoTime() - FULL_DISCOVERY_NANOS;
-
-    /** Saves most TLS handshakes with a secured tracker of the level 3 release. */
-    private volatile @Nullable TrackerConnection connection;
 
     private final ProbeSchedule schedule = new ProbeSchedule(new Random()); // this and the rest are guarded by this
     private Result result = Result.failure(TrackerStatus.NONE_YET, "");
@@ -112,7 +100,7 @@ public final class TrackerProbe {
         }
     }
 
-    /** Ends one use of this probe. The last use closes the connection. */
+    /** Ends one use of this probe. The last use closes the session. */
     public void release(Runnable user) {
         synchronized (IN_USE) {
             users.remove(user);
@@ -129,15 +117,6 @@ public final class TrackerProbe {
             if (session != null) {
                 session.close();
             }
-            closeConnection();
-        }
-    }
-
-    private void closeConnection() {
-        TrackerConnection open = connection;
-        connection = null;
-        if (open != null) {
-            open.close();
         }
     }
 
@@ -234,36 +213,7 @@ public final class TrackerProbe {
 
     private Result probe(Result before, boolean isPatient, Runnable connected) {
         readMillis = isPatient ? readMillis : UnicastDiscovery.READ_MILLIS;
-        long now = System.nanoTime();
-        if (pingsWithoutSession(before, now)) {
-            return before;
-        }
-        answeredNanos = now;
-        return discover(
-                before,
-                UnicastDiscovery.VERSION_2,
-                connected); // also after reconnecting, because another process may now be listening
-    }
-
-    /** Returns whether a ping on the standing connection shows that the tracker is still the same process. */
-    private boolean pingsWithoutSession(Result before, long now) {
-        MemberCredentials keys = identity.credentials();
-        if (keys == null || before.answer == null || before.session() != null) {
-            closeConnection();
-            return false;
-        }
-        TrackerConnection line = connection;
-        boolean isNew = line == null && now - connectionFailedNanos >= FULL_DISCOVERY_NANOS;
-        if (isNew) {
-            line = new TrackerConnection(keys);
-            connection = line;
-        }
-        if (line != null && !line.ping(new HostPort(address.host(), address.port()), readMillis)) {
-            closeConnection();
-            connectionFailedNanos = isNew ? now : connectionFailedNanos;
-            return false;
-        }
-        return line != null && !isNew && now - answeredNanos < FULL_DISCOVERY_NANOS;
+        return discover(before, UnicastDiscovery.VERSION_2, connected);
     }
 
     private Result discover(Result before, int version, Runnable connected) {

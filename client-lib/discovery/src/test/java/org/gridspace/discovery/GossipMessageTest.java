@@ -44,7 +44,7 @@ class GossipMessageTest {
     }
 
     @Test
-    void write_readByTheRulesOfTheLevel3Release_givesOnlyMembersAndKeepsItsLimit() throws IOException {
+    void write_tooManyMembers_countsTheSummaryTowardTheLimit() throws IOException {
         List<MemberSighting> many = Collections.nCopies(MemberSighting.MAX_MEMBERS, usual);
         DataInputStream in = written(new GossipMessage(null, many, many.size(), MemberQuery.SPACES));
 

@@ -154,7 +154,7 @@ final class TaskSubmitter {
         if (packed.bytes().length > QueuedTaskEntry.MAX_BYTES) {
             throw new IllegalArgumentException("the serialized task has " + packed.bytes().length
                     + " bytes; the limit is " + QueuedTaskEntry.MAX_BYTES
-                    + " while any of the space's hosts runs an earlier release. Upgrade the hosts, or capture less");
+                    + "; capture less");
         }
         if (packed.usesSharedObjects() && context.options().scheduling().needs().quorum() > 1) {
             throw new IllegalArgumentException("a task that uses shared objects cannot run under a quorum,"

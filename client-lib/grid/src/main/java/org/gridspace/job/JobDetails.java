@@ -63,10 +63,7 @@ public record JobDetails(
      * @param peakUnfinished the highest number of unfinished tasks
      */
     public record Submissions(int total, int ofMap, int whenIdle, int afterWait, int peakUnfinished) {
-        /**
-         * The value of {@code ofMap} if most tasks handle the entries of a consumer. Releases up to feature level 5
-         * read it as a mapping, and so give no advice on how to submit tasks.
-         */
+        /** The value of {@code ofMap} if most tasks handle the entries of a consumer. */
         public static final int OF_CONSUMER = Integer.MAX_VALUE;
 
         /** Returns whether most tasks handle the entries of a consumer. */

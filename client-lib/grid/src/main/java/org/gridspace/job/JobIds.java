@@ -42,11 +42,6 @@ public final class JobIds {
         return new UUID(high, hash >>> 2 | Long.MIN_VALUE); // the two highest bits are the UUID variant
     }
 
-    /** Returns whether an ID is bound to some owner. The IDs that early releases chose are not. */
-    public static boolean isBound(UUID id) {
-        return id.version() == VERSION;
-    }
-
     /** Returns whether an ID is bound to the owner with the given name, as stated in certificates. */
     public static boolean belongsTo(UUID id, String owner) {
         return id.equals(bind(id, owner));

@@ -133,8 +133,6 @@ public record JobNeeds(Set<String> labels, long memoryBytes, int slots, int quor
         missing.removeAll(Set.copyOf(List.of(worker.getOrDefault(LABELS, "").split(","))));
         if (!missing.isEmpty()) {
             return Optional.of("lacks the label " + String.join(", ", missing) + " (--label)");
-        } else if (!worker.containsKey(MEMORY)) {
-            return Optional.of("runs an earlier release");
         } else if (number(worker, MEMORY) < memoryBytes) {
             return Optional.of(
                     "gives a task only " + (number(worker, MEMORY) >> 20) + " MiB instead of " + (memoryBytes >> 20)

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A worker's offer to run the tasks of a job, with its current capacity and performance. Workers write the subclass
- * {@link WorkerOfferEntry}; only those of feature level 3 wrote this class itself. In a template, null fields match any
+ * {@link WorkerOfferEntry}. In a template, null fields match any
  * value.
  */
 @Internal

@@ -19,8 +19,7 @@ import org.gridspace.annotation.Internal;
 @Internal
 public record OfferedJava(int feature, SandboxDemand level, boolean isOpen) {
     /**
-     * The worker registration attribute that lists the versions, such as {@code 17 full all, 25 os own}. Workers of the
-     * first release do not have it.
+     * The worker registration attribute that lists the versions, such as {@code 17 full all, 25 os own}.
      */
     public static final String ATTRIBUTE = "java";
 
@@ -49,12 +48,7 @@ public record OfferedJava(int feature, SandboxDemand level, boolean isOpen) {
      * @param worker the worker's registration attributes
      */
     public static Optional<OfferedJava> forTask(Map<String, String> worker, int java) {
-        List<OfferedJava> all = of(worker);
-        if (all.isEmpty() && java <= QueuedTaskEntry.OLDEST_JAVA) {
-            return SandboxDemand.of(worker.getOrDefault("sandbox", ""))
-                    .map(level -> new OfferedJava(java, level, !"own".equals(worker.get("accepts"))));
-        }
-        return forTask(all, java);
+        return forTask(of(worker), java);
     }
 
     static Optional<OfferedJava> forTask(List<OfferedJava> all, int java) {

@@ -14,7 +14,7 @@ import org.gridspace.annotation.Internal;
  * @param attempts the number of attempts in a summary; 0 if this is not a summary
  * @param isCold whether the attempt needed a new sandbox process
  * @param isStalled whether a running attempt has waited for a lock or on shared state for {@link #STALL_MILLIS}, and its
- *     process is idle. Workers of earlier releases never report this
+ *     process is idle
  * @param queuedMillis the time after the job's start at which the master wrote the attempt, or {@link #UNKNOWN}
  * @param startMicros when the slot began the attempt, by the space's clock
  * @param endMicros when the slot became free, or the time of the report if the attempt is running

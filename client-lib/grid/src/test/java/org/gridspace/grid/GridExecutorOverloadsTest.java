@@ -3,22 +3,14 @@ package org.gridspace.grid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.Serializable;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Future;
-import java.util.stream.Stream;
 import org.gridspace.task.GridCallable;
 import org.gridspace.task.GridRunnable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that lambdas compile without a cast and resolve to the overload that makes them serializable. */
 class GridExecutorOverloadsTest {
@@ -94,35 +86,6 @@ class GridExecutorOverloadsTest {
         pool.submit(new Plain());
 
         assertThat(calls).containsExactly("submit [GridCallable]", "submit [GridRunnable]", "submit [Callable]");
-    }
-
-    /** Links the method as the bytecode of a program compiled against the first release does. */
-    @ParameterizedTest
-    @MethodSource
-    void submit_asTheFirstReleaseHadIt_isLinkedAndReached(Class<?> result, List<Class<?>> parameters) throws Throwable {
-        MethodHandle linked = MethodHandles.publicLookup()
-                .findVirtual(GridExecutor.class, "submit", MethodType.methodType(result, parameters));
-        List<Object> arguments = new ArrayList<>(List.of(pool, (Object) new Both()));
-        if (parameters.size() > 1) {
-            arguments.add("result");
-        }
-
-        linked.invokeWithArguments(arguments);
-
-        assertThat(calls)
-                .containsExactly("submit "
-                        + parameters.stream().map(Class::getSimpleName).toList());
-    }
-
-    static Stream<Arguments> submit_asTheFirstReleaseHadIt_isLinkedAndReached() {
-        return Stream.of(Future.class, GridFuture.class)
-                .flatMap(result -> Stream.of(
-                        Arguments.of(result, List.of(GridCallable.class)),
-                        Arguments.of(result, List.of(GridRunnable.class)),
-                        Arguments.of(result, List.of(GridRunnable.class, Object.class)),
-                        Arguments.of(result, List.of(Callable.class)),
-                        Arguments.of(result, List.of(Runnable.class)),
-                        Arguments.of(result, List.of(Runnable.class, Object.class))));
     }
 
     private static final class Both implements GridCallable<String>, GridRunnable {

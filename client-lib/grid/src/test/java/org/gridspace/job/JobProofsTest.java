@@ -42,7 +42,6 @@ class JobProofsTest {
 
         assertThat(JobIds.belongsTo(id, "ada")).isTrue();
         assertThat(JobIds.belongsTo(id, "eve")).isFalse();
-        assertThat(List.of(JobIds.isBound(id), JobIds.isBound(random))).containsExactly(true, false);
         assertThat(id.toString()).startsWith("12345678-9abc-");
     }
 

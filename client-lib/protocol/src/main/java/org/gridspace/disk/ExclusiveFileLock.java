@@ -222,7 +222,7 @@ public final class ExclusiveFileLock implements AutoCloseable {
 
     /**
      * Calls the listener if another process takes over a renewed lock. That can happen only if this process reads the file
-     * and is then suspended before the next renewal, or if the other process is of an earlier release. The listener must not
+     * and is then suspended before the next renewal. The listener must not
      * block.
      */
     public void onLoss(Runnable listener) {

@@ -28,7 +28,7 @@ public record Admission(AuthResponse response, @Nullable Member member) {
         try {
             Member member = null;
             String text = "";
-            if (request.purpose() == AuthRequest.Purpose.ENTER || request.purpose() == AuthRequest.Purpose.STAY) {
+            if (request.purpose() == AuthRequest.Purpose.ENTER) {
                 member = keys.admit(session);
                 if (desk != null) {
                     desk.recordContact(member);

@@ -26,9 +26,7 @@ public record AuthRequest(Purpose purpose, long revoked, String text) {
         /** To become a member. */
         JOIN,
         /** To obtain a new certificate. */
-        RENEW,
-        /** To keep the connection open for repeated liveness checks; see {@link TrackerConnection}. */
-        STAY
+        RENEW
     }
 
     /**

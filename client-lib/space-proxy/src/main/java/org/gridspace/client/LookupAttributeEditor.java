@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes a space's lookup attributes, which may be of any class, on behalf of an administrator. It falls
- * back to the standard Jini methods if the host runs a release up to feature level 2, or if the program uses Apache
+ * back to the standard Jini methods if the program uses Apache
  * River's own classes instead of Gridspace's. Stateless.
  */
 final class LookupAttributeEditor {

@@ -12,7 +12,7 @@ public interface SpaceControl extends Remote, AttributeAdmin, DestroyAdmin {
      * Starts a backup of the space's current state. The space keeps serving requests during the backup.
      *
      * @return the number that identifies the backup
-     * @throws RemoteException if a backup cannot be started now; hosts of the first release do not support backups
+     * @throws RemoteException if a backup cannot be started now
      */
     long beginBackup() throws RemoteException;
 

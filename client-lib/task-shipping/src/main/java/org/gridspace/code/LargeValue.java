@@ -112,10 +112,11 @@ final class LargeValue {
             }
         });
         ObjectNumbers written = numbers.get();
-        if (blob != null && written == null) {
+        if (written == null) {
             blobs.release(blob);
             blob.release();
+            return null;
         }
-        return blob == null || written == null ? null : new StoredForm(List.copyOf(group), blob, written, hooks);
+        return new StoredForm(List.copyOf(group), blob, written, hooks);
     }
 }

@@ -57,8 +57,6 @@ public final class LargeValueRegistry implements AutoCloseable {
     /** Stores the blobs of a job. */
     @FunctionalInterface
     public interface Storage {
-        /** Stores the content, or returns null if the space cannot store blobs. */
-        @Nullable
         CountedBlob store(BlobStore.Content content);
     }
 
@@ -80,11 +78,10 @@ public final class LargeValueRegistry implements AutoCloseable {
         private boolean isForgotten;
 
         /** Stores a blob, which the caller must release. */
-        @Nullable
         CountedBlob store(BlobStore.Content content) {
             CountedBlob blob = storage.store(content);
             synchronized (this) {
-                if (blob != null && !isForgotten && !isClosed && blob.tryRetain()) {
+                if (!isForgotten && !isClosed && blob.tryRetain()) {
                     all.add(blob);
                 }
             }

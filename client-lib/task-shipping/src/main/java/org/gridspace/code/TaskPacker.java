@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -14,7 +15,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.gridspace.common.LruMap;
-import org.gridspace.failure.RequestDenied;
 import org.gridspace.graph.DifferenceWarnings;
 import org.gridspace.graph.FlatObjectSerializer;
 import org.gridspace.graph.ObjectGraph;
@@ -303,13 +303,7 @@ public final class TaskPacker {
                 throw new IllegalArgumentException(what + " cannot be sent to a worker: " + e.getMessage(), e);
             }
         });
-        if (input == null) {
-            throw new RequestDenied(
-                    what
-                            + " cannot be stored, because the hosts of the space run a release without large values. Upgrade the grid's services first",
-                    null);
-        }
-        return input;
+        return Objects.requireNonNull(input, "the job has no store for large values");
     }
 
     @SuppressWarnings("try") // The route only has to be open.

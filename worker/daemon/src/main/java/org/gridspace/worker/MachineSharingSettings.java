@@ -17,7 +17,7 @@ import org.gridspace.worker.share.UsageLedger;
  */
 public record MachineSharingSettings(
         Map<String, Integer> weights, Set<String> labels, RunConditions conditions, PeerSettings uploads) {
-    /** The registration attribute that says to which other workers a worker uploads. Absent up to feature level 3. */
+    /** The registration attribute that says to which other workers a worker uploads. */
     public static final String UPLOAD_ATTRIBUTE = "upload";
 
     /** The default terms: tasks run at any time and all owners have the same weight. */

@@ -37,7 +37,6 @@ final class BackgroundRunRegistry {
 
     private static final Duration RETENTION = Duration.ofDays(7);
     private static final String RUN_FILE_SUFFIX = ".run";
-    private static final String TRACKER_FILE_SUFFIX = ".tracker"; // written by the level 5 release
     private static final int SHORT_ID_LENGTH = 8;
     private static final int MIN_ID_PREFIX_LENGTH = 4;
 
@@ -66,16 +65,6 @@ final class BackgroundRunRegistry {
             return ProcessHandle.of(process).filter(handle -> handle.isAlive() && startMillis(handle) == startMillis);
         }
 
-        /** Returns the tracker of the program's grid, if the level 5 release has launched that grid. */
-        Optional<String> tracker() {
-            try {
-                return Optional.of(Files.readString(output.resolveSibling(id + TRACKER_FILE_SUFFIX)))
-                        .filter(address -> !address.isEmpty());
-            } catch (IOException e) {
-                return Optional.empty();
-            }
-        }
-
         /** Returns the prefix of the ID that is shown to users. */
         String shortId() {
             return id.toString().substring(0, SHORT_ID_LENGTH);
@@ -98,7 +87,7 @@ final class BackgroundRunRegistry {
         for (Run run : all()) {
             if (run.output().toFile().lastModified() < oldestMillis
                     && run.alive().isEmpty()) {
-                for (String suffix : List.of(".log", TRACKER_FILE_SUFFIX, RUN_FILE_SUFFIX)) {
+                for (String suffix : List.of(".log", RUN_FILE_SUFFIX)) {
                     Files.deleteIfExists(folder.resolve(run.id() + suffix));
                 }
             }

@@ -81,7 +81,6 @@ public final class CancelCommand extends OneJobCommand {
      * keep running the tasks for a while. Most programs then exit by themselves.
      */
     private void end(BackgroundRunRegistry.Run run, ProcessHandle process) throws Exception {
-        run.tracker().ifPresent(network::preferTracker);
         try (JobSearch search = network.jobs(null, JobAdvisor.NONE, this)) {
             for (JobSummary listed : search.listing().all()) {
                 if (listed.job().equals(run.id())) {

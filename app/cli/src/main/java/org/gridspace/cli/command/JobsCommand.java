@@ -45,7 +45,6 @@ public final class JobsCommand extends LookupCommand {
         List<BackgroundRunRegistry.Run> runs = BackgroundRunRegistry.ofThisUser().all().stream()
                 .filter(run -> space == null && run.alive().isPresent())
                 .toList();
-        runs.forEach(run -> run.tracker().ifPresent(network::preferTracker));
         JobListing jobs = jobs(runs);
         List<JobSummary> shown =
                 jobs.all().stream().filter(job -> all || job.isOpen()).toList();

@@ -32,7 +32,6 @@ class NetworkOptions extends BindOptions {
                     + " repeated. Default: previously seen members.")
     private List<String> peers = new ArrayList<>();
 
-    private List<TrackerAddress> preferred = List.of();
     private @Nullable GridNetwork network;
 
     /**
@@ -42,7 +41,7 @@ class NetworkOptions extends BindOptions {
     final GridNetwork network() {
         GridNetwork known = network;
         if (known == null) {
-            List<TrackerAddress> addresses = isNamed() ? trackers() : preferred;
+            List<TrackerAddress> addresses = trackers();
             List<HostPort> members = peers.stream()
                     .map(UsageErrors.checking("--peer", Gossip::peer))
                     .toList();
@@ -95,16 +94,6 @@ class NetworkOptions extends BindOptions {
     /** Returns whether a tracker or peer was specified explicitly. */
     boolean isNamed() {
         return !trackers.isEmpty() || !peers.isEmpty();
-    }
-
-    /**
-     * Selects the tracker of a grid that the level 5 release has launched, unless the options, a node or credentials
-     * select another grid. Local grids are still found.
-     */
-    final void preferTracker(String address) {
-        if (NodeCard.find().isEmpty() && ProcessCredentials.ofProcess() == null) {
-            preferred = List.of(TrackerAddress.parse(address));
-        }
     }
 
     /** Returns whether any option says which grid is meant. */

@@ -100,9 +100,7 @@ final class TrackerLookup implements GridLookup {
     public SpaceControl host(String name, SilenceLimit silence) throws InterruptedException {
         return host(awaitSpace(name).address().spaceId(), silence)
                 .orElseThrow(() -> new CommandFailedException(
-                        ExitCode.FAILED,
-                        "the host of '" + name + "' runs a release that does not support backups; stop the"
-                                + " host and copy its --data directory instead"));
+                        ExitCode.FAILED, "the trackers list no leader of '" + name + "' at present; try again"));
     }
 
     /** Returns the administrative interface of a space's leader, if the trackers list one. */

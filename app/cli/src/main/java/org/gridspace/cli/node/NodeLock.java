@@ -52,7 +52,7 @@ public final class NodeLock implements AutoCloseable {
         return ExclusiveFileLock.tryAcquire(file);
     }
 
-    /** Replaces the file if only readers have locked it. A node up to feature level 3 holds only this lock. */
+    /** Replaces the file if only readers have locked it. */
     private static Optional<ExclusiveFileLock> lockPublicly(Path file) throws IOException {
         Optional<ExclusiveFileLock> lock = ExclusiveFileLock.tryAcquire(file);
         if (lock.isPresent() || ExclusiveFileLock.isLocked(file)) {

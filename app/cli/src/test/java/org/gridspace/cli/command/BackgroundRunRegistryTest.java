@@ -17,7 +17,6 @@ import org.gridspace.disk.Os;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 class BackgroundRunRegistryTest {
     private static final UUID ID = UUID.fromString("3f2a91c0-0000-4000-8000-000000000001");
@@ -106,18 +105,5 @@ class BackgroundRunRegistryTest {
                 .containsExactly("java", "-Dgridspace.run=" + ID, "-cp", "x", "Main", "run", "a.jar");
         assertThatThrownBy(() -> BackgroundLauncher.command(List.of("java", "M\uFFFDller.jar"), ID))
                 .hasMessageContaining("LC_ALL");
-    }
-
-    @Test
-    void tracker_recordedByTheLevel5Release_isUsedWithoutHidingLocalGrids() throws Exception {
-        BackgroundRunRegistry.Run run = begun().of(ID).orElseThrow();
-        assertThat(run.tracker()).isEmpty();
-        Files.writeString(run.output().resolveSibling(ID + ".tracker"), "127.0.0.1:4999");
-        LookupOptions options = CommandLine.populateCommand(new LookupOptions());
-
-        run.tracker().ifPresent(options::preferTracker);
-
-        assertThat(options.network().trackers()).singleElement().asString().contains("127.0.0.1:4999");
-        assertThat(options.isSpecified()).isFalse();
     }
 }

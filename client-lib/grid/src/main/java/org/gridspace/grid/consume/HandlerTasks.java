@@ -310,9 +310,8 @@ public final class HandlerTasks<T> implements HandlerRunner<T> {
             String reason = failure instanceof GridException
                     ? String.valueOf(failure.getMessage())
                     : StackTraces.summary(failure);
-            boolean isWorkersFault = future.hasResult(ResultEntry.Kind.REFUSED)
-                    || future.isWorkerOutdated()
-                    || future.hasResult(ResultEntry.Kind.STORAGE_FAILED);
+            boolean isWorkersFault =
+                    future.hasResult(ResultEntry.Kind.REFUSED) || future.hasResult(ResultEntry.Kind.STORAGE_FAILED);
             boolean wasNeverQueued =
                     !future.hasResult() && (failure instanceof RequestDenied || failure instanceof PolicyDenied);
             return wasNeverQueued || isWorkersFault && isTrusted ? new Postponed(reason) : new Failed(reason);

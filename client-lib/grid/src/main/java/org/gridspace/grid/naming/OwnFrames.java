@@ -7,9 +7,8 @@ import java.util.regex.Pattern;
 /** Folds the frames of a stack trace with which Gridspace has called the user's code. Stateless. */
 public final class OwnFrames {
     private static final String AT = "\\s+at (?:app//)?";
-    // Workers of feature level 5 have the sandbox runtime in the package child.
     private static final Pattern CALLER =
-            Pattern.compile(AT + "org\\.gridspace\\.(?:travel\\.batch|sandbox\\.runtime|child|cli\\.replay)\\..*|" + AT
+            Pattern.compile(AT + "org\\.gridspace\\.(?:travel\\.batch|sandbox\\.runtime|cli\\.replay)\\..*|" + AT
                     + ".*\\.ThreadTaskRunner\\..*");
     private static final Pattern BELOW = Pattern.compile(AT + "(?:org\\.gridspace\\.|java\\.base[/@]).*");
 

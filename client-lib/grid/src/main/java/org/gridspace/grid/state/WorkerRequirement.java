@@ -97,7 +97,7 @@ public record WorkerRequirement(
                 .flatMap(worker -> OfferedJava.forTask(worker.attributes(), java).stream())
                 .toList();
         if (newEnough.isEmpty()) {
-            Set<Integer> available = new TreeSet<>(Set.of(QueuedTaskEntry.OLDEST_JAVA));
+            Set<Integer> available = new TreeSet<>();
             workers.forEach(
                     worker -> OfferedJava.of(worker.attributes()).forEach(offered -> available.add(offered.feature())));
             return (workers.isEmpty() ? "but the grid has no worker" : "but the grid's workers have Java " + available)

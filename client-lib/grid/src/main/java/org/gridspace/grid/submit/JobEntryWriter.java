@@ -1,7 +1,6 @@
 package org.gridspace.grid.submit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.net.ProtocolException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -255,25 +254,11 @@ public final class JobEntryWriter {
         return whileSending(() -> session.packer().pack(task, future.program(), resources(future), captured, streams));
     }
 
-    /**
-     * Returns the job's resources and the list of the program's class path.
-     *
-     * @throws RequestDenied if the space's hosts are too old to store a class path
-     */
+    /** Returns the job's resources and the list of the program's class path. */
     private JobFiles resources(TaskFuture<?> future) {
-        try {
-            return session.placement() == WorkerPlacement.IN_PROCESS
-                    ? properties -> options.resources()
-                    : program.publish(future.loader(), future.program());
-        } catch (RequestDenied e) {
-            if (e.getCause() instanceof ProtocolException) {
-                throw new RequestDenied(
-                        "cannot start the job " + name + ": the hosts of the space run a release that cannot store a"
-                                + " program's class path. Upgrade the grid's services first, then the programs",
-                        e);
-            }
-            throw e;
-        }
+        return session.placement() == WorkerPlacement.IN_PROCESS
+                ? properties -> options.resources()
+                : program.publish(future.loader(), future.program());
     }
 
     /** Creates a store for the large values that one task has captured. */

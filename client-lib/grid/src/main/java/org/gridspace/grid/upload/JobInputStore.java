@@ -77,7 +77,7 @@ public final class JobInputStore implements AutoCloseable {
      *
      * @param areWorkersTrusted whether only trusted workers run the job's tasks
      *
-     * @throws RequestDenied if the hosts have no capacity for them, or run a release that does not support inputs
+     * @throws RequestDenied if the hosts have no capacity for them
      * @throws GridUnavailable if the space cannot be reached, and the upload cannot wait for it
      * @throws IllegalArgumentException if a file cannot be read
      */
@@ -186,24 +186,13 @@ public final class JobInputStore implements AutoCloseable {
         return store(what, writing, files).reference();
     }
 
-    /**
-     * Stores a value that a task has captured. Returns null if the space's hosts run a release that does not support
-     * large values.
-     */
-    public @Nullable CountedBlob storeCaptured(BlobStore.Content content) {
+    /** Stores a value that a task has captured. */
+    public CountedBlob storeCaptured(BlobStore.Content content) {
         if (inProcess) {
             return storeInTemporaryFile(content);
         }
-        try {
-            RetainedBlobs.Blob stored = store("the data captured by the task", content::writeTo, null);
-            return new CountedBlob(
-                    stored.reference().toString(), stored.reference().length(), () -> blobs.release(stored));
-        } catch (RequestDenied e) {
-            if (e.getCause() instanceof ProtocolException) {
-                return null;
-            }
-            throw e;
-        }
+        RetainedBlobs.Blob stored = store("the data captured by the task", content::writeTo, null);
+        return new CountedBlob(stored.reference().toString(), stored.reference().length(), () -> blobs.release(stored));
     }
 
     private static CountedBlob storeInTemporaryFile(BlobStore.Content content) {

@@ -55,17 +55,6 @@ class ResultReaderDeathTest {
     }
 
     @Test
-    void isWorkerOutdated_missingClass_isTrueOnlyForGridspacesOwn() throws Exception {
-        ResultEntry missing = ResultEntry.of(new UUID(1, 2), 0, ResultEntry.Kind.NOT_LOADABLE);
-        missing.className = "com.acme.Order";
-        assertThat(ResultReader.isWorkerOutdated(missing)).isFalse();
-
-        missing.className = "org.gridspace.grid.consume.HandlerTask";
-        assertThat(ResultReader.isWorkerOutdated(missing)).isTrue();
-        assertThat(causeAfter(missing)).hasMessageContaining("older release");
-    }
-
-    @Test
     void complete_deathWithEverythingKnown_isInTheCertificate() throws Exception {
         ResultEntry died = died();
         died.limit = "wall-time";

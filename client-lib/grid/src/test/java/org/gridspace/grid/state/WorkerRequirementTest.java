@@ -27,7 +27,7 @@ class WorkerRequirementTest {
             TaskQueues.ATTRIBUTE,
             TaskQueues.VERSION);
 
-    private static final MemberInfo FIRST_RELEASE = worker(Map.of());
+    private static final MemberInfo WITHOUT_JAVA = worker(Map.of());
 
     private static boolean isMet(int java, SandboxDemand sandbox, String owner) {
         return new WorkerRequirement(java, null, sandbox, owner, null).isMetNowBy(WORKER);
@@ -57,28 +57,22 @@ class WorkerRequirementTest {
     @Test
     void complaint_someWorkerTakesThem_isNone() {
         MemberInfo mixed = with("17 full all, 25 os own");
-        assertThat(complaint(21, SandboxDemand.OS, "ann", FIRST_RELEASE, mixed)).isEmpty();
+        assertThat(complaint(21, SandboxDemand.OS, "ann", WITHOUT_JAVA, mixed)).isEmpty();
         assertThat(complaint(21, SandboxDemand.FULL, "bob", with("21 full all"), mixed))
                 .isEmpty();
     }
 
     @Test
     void complaint_noWorkerHasIt_saysWhatTheyHave() {
-        assertThat(complaint(25, SandboxDemand.PROCESS, "ann", FIRST_RELEASE, with("17 full all, 21 full all")))
+        assertThat(complaint(25, SandboxDemand.PROCESS, "ann", WITHOUT_JAVA, with("17 full all, 21 full all")))
                 .contains(
                         "tasks of job x are compiled for Java 25, but the grid's workers have Java [17, 21]; the tasks wait for a"
                                 + " worker on a machine with JDK 25 or later");
     }
 
     @Test
-    void complaint_onlyFirstReleaseForWhatEveryJavaRuns_isTold() {
-        assertThat(complaint(18, SandboxDemand.PROCESS, "ann", FIRST_RELEASE).orElseThrow())
-                .contains("workers have Java [17]");
-    }
-
-    @Test
     void complaint_strangersTasksWhereOnlyTheUsersOwnRun_saysHowToStartAWorker() {
-        assertThat(complaint(25, SandboxDemand.PROCESS, "bob", with("17 full all, 25 os own"), FIRST_RELEASE))
+        assertThat(complaint(25, SandboxDemand.PROCESS, "bob", with("17 full all, 25 os own"), WITHOUT_JAVA))
                 .contains(
                         "tasks of job x are compiled for Java 25, which the grid's workers run at the sandbox level os,"
                                 + " but only for the user who started them;"
@@ -102,7 +96,7 @@ class WorkerRequirementTest {
         Map<String, String> paused = new HashMap<>(WORKER);
         paused.put(JobNeeds.RESTING_CAUSE, JobNeeds.BY_OWNER);
 
-        assertThat(complaint(17, SandboxDemand.OS, "ann", worker(paused), FIRST_RELEASE)
+        assertThat(complaint(17, SandboxDemand.OS, "ann", worker(paused), WITHOUT_JAVA)
                         .orElseThrow())
                 .contains("paused");
         assertThat(complaint(17, SandboxDemand.OS, "ann", worker(paused), worker(WORKER)))

@@ -166,7 +166,7 @@ public final class FileContent implements Serializable {
         if (arrived == null) {
             return this;
         }
-        FileContent content = asReturned(); // a worker before feature level 6 returns the bytes
+        FileContent content = asReturned(); // whatever a worker has sent, the program has these bytes already
         arrived.add(content);
         return content;
     }

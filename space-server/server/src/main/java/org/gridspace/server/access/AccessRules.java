@@ -22,13 +22,9 @@ import org.gridspace.wire.WireLimits;
  * The parsed access rules of a space. Each line grants rights and sets limits for a member or role in the named spaces.
  * Anything that no line allows is denied, and the order of the lines does not matter. Immutable.
  *
- * @param text the source text, with normalized line endings and with sizes in a form that all hosts of feature level 3
- *     accept
+ * @param text the source text, with normalized line endings
  */
 public record AccessRules(String text, List<Rule> rules) {
-    /** Matches a comment, or a {@code bytes} limit with its name in group 1 and its size in group 2. */
-    private static final Pattern COMMENT_OR_SIZE =
-            Pattern.compile("#[^\\r\\n]*|(?<=[\\h\\s,])(bytes=)([^\\h\\s,#]+)", Pattern.CASE_INSENSITIVE);
 
     /** Matches a limit in group 1, followed by text in group 2 that looks like the rest of its value. */
     private static final Pattern SPLIT_LIMIT = Pattern.compile(
@@ -85,7 +81,7 @@ public record AccessRules(String text, List<Rule> rules) {
      * @throws IllegalArgumentException if the text is invalid; the message names an invalid line
      */
     public static AccessRules parseNew(String source) {
-        List<String> mistakes = splitLimits(withPortableSizes(source));
+        List<String> mistakes = splitLimits(source);
         if (!mistakes.isEmpty()) {
             throw new IllegalArgumentException(mistakes.get(0));
         }
@@ -116,8 +112,7 @@ public record AccessRules(String text, List<Rule> rules) {
      *
      * @throws IllegalArgumentException if the text is invalid; the message names the first invalid line
      */
-    public static AccessRules parse(String source) {
-        String text = withPortableSizes(source);
+    public static AccessRules parse(String text) {
         if (text.length() >= WireLimits.ACCESS_CHARS) {
             throw new IllegalArgumentException(
                     "the access rules must be shorter than " + WireLimits.ACCESS_CHARS + " characters");
@@ -140,19 +135,6 @@ public record AccessRules(String text, List<Rule> rules) {
                     "no line of the access rules grants a right; add one such as: role admin everything *");
         }
         return new AccessRules(String.join("\n", lines) + "\n", rules);
-    }
-
-    /**
-     * Rewrites sizes such as {@code 1.5g} or {@code 2tb}. The text is stored and replicated, some hosts of feature
-     * level 3 cannot parse such sizes, and a host that cannot parse the text denies all access.
-     */
-    private static String withPortableSizes(String text) {
-        return COMMENT_OR_SIZE
-                .matcher(text)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        found.group(1) == null
-                                ? found.group()
-                                : found.group(1) + ResourceLimit.portableSize(found.group(2))));
     }
 
     private static Rule rule(List<String> words) {

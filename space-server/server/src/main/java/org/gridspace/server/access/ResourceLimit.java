@@ -1,7 +1,6 @@
 package org.gridspace.server.access;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -35,7 +34,7 @@ public enum ResourceLimit {
      */
     public static final long NONE = 1L << 60;
 
-    /** The form of a count. It is also the only form of a size that hosts of the level 3 release accept. */
+    /** The form of a count. */
     private static final Pattern AMOUNT = Pattern.compile("(\\d{1,15})(?:([kmg])i?b?)?");
 
     private static final int TOTAL_DEFAULT_FACTOR = 4;
@@ -92,30 +91,6 @@ public enum ResourceLimit {
             throw new IllegalArgumentException("'" + limit + "' is given twice; remove one");
         }
         return true;
-    }
-
-    /**
-     * Returns a size in a form that hosts of the level 3 release accept. Returns the text unchanged if it already has
-     * such a form or is not a size.
-     */
-    static String portableSize(String text) {
-        if (AMOUNT.matcher(text.toLowerCase(Locale.ROOT)).matches()) {
-            return text;
-        }
-        long amount;
-        try {
-            amount = ByteSizes.parseClamped(text, NONE);
-        } catch (IllegalArgumentException e) {
-            return text; // "none", or a mistake that read() reports
-        }
-        for (String unit : List.of("", "k", "m")) {
-            // A number with more than 15 digits is rounded down to the next unit.
-            if (amount % 1024 != 0 && AMOUNT.matcher(amount + unit).matches()) {
-                return amount + unit;
-            }
-            amount /= 1024;
-        }
-        return amount + "g";
     }
 
     private long amount(String text) {

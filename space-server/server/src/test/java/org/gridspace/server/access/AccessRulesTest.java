@@ -97,18 +97,18 @@ class AccessRulesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "512mb, 512mb, 536870912",
-        "2GB, 2GB, 2147483648",
-        "1.5g, 1536m, 1610612736",
-        "2TB, 2048g, 2199023255552",
-        "100b, 100, 100",
-        "999999999999999g, 999999999999999g, 1152921504606846976",
-        "99999999999999999999, 1073741824g, 1152921504606846976"
+        "512mb, 536870912",
+        "2GB, 2147483648",
+        "1.5g, 1610612736",
+        "2TB, 2199023255552",
+        "100b, 100",
+        "999999999999999g, 1152921504606846976",
+        "99999999999999999999, 1152921504606846976"
     })
-    void parse_size_isStoredInAFormThatEarlierReleasesAccept(String written, String stored, long bytes) {
+    void parse_size_isReadInAnyUnitAndStoredAsWritten(String written, long bytes) {
         AccessRules rules = AccessRules.parse("ada read bytes=" + written + " * # not bytes=2.5g");
 
-        assertThat(rules.text()).isEqualTo("ada read bytes=" + stored + " * # not bytes=2.5g\n");
+        assertThat(rules.text()).isEqualTo("ada read bytes=" + written + " * # not bytes=2.5g\n");
         assertThat(rules.limitFor(ResourceLimit.BYTES, ADA, "render")).isEqualTo(bytes);
     }
 

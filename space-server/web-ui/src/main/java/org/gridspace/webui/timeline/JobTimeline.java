@@ -265,8 +265,7 @@ final class JobTimeline {
             notes.add(
                     job.isOpen() && details != null
                             ? "No worker has reported timings yet."
-                            : "There are no timings: no task has run, the job was very short, its timings have"
-                                    + " expired, or its program, workers or space run an earlier release.");
+                            : "There are no timings: no task has run, the job was very short, or its timings have expired.");
         } else if (totals.returned < job.returned() && (hasGaps || !job.isOpen())) {
             notes.add("The timings cover " + count(totals.returned) + " of the " + count(job.returned())
                     + " tasks that have returned.");

@@ -247,7 +247,7 @@ class JobInspectorTest {
     }
 
     @Test
-    void workersOfTheLevel3Release_doNotCountForACurrentJob() throws Exception {
+    void workersOfThePreviousRelease_doNotCountForACurrentJob() throws Exception {
         currentJob(false);
         assertThat(lines(worker("full")).get(0).waitsFor()).contains("earlier release", "Upgrade");
         assertThat(lines(worker("full"), current("jvm", "ken ken")).get(0).waitsFor())

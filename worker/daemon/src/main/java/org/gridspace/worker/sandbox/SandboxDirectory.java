@@ -332,7 +332,7 @@ final class SandboxDirectory implements AutoCloseable {
         }
     }
 
-    /** Checks the owner of a directory that has no lock file, as created by the level 1 release. */
+    /** Checks the owner of a directory whose lock file has been deleted. */
     private static boolean isAlive(String pid, String start) {
         try {
             return startOf(pid).equals(start);
