@@ -6,7 +6,8 @@ import java.util.UUID;
  * The first message that a client sends on a connection, to negotiate the protocol version. It is followed by the ID of
  * the requested space, in {@value #SPACE_BYTES} bytes.
  *
- * @param lowestVersion the oldest protocol version that the client supports
+ * @param lowestVersion the oldest protocol version that the host may offer. This release names the first version and checks
+ *     the offer itself, because a host of the previous release says which space it has only if it can make an offer
  * @param highestVersion the newest protocol version that the client supports
  * @param maxFrameBytes the maximum frame size that the client accepts
  * @param flags 0, {@link #FOR_CHUNKS}, or that flag combined with {@link #FROM_HOST}
@@ -14,7 +15,7 @@ import java.util.UUID;
 public record ClientPreface(int lowestVersion, int highestVersion, int maxFrameBytes, int flags) {
     /**
      * Flag for a connection that carries only {@link ChunkRequest} messages and needs no session. Every host of the
-     * space serves such connections, not only the leader. Supported since version 2.
+     * space serves such connections, not only the leader.
      */
     public static final int FOR_CHUNKS = 1;
 
@@ -36,13 +37,13 @@ public record ClientPreface(int lowestVersion, int highestVersion, int maxFrameB
 
     /** Returns the preface that this release sends on a session connection. */
     public static ClientPreface current() {
-        return new ClientPreface(WireLimits.OLDEST_VERSION, WireLimits.VERSION, WireLimits.FRAME_BYTES);
+        return new ClientPreface(WireLimits.FIRST_VERSION, WireLimits.VERSION, WireLimits.FRAME_BYTES);
     }
 
     /** Returns the preface that this release sends on a chunk connection. */
     public static ClientPreface forChunks(boolean fromHost) {
         int flags = fromHost ? FOR_CHUNKS | FROM_HOST : FOR_CHUNKS;
-        return new ClientPreface(WireLimits.OLDEST_VERSION, WireLimits.VERSION, WireLimits.FRAME_BYTES, flags);
+        return new ClientPreface(WireLimits.FIRST_VERSION, WireLimits.VERSION, WireLimits.FRAME_BYTES, flags);
     }
 
     /** Returns whether all the given flags are set. */
@@ -97,8 +98,6 @@ public record ClientPreface(int lowestVersion, int highestVersion, int maxFrameB
      * @param version the protocol version of the space
      */
     public int commonVersion(int version) {
-        return lowestVersion <= version && highestVersion >= WireLimits.OLDEST_VERSION
-                ? Math.min(highestVersion, version)
-                : 0;
+        return lowestVersion <= version ? Math.min(highestVersion, version) : 0;
     }
 }

@@ -34,7 +34,7 @@ public sealed interface Request permits Request.Plain, Operation, ChunkRequest, 
 
     /** Returns the first protocol version with this request. A sender must check that the space supports it. */
     default int since() {
-        return WireLimits.OLDEST_VERSION;
+        return WireLimits.FIRST_VERSION;
     }
 
     /** Returns whether this request always renews the session's lease, so that a reply proves the session is alive. */

@@ -6,8 +6,11 @@ import org.gridspace.entry.PackedFields;
  * The supported versions and the size limits of the wire protocol. Both sides reject messages that exceed these limits.
  */
 public final class WireLimits {
-    /** The oldest supported protocol version. */
-    public static final int OLDEST_VERSION = 1;
+    /** The protocol version of the first release. Stored logs contain the requests of all versions since then. */
+    public static final int FIRST_VERSION = 1;
+
+    /** The oldest protocol version that a session can have. A space serves clients only from this feature level on. */
+    public static final int OLDEST_VERSION = 8;
     /** The version that a job's master, its workers and the host between them must support, at any feature level. */
     public static final int OLDEST_VERSION_FOR_JOBS = 9;
     /** The newest supported protocol version. A space uses the version of its feature level with all clients. */

@@ -17,11 +17,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
-import org.gridspace.wire.ClaimRequest;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -231,24 +229,6 @@ class ClaimAheadTest extends ConsumerRig {
         assertThat(seen.get(LONG.toSeconds(), TimeUnit.SECONDS))
                 .as("all earlier entries are gone")
                 .isEqualTo(BACKLOG);
-    }
-
-    @Nested
-    class BelowLevel7 extends ConsumerRig {
-        @Override
-        int level() {
-            return ClaimRequest.FREE_AHEAD_SINCE - 1;
-        }
-
-        @Test
-        void backlog_whereACrashWouldCostTheWindowAnAttempt_isClaimedEntryByEntry() {
-            write(0, 2_000);
-
-            space.consume(WORK, threads(2).build(), ConsumerRig::solve);
-
-            awaitDone(2_000);
-            assertThat(claimRequests).hasValueGreaterThanOrEqualTo(2_000);
-        }
     }
 
     @Test

@@ -2,7 +2,6 @@ package org.gridspace.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -23,8 +22,6 @@ import org.gridspace.client.consumer.HandlerRunner;
 import org.gridspace.client.consumer.RunningAttempt;
 import org.gridspace.client.consumer.Verdict;
 import org.gridspace.failure.GridException;
-import org.gridspace.failure.RequestDenied;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,14 +38,8 @@ class GroupTurnsTest extends ConsumerRig {
     private final AtomicInteger mostRunning = new AtomicInteger();
     private final Semaphore mayFinish = new Semaphore(0);
     private final List<ExecutorService> executors = new ArrayList<>();
-    private int level = FeatureLevel.NEWEST;
 
     record Page(int tenant, int number) {}
-
-    @Override
-    int level() {
-        return level;
-    }
 
     @AfterEach
     @Override
@@ -214,39 +205,6 @@ class GroupTurnsTest extends ConsumerRig {
         }
 
         assertThat(tenants).containsExactly(0, 1, 2, 0, 1, 2);
-    }
-
-    @Test
-    void atATime_belowLevel8_isRefusedUnlessTheNumberIsOne() throws Exception {
-        level = FeatureLevel.TURNS - 1;
-        replaceSpace();
-        writePages(0, 1);
-
-        assertThatThrownBy(() -> space.claim(PAGES.atATime(2, "tenant"), Retry.DEFAULT, Duration.ZERO))
-                .isInstanceOf(RequestDenied.class)
-                .hasMessageContainingAll("atATime", "upgrade all its hosts");
-        assertThat(space.claim(PAGES.atATime(1, "tenant"), Retry.DEFAULT, Duration.ZERO))
-                .isPresent();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void consumer_withAtATimeBelowLevel8_waitsForTheUpgrade(boolean inPool) throws Exception {
-        level = FeatureLevel.TURNS - 1;
-        replaceSpace();
-        writePages(0, 3);
-
-        EntryConsumer consumer = consume(2, 4, inPool);
-
-        await().until(() -> consumer.state() == EntryConsumer.State.WAITING);
-        assertThat(claimRequests).hasValue(0);
-        level = FeatureLevel.TURNS;
-        startSpace(stopSpace());
-        awaitStarted(2);
-        assertThat(consumer.state()).isEqualTo(EntryConsumer.State.RUNNING);
-        mayFinish.release(PLENTY);
-        awaitDone(3);
-        assertThat(mostRunning).hasValue(2);
     }
 
     @ParameterizedTest

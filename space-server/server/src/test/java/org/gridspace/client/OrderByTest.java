@@ -2,17 +2,13 @@ package org.gridspace.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import org.gridspace.client.session.SessionVersions;
-import org.gridspace.failure.RequestDenied;
 import org.gridspace.server.net.ConnectionLimits;
 import org.gridspace.server.net.SpaceServer;
 import org.gridspace.server.net.SpaceServerConfig;
-import org.gridspace.vocabulary.Comparison;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,16 +78,5 @@ class OrderByTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> space.contents(List.of(BY_PRIORITY, Query.of(Ticket.class))))
                 .withMessageContaining("single query");
-    }
-
-    @Test
-    void take_withAnOrderFromAnOlderSpace_asksForAnUpgrade() throws Exception {
-        SessionVersions.pretend(standard.client().opened(), Comparison.ORDER_SINCE - 1);
-
-        assertThatThrownBy(() -> space.take(BY_PRIORITY, Duration.ZERO))
-                .isInstanceOf(RequestDenied.class)
-                .hasMessageContainingAll("orderBy", "upgrade");
-        assertThatThrownBy(() -> space.takeAll(BY_PRIORITY, 9, Duration.ZERO)).isInstanceOf(RequestDenied.class);
-        assertThat(space.contents(BY_PRIORITY)).hasSameSizeAs(TICKETS);
     }
 }

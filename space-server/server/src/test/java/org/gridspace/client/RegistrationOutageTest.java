@@ -72,8 +72,8 @@ class RegistrationOutageTest {
                 LeadershipListener.NONE);
     }
 
-    private CommandLog.Factory kept(int level) {
-        return (replica, thread, port) -> new RememberedLog(log, replica, port, level);
+    private CommandLog.Factory kept() {
+        return (replica, thread, port) -> new RememberedLog(log, replica, port, FeatureLevel.NEWEST);
     }
 
     private AcceptedEventRegistration register() throws Exception {
@@ -110,9 +110,9 @@ class RegistrationOutageTest {
 
     @Test
     void registration_spaceAwayForLongerThanItsSession_goesOnByItself() throws Exception {
-        start(0, kept(FeatureLevel.NEWEST));
+        start(0, kept());
         AcceptedEventRegistration registration = register();
-        start(beAway(), kept(FeatureLevel.NEWEST));
+        start(beAway(), kept());
         write(2);
         assertThat(heard.next()).isEqualTo(2);
         registration.lease().renew(60_000);
@@ -122,21 +122,13 @@ class RegistrationOutageTest {
 
     @Test
     void registration_cancelledWhileSpaceIsAway_isGoneWhenItIsBack() throws Exception {
-        start(0, kept(FeatureLevel.NEWEST));
+        start(0, kept());
         AcceptedEventRegistration registration = register();
         int port = beAway();
         registration.lease().cancelAsync();
-        start(port, kept(FeatureLevel.NEWEST));
+        start(port, kept());
         client.census().get();
         assertThatThrownBy(() -> registration.lease().renew(60_000)).isInstanceOf(UnknownLeaseException.class);
-    }
-
-    @Test
-    void registration_ofASpaceThatIsAtLevel1_endsAndSaysSo() throws Exception {
-        start(0, kept(FeatureLevel.OLDEST));
-        register();
-        start(beAway(), kept(FeatureLevel.OLDEST));
-        assertThat(heard.next()).isEqualTo(-1);
     }
 
     @Test
@@ -157,7 +149,7 @@ class RegistrationOutageTest {
     void registration_ofASpaceThatKeepsNothing_endsAndSaysSo() throws Exception {
         start(0, (replica, thread, port) -> new MemoryLog(replica));
         register();
-        start(beAway(), kept(FeatureLevel.NEWEST));
+        start(beAway(), kept());
         assertThat(heard.next()).isEqualTo(-1);
     }
 }

@@ -3,7 +3,6 @@ package org.gridspace.client;
 import java.util.ArrayList;
 import java.util.List;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.log.CommandLog;
 
 /**
@@ -18,10 +17,6 @@ public class RememberedLog implements CommandLog {
     private boolean closed;
 
     public record Entry(Command command, long nowMillis) {}
-
-    RememberedLog(List<Entry> entries, Replica replica) {
-        this(entries, replica, 0, FeatureLevel.OLDEST);
-    }
 
     /**
      * Creates a log that reports the replica's address (unless {@code port} is 0) and raises the space to the given

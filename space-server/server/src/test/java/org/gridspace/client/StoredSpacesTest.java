@@ -216,7 +216,6 @@ class StoredSpacesTest {
     /** Checks the state of the client that was active when the host was killed, and ends its transaction. */
     private void requireInUse(RemoteSpace space, boolean hasSharedObjects) throws Exception {
         SpaceClient client = space.client();
-        await().atMost(PATIENCE).until(() -> client.version() >= 2);
         Answer.Client killed = look(client, new Question.Clients(0), Answer.Clients.class)
                 .clients()
                 .get(0);

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
 import org.gridspace.server.engine.command.FeatureLevel;
+import org.gridspace.wire.WireLimits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -187,7 +188,7 @@ class StrandedEntriesTest extends ConsumerRig {
     }
 
     static Stream<Arguments> versions() {
-        return Stream.of(7, FeatureLevel.NEWEST)
+        return Stream.of(WireLimits.OLDEST_VERSION, FeatureLevel.NEWEST)
                 .flatMap(level -> Stream.of(
                                 new WithoutAccount(5),
                                 new WithText("ada", "5"),
@@ -252,14 +253,5 @@ class StrandedEntriesTest extends ConsumerRig {
         EntryType subclass = writeAs(new Charge("ada", 5), CHARGE, "shop.Refund");
         assertThat(space.count(CHARGES).ready()).isOne();
         assertThat(CHARGES.reach(level).finds(subclass)).isTrue();
-    }
-
-    @Test
-    void consume_inASpaceOfTheFirstLevelWithClaims_warnsToo() throws Exception {
-        level = FeatureLevel.CONSUMERS;
-        replaceSpace();
-        space.write(new Moved.Charge("ada", 1), TypedSpace.FOREVER);
-
-        assertThat(warningsOf(CHARGES)).singleElement().asString().contains(Moved.Charge.class.getName());
     }
 }

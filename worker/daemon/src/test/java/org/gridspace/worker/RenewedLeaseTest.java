@@ -66,12 +66,12 @@ class RenewedLeaseTest {
     private SpaceServer server;
     private SpaceClient client;
 
-    /** Applies commands immediately at a fixed feature level, and records the renewals. */
-    private record RecordingLog(Replica replica, int level, Queue<Request> renewals) implements CommandLog {
+    /** Applies commands immediately, and records the renewals. */
+    private record RecordingLog(Replica replica, Queue<Request> renewals) implements CommandLog {
         @Override
         public void start() {
             replica.leads();
-            replica.raiseLevel(level);
+            replica.raiseLevel(FeatureLevel.NEWEST);
         }
 
         @Override
@@ -129,11 +129,11 @@ class RenewedLeaseTest {
         }
     }
 
-    private void start(int level) throws Exception {
+    private void start() throws Exception {
         server = SpaceServer.start(
                 new SpaceServerConfig(
                         "leases", GridNetwork.LOOPBACK, 0, UUID.randomUUID(), ConnectionLimits.standard()),
-                (replica, thread, port) -> new RecordingLog(replica, level, renewals),
+                (replica, thread, port) -> new RecordingLog(replica, renewals),
                 LeadershipListener.NONE);
         opened.push(server::close);
         client = connect();
@@ -187,7 +187,7 @@ class RenewedLeaseTest {
 
     @Test
     void heartbeat_withSeveralRunningTasks_renewsThemInOneRequest() throws Exception {
-        start(FeatureLevel.NEWEST);
+        start();
         var space = new RemoteSpace(server.address());
         HostedGrid master = HostedGrid.around(space, (code, loader) -> {});
         opened.push(master::close);
@@ -217,7 +217,7 @@ class RenewedLeaseTest {
 
     @Test
     void renewDue_noLeaseDue_sendsNothing() throws Exception {
-        start(FeatureLevel.NEWEST);
+        start();
         take(client, SHORT);
         take(client, SHORT);
 
@@ -228,7 +228,7 @@ class RenewedLeaseTest {
 
     @Test
     void renewDue_oneLeaseDue_includesTheOtherShortLeasesOnly() throws Exception {
-        start(FeatureLevel.NEWEST);
+        start();
         take(client, SHORT);
         take(client, 4 * SHORT);
         take(client, LONGEST);
@@ -240,7 +240,7 @@ class RenewedLeaseTest {
 
     @Test
     void renewDue_taskWithSideEffects_keepsTheLongestLease() throws Exception {
-        start(FeatureLevel.NEWEST);
+        start();
         take(client, SHORT);
         take(client, LONGEST).switchToLongest();
 
@@ -253,7 +253,7 @@ class RenewedLeaseTest {
 
     @Test
     void renewDue_leasesOfTwoSessions_sendsOneRequestInEach() throws Exception {
-        start(FeatureLevel.NEWEST);
+        start();
         SpaceClient other = connect();
         take(client, SHORT);
         take(other, SHORT);
@@ -269,7 +269,7 @@ class RenewedLeaseTest {
 
     @Test
     void renewDue_oneOfSeveralLeasesLost_stopsOnlyItsTask() throws Exception {
-        start(FeatureLevel.NEWEST);
+        start();
         take(client, SHORT);
         take(client, SHORT).held().release().get();
         take(client, SHORT);
@@ -285,21 +285,8 @@ class RenewedLeaseTest {
     }
 
     @Test
-    void renewDue_spaceBelowLevel5_renewsTheDueLeasesSingly() throws Exception {
-        start(RenewTransactions.SINCE - 1);
-        take(client, SHORT);
-        take(client, SHORT);
-        take(client, 4 * SHORT);
-
-        beat(SHORT / 4);
-
-        assertThat(renewals).hasSize(2).hasOnlyElementsOfType(Request.RenewLease.class);
-        assertThat(lost).isEmpty();
-    }
-
-    @Test
     void renewDue_lastHeartbeatOfAFrozenWorker_leavesEachTaskOnlyItsOwnLease() throws Exception {
-        start(FeatureLevel.NEWEST);
+        start();
         take(client, SHORT);
         take(client, SHORT);
         RenewedLease.renewDue(leases, afterSuspension(SHORT / 4), ForkJoinPool.commonPool());

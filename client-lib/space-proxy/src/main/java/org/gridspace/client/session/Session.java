@@ -501,7 +501,7 @@ public final class Session {
                 return;
             }
             endReason = reason;
-            boolean outlivesSessions = version >= 2 || handover.isPending();
+            boolean outlivesSessions = wasAttached || handover.isPending();
             goesOn = mayGoOn && outlivesSessions && !closing && !isScoped;
             events.stop(reason, goesOn);
             refusing = true; // from now on the next session may be started

@@ -71,6 +71,7 @@ final class SocketConnection implements Connection {
      * Connects and exchanges the protocol prefaces.
      *
      * @throws WrongSpaceException if a different space answers
+     * @throws ReplicaNotLeaderException if the host offers a protocol version that is too old
      * @throws IOException if nothing answers, the timeout elapses, or the peer uses an unknown protocol
      */
     static SocketConnection open(ClientEnvironment environment, Identity identity, Endpoint address, long timeoutMillis)
@@ -129,12 +130,15 @@ final class SocketConnection implements Connection {
             answer = frames.nextBytes(ServerPreface.BYTES);
         }
         ServerPreface server = ServerPreface.read(answer);
-        if (server.version() < WireLimits.OLDEST_VERSION || server.version() > WireLimits.VERSION) {
+        if (server.version() == 0 || server.version() > WireLimits.VERSION) {
             throw new WireFormatException(address + " does not support any protocol version from "
                     + WireLimits.OLDEST_VERSION + " to " + WireLimits.VERSION);
         }
         if (!server.spaceId().equals(address.spaceId())) {
             throw new WrongSpaceException(address, server.spaceId());
+        }
+        if (server.version() < WireLimits.OLDEST_VERSION) { // a host of the previous release does so while it starts
+            throw new ReplicaNotLeaderException(address, server.version());
         }
         hostVersion = server.newestVersion();
     }

@@ -195,8 +195,7 @@ final class ReplicaHost implements AutoCloseable {
                 LOG.log(
                         Level.INFO,
                         "space " + id + " is at level " + level
-                                + " now: all of its hosts support this feature level, and hosts"
-                                + " with older releases can no longer replicate it");
+                                + " now: hosts whose release lacks this feature level can no longer replicate it");
             }
         } catch (IOException e) {
             LOG.log(

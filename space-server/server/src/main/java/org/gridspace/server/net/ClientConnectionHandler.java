@@ -284,15 +284,6 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
         }
         if (preface == null) {
             preface = ClientPreface.read(bytes);
-            if (preface.commonVersion(loop.service().version()) == 0) {
-                if (loop.registry().isPrivate()) {
-                    drop("the client supports no protocol version of this private space");
-                    return false;
-                }
-                greet(0, loop.spaceId());
-                throw new WireFormatException("the client supports only protocol versions " + preface.lowestVersion()
-                        + " to " + preface.highestVersion());
-            }
             return true;
         }
         SpaceEventLoop wanted = loop.registry().find(ClientPreface.readSpace(bytes));
@@ -317,8 +308,17 @@ final class ClientConnectionHandler extends ChannelInboundHandlerAdapter
      * from the others.
      */
     private void receive(ClientPreface client) {
-        greet(client.commonVersion(loop.service().version()), loop.spaceId());
-        if (client.has(ClientPreface.FOR_CHUNKS)) {
+        int version = client.commonVersion(loop.service().version());
+        greet(version, loop.spaceId());
+        if (version
+                < WireLimits.OLDEST_VERSION) { // an old client reports the farewell only after a version that it knows
+            end(
+                    CloseReason.PROTOCOL,
+                    "this program supports protocol versions up to " + client.highestVersion()
+                            + ", and the space needs " + WireLimits.OLDEST_VERSION + " to "
+                            + loop.service().version() + "; start it with the jars of the space's release");
+            return;
+        } else if (client.has(ClientPreface.FOR_CHUNKS)) {
             switchToChunks(client);
             return;
         } else if (loop.service().isOpen()) {

@@ -76,8 +76,8 @@ final class ClockReplication {
     }
 
     /** Submits the clock's state if it has changed. Must precede each command, whose timestamp depends on that state. */
-    void submitChange(SpaceEngine engine, long nowMillis) {
-        ClockState state = changedState(engine, nowMillis);
+    void submitChange(long nowMillis) {
+        ClockState state = changedState(nowMillis);
         if (state != null) {
             submitted = state;
             log.submit(new ServiceCommand.SetClock(state), nowMillis, (outcome, at) -> {});
@@ -86,16 +86,12 @@ final class ClockReplication {
 
     /** Returns whether the log should get a command now, for the sake of the clock alone. */
     boolean needsTick(SpaceEngine engine, long nowMillis) {
-        return changedState(engine, nowMillis) != null
+        return changedState(nowMillis) != null
                 || (isReplicated && nowMillis - engine.nowMillis() >= MAX_SILENCE_MILLIS);
     }
 
-    private @Nullable ClockState changedState(SpaceEngine engine, long nowMillis) {
+    private @Nullable ClockState changedState(long nowMillis) {
         ClockState state = clock.observe(nowMillis);
-        if (engine.level() < FeatureLevel.CLOCK) {
-            clock.forgetPauses();
-            return null;
-        }
         boolean isSame = state.pausedMillis() == submitted.pausedMillis()
                 && state.steppedMillis() == submitted.steppedMillis()
                 && SpaceClock.agree(state.wallAheadMillis(), submitted.wallAheadMillis())

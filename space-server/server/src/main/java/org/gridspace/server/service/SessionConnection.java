@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import org.gridspace.insight.Answer;
 import org.gridspace.insight.Question;
 import org.gridspace.job.JobEntry;
@@ -70,7 +69,6 @@ public final class SessionConnection {
     private final SpaceService service;
     private final ReplyChannel port;
     private final ReplyQueue replies;
-    private final ToIntFunction<Request> since;
     private final Set<Long> pausedClaims = new HashSet<>();
 
     /** The claims that wait for an index before they are logged, by sequence number, each with its withdrawals. */
@@ -98,17 +96,9 @@ public final class SessionConnection {
     private @Nullable SessionView obsoleteClient;
 
     SessionConnection(SpaceService service, ReplyChannel port) {
-        this(service, port, Request::since);
-    }
-
-    /**
-     * Creates a connection with a custom function that gives the protocol version in which each request was introduced.
-     */
-    SessionConnection(SpaceService service, ReplyChannel port, ToIntFunction<Request> since) {
         this.service = service;
         this.port = port;
         this.replies = new ReplyQueue(port, service.valueReader());
-        this.since = since;
     }
 
     /**
@@ -212,8 +202,8 @@ public final class SessionConnection {
                             ? "a connection can have only one session"
                             : "the connection sent a request before opening a session");
         }
-        if (since.applyAsInt(request) > service.version()) {
-            String detail = "this request requires protocol version " + since.applyAsInt(request)
+        if (request.since() > service.version()) {
+            String detail = "this request requires protocol version " + request.since()
                     + ", which the space does not support yet";
             refuse(request.sequence(), Refusal.BAD_REQUEST, detail);
             return;
@@ -502,11 +492,10 @@ public final class SessionConnection {
         return member == null || service.permits().isHost(member) || authorizer != null && authorizer.mayReceive(event);
     }
 
-    /** Sends the space's protocol version if both the space and the client support more than the oldest version. */
+    /** Sends the newest protocol version that both the space and the client support. */
     void sendVersion() {
-        int version = Math.min(port.newestVersion(), service.version());
-        if (state == State.ATTACHED && version > WireLimits.OLDEST_VERSION) {
-            replies.send(new Reply.Version(0, version));
+        if (state == State.ATTACHED) {
+            replies.send(new Reply.Version(0, Math.min(port.newestVersion(), service.version())));
         }
     }
 

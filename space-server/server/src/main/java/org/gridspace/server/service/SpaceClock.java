@@ -144,13 +144,6 @@ final class SpaceClock {
                 state.trustedAheadMillis() + millis);
     }
 
-    /** Drops the pauses and steps so far, because the space's feature level cannot store them. */
-    void forgetPauses() {
-        if (state.pausedMillis() != 0 || state.steppedMillis() != 0) {
-            state = new ClockState(0, 0, state.wallAheadMillis(), state.trustedAheadMillis());
-        }
-    }
-
     /** Compares space time with the wall clock, and returns the resulting state. */
     ClockState observe(long nowMillis) {
         long ahead = host.wallMillis().getAsLong() - nowMillis;

@@ -258,9 +258,9 @@ public final class SpaceService {
         return log.isDurable();
     }
 
-    /** Returns the newest protocol version that the space supports, which is the same on every replica. */
+    /** Returns the protocol version of the space. While an old log is replayed, that is the one with which it will open. */
     public int version() {
-        return Math.min(engine.level(), WireLimits.VERSION);
+        return Math.clamp(engine.level(), WireLimits.OLDEST_VERSION, WireLimits.VERSION);
     }
 
     /** Stops the timer and closes the log. */
@@ -276,7 +276,7 @@ public final class SpaceService {
         if (leads) {
             long now = nowMillis();
             if (open) {
-                clockReplication.submitChange(engine, now);
+                clockReplication.submitChange(now);
             }
             log.submit(command, now, receiver);
         }
@@ -318,17 +318,15 @@ public final class SpaceService {
     }
 
     /**
-     * Answers a read-only command without writing to the log, after confirming that this replica is still the leader.
-     * The answer reflects the time of the last applied command. Submits the command instead if a deadline has passed
-     * since then or the engine cannot answer it directly.
+     * Answers a read-only command as of the last applied command, after confirming that this replica is still the leader.
+     * Submits the command to the log instead if a deadline has passed since then or the engine cannot answer it directly.
      */
     void ask(Command command, CommandLog.Receiver receiver) {
         if (!leads) {
             return;
         }
         log.confirmLeadership(() -> {
-            boolean current = engine.nextDeadlineMillis() > nowMillis();
-            Outcome answer = current ? engine.answerReadOnly(command) : null;
+            Outcome answer = engine.nextDeadlineMillis() > nowMillis() ? engine.answerReadOnly(command) : null;
             if (answer == null) {
                 submit(command, receiver);
             } else {
@@ -397,7 +395,7 @@ public final class SpaceService {
         inspections.clients().lost(session, nowMillis());
     }
 
-    /** Starts a term as the leader. Clients are served once the engine has applied the start of the term. */
+    /** Starts a term as the leader. An old space first rises to a level that is served, whichever hosts are missing. */
     private void begin() {
         leads = true;
         memory.reset();
@@ -408,14 +406,16 @@ public final class SpaceService {
         clockReplication.lead(engine);
         deadlines.beginTerm();
         long mine = ++leadershipEpoch;
-        submit(new ServiceCommand.BeginTerm(engine.secret()), (outcome, now) -> {
-            if (mine == leadershipEpoch) {
-                open();
-            }
-        });
+        submit(new ServiceCommand.BeginTerm(engine.secret()), (outcome, now) -> open(mine));
+        if (engine.level() < WireLimits.OLDEST_VERSION) {
+            submit(new ServiceCommand.RaiseLevel(WireLimits.OLDEST_VERSION), (outcome, now) -> open(mine));
+        }
     }
 
-    private void open() {
+    private void open(long epoch) {
+        if (epoch != leadershipEpoch || engine.level() < WireLimits.OLDEST_VERSION) {
+            return;
+        }
         open = true;
         leadershipListener.opened();
         restartDemandMonitor(true);

@@ -19,7 +19,6 @@ import org.gridspace.job.JobEntry;
 import org.gridspace.keys.Member;
 import org.gridspace.keys.Role;
 import org.gridspace.server.engine.command.Command;
-import org.gridspace.server.engine.command.FeatureLevel;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.service.EngineFactory;
@@ -30,7 +29,6 @@ import org.gridspace.server.service.SessionConnection;
 import org.gridspace.server.service.SpaceService;
 import org.gridspace.vocabulary.NewEntry;
 import org.gridspace.vocabulary.Refusal;
-import org.gridspace.wire.AccessRequest;
 import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.LeaseKind;
 import org.gridspace.wire.Reply;
@@ -139,8 +137,6 @@ class RequestsInFlightTest {
     void start() throws Exception {
         service.start();
         applyAll();
-        log.replica().raiseLevel(3);
-        applyAll();
         ada = new Client("ada", Role.USER);
         worker = new Client("bob", Role.WORKER);
     }
@@ -171,15 +167,5 @@ class RequestsInFlightTest {
         worker.submit(n -> new Request.Begin(n, 0, LONG));
         assertRefused(worker.ask(n -> new Request.Commit(n, 1, List.of(result))), Refusal.UNKNOWN_TRANSACTION);
         assertAccepted(worker.ask(n -> new Request.Abort(n, 1)));
-    }
-
-    @Test
-    void rulesForLenders_needEveryHostToBeUpgraded() throws Exception {
-        var admin = new Client("admin", Role.ADMIN);
-        String rules = AccessRules.DEFAULT.text();
-        assertRefused(admin.ask(n -> new AccessRequest(n, rules)), Refusal.BAD_REQUEST);
-        log.replica().raiseLevel(FeatureLevel.JOB_PROTECTION);
-        applyAll();
-        assertAccepted(admin.ask(n -> new AccessRequest(n, rules)));
     }
 }

@@ -46,7 +46,7 @@ final class RawClient implements AutoCloseable {
     /** Exchanges prefaces as a client that supports protocol versions up to {@code newest}. */
     RawClient greet(int newest) throws IOException {
         var out = new WireWriter(64);
-        new ClientPreface(WireLimits.OLDEST_VERSION, newest, WireLimits.FRAME_BYTES).write(out);
+        new ClientPreface(WireLimits.FIRST_VERSION, newest, WireLimits.FRAME_BYTES).write(out);
         ClientPreface.writeSpace(spaceId, out);
         sendBytes(out.toByteArray());
         version = readPreface().version();
@@ -90,6 +90,7 @@ final class RawClient implements AutoCloseable {
         socket.getOutputStream().write(bytes);
     }
 
+    /** Returns the next reply, apart from announcements of the protocol version. */
     Reply next() throws IOException {
         while (replies.isEmpty()) {
             WireReader frame = frames.nextFrame(WireLimits.FRAME_BYTES);
@@ -97,6 +98,7 @@ final class RawClient implements AutoCloseable {
                 receive();
             } else {
                 replies.addAll(ReplyCodec.read(frame));
+                replies.removeIf(Reply.Version.class::isInstance);
             }
         }
         return replies.remove();

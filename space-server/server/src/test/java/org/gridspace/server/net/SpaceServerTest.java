@@ -21,20 +21,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.logging.Level;
-import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import java.util.logging.StreamHandler;
 import net.jini.core.lease.Lease;
-import org.gridspace.client.EntryConsumer;
-import org.gridspace.client.Query;
 import org.gridspace.client.RemoteSpace;
-import org.gridspace.client.Retry;
 import org.gridspace.client.SpaceAddress;
-import org.gridspace.client.TypedSpace;
 import org.gridspace.codec.EntryCodec;
 import org.gridspace.entry.EntryType;
 import org.gridspace.entry.PackedEntry;
-import org.gridspace.failure.RequestDenied;
 import org.gridspace.job.JobEntry;
 import org.gridspace.job.QueuedTaskEntry;
 import org.gridspace.keys.Identity;
@@ -205,14 +198,28 @@ class SpaceServerTest {
     @Test
     void preface_offersTheSpacesVersion_orTheClientsIfThatIsOlder() throws Exception {
         SpaceServer server = start(ConnectionLimits.standard());
-        for (int newest = 1; newest <= WireLimits.VERSION; newest++) {
+        for (int newest = WireLimits.OLDEST_VERSION; newest <= WireLimits.VERSION; newest++) {
             try (var client = new RawClient(server.address()).greet(newest)) {
                 assertThat(client.version()).isEqualTo(Math.min(newest, FeatureLevel.NEWEST));
             }
         }
     }
 
-    private RemoteSpace startAtTheFirstLevel(AtomicReference<DirectLog> log) throws Exception {
+    @Test
+    void client_belowTheOldestVersion_isToldToUpgradeInAVersionThatItKnows() throws Exception {
+        SpaceServer server = start(ConnectionLimits.standard());
+        for (int newest = WireLimits.FIRST_VERSION; newest < WireLimits.OLDEST_VERSION; newest++) {
+            try (var client = new RawClient(server.address()).greet(newest)) {
+                assertThat(client.version()).isEqualTo(newest);
+                Reply.Farewell farewell = client.next(Reply.Farewell.class);
+                assertThat(farewell.reason()).isEqualTo(CloseReason.PROTOCOL);
+                assertThat(farewell.detail()).contains("up to " + newest, "start it with the jars");
+                assertThat(client.isClosedByServer()).isTrue();
+            }
+        }
+    }
+
+    private RemoteSpace startAtTheOldestLevel(AtomicReference<DirectLog> log) throws Exception {
         var config = new SpaceServerConfig("rising", "127.0.0.1", 0, UUID.randomUUID(), ConnectionLimits.standard());
         SpaceServer server = SpaceServer.start(
                 config,
@@ -228,56 +235,16 @@ class SpaceServerTest {
     @Test
     void client_whileTheSpaceRises_goesOnAndKnows() throws Exception {
         var log = new AtomicReference<DirectLog>();
-        RemoteSpace space = startAtTheFirstLevel(log);
+        RemoteSpace space = startAtTheOldestLevel(log);
         space.write(new Note("a", 1), null, Lease.FOREVER);
-        assertThat(space.client().version()).isEqualTo(1);
+        assertThat(space.client().version()).isEqualTo(WireLimits.OLDEST_VERSION);
         CompletableFuture<Void> end = space.client().sessionEnd();
 
-        log.get().rise(2);
-        await().until(() -> space.client().version() == 2);
+        log.get().rise(FeatureLevel.NEWEST);
+        await().until(() -> space.client().version() == FeatureLevel.NEWEST);
         assertThat(space.take(new Note("a", null), null, 0)).isNotNull();
         assertThat(end).isNotDone();
         space.client().close();
-    }
-
-    @Test
-    void claims_belowTheirLevel_areDeniedWhileAConsumerWaitsForTheUpgrade() throws Exception {
-        var log = new AtomicReference<DirectLog>();
-        TypedSpace space = startAtTheFirstLevel(log).typed();
-        log.get().rise(FeatureLevel.CONSUMERS - 1);
-        Query<Note> notes = Query.of(Note.class);
-        space.write(new Note("a", 1), TypedSpace.FOREVER);
-        assertThatThrownBy(() -> space.claim(notes, Retry.DEFAULT, Duration.ZERO))
-                .isInstanceOf(RequestDenied.class)
-                .hasMessageContainingAll("without claims", "upgrade");
-
-        List<String> warnings = new CopyOnWriteArrayList<>();
-        var handler = new StreamHandler() {
-            @Override
-            public synchronized void publish(LogRecord record) {
-                warnings.add(getFormatter().formatMessage(record));
-            }
-        };
-        Logger logger = Logger.getLogger(EntryConsumer.class.getName());
-        logger.setLevel(Level.WARNING);
-        logger.addHandler(handler);
-        var handled = new CompletableFuture<Integer>();
-        try (EntryConsumer consumer = space.consume(notes, 1, note -> {
-            handled.complete(note.number);
-            return List.of();
-        })) {
-            await().until(() -> !warnings.isEmpty());
-            log.get().rise(FeatureLevel.CONSUMERS);
-            await().until(handled::isDone);
-            assertThat(warnings)
-                    .satisfiesExactly(
-                            first -> assertThat(first).contains(consumer + " waits for an upgrade"),
-                            second -> assertThat(second).isEqualTo(consumer + " continues"));
-        } finally {
-            logger.removeHandler(handler);
-            logger.setLevel(null);
-        }
-        space.standard().client().close();
     }
 
     @Test
@@ -378,11 +345,14 @@ class SpaceServerTest {
 
     @Test
     void unknownVersion_isToldTheServersAndClosed() throws Exception {
-        try (var client = new RawClient(start(ConnectionLimits.standard()).address())) {
+        SpaceAddress space = start(ConnectionLimits.standard()).address();
+        try (var client = new RawClient(space)) {
             var preface = new WireWriter(64);
             new ClientPreface(WireLimits.VERSION + 1, WireLimits.VERSION + 2, WireLimits.FRAME_BYTES).write(preface);
+            ClientPreface.writeSpace(space.spaceId(), preface);
             client.sendBytes(preface.toByteArray());
             assertThat(client.readPreface().version()).isZero();
+            assertThat(client.next(Reply.Farewell.class).reason()).isEqualTo(CloseReason.PROTOCOL);
             assertThat(client.isClosedByServer()).isTrue();
         }
     }

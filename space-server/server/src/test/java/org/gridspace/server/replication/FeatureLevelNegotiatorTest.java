@@ -10,8 +10,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.gridspace.server.engine.command.FeatureLevel;
+import org.gridspace.server.engine.command.Polling;
+import org.gridspace.server.engine.command.ServiceCommand;
+import org.gridspace.server.log.CommandLog;
 import org.gridspace.server.replication.peers.FollowerStatus;
+import org.gridspace.server.service.EngineFactory;
+import org.gridspace.server.service.HostClock;
+import org.gridspace.server.service.LeadershipListener;
+import org.gridspace.server.service.SpaceService;
+import org.gridspace.wire.WireLimits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +98,54 @@ class FeatureLevelNegotiatorTest {
 
         upgrade(1);
         await().atMost(Place.SOON).until(() -> highest() == FeatureLevel.NEWEST);
+    }
+
+    @Test
+    void space_belowTheOldestServedLevel_risesToItAndServes_althoughAHostIsMissing() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            places.add(Place.open(folder(i), config -> config.level(OLDER)).withStandardFormat());
+        }
+        Place first = places.getFirst();
+        first.create(space);
+        for (Place other : places.subList(1, 3)) {
+            first.host().members().add(space, other.peer());
+        }
+        awaitLeader()
+                .submit(new ServiceCommand.RaiseLevel(WireLimits.OLDEST_VERSION - 1))
+                .join();
+        closeAll();
+        places.clear();
+
+        var levelWhenOpened = new CompletableFuture<Integer>();
+        serve(0, levelWhenOpened);
+        serve(1, levelWhenOpened);
+
+        assertThat(levelWhenOpened).succeedsWithin(Place.SOON).isEqualTo(WireLimits.OLDEST_VERSION);
+    }
+
+    /** Restarts a host with this release and a real space. */
+    private void serve(int number, CompletableFuture<Integer> levelWhenOpened) throws IOException {
+        Place place = Place.open(folder(number)).withStandardFormat();
+        places.add(place);
+        var replica = new AtomicReference<CommandLog.Replica>();
+        var service = new SpaceService(
+                EngineFactory.standard(Polling.DEFAULT),
+                created -> {
+                    replica.set(created);
+                    return place.reopenFor(space, created);
+                },
+                HostClock.SYSTEM,
+                (delayMillis, task) -> () -> {},
+                new LeadershipListener() {
+                    @Override
+                    public void opened() {
+                        levelWhenOpened.complete(replica.get().level());
+                    }
+
+                    @Override
+                    public void closed() {}
+                });
+        place.run(service::start);
     }
 
     /** Returns a host's feature level as the leader knows it. The host may be the leader itself. */

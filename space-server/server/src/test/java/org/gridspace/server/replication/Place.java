@@ -3,6 +3,7 @@ package org.gridspace.server.replication;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.gridspace.keys.Identity;
 import org.gridspace.server.engine.command.Command;
+import org.gridspace.server.log.CommandLog;
+import org.gridspace.server.replication.disk.CommandFormat;
 import org.gridspace.server.replication.log.RatisLog;
 import org.gridspace.server.replication.log.ReplicaContext;
 import org.gridspace.server.replication.peers.HostPeer;
@@ -43,13 +46,14 @@ final class Place implements AutoCloseable {
     private final List<Exception> failures = new CopyOnWriteArrayList<>();
     private RatisLog log;
     private long stamp;
+    private CommandFormat format = new SmallFormat();
 
     private Place(RaftHost host) {
         this.host = host;
         host.invitations(new ReplicaInvitationHandler() {
             @Override
             public RatisLog invited(UUID space) throws IOException {
-                log = host.join(context(space));
+                log = host.join(context(space, journal));
                 RatisLog joined = log;
                 thread.execute(joined::start);
                 return joined;
@@ -97,7 +101,7 @@ final class Place implements AutoCloseable {
     }
 
     void reopen(UUID space) throws IOException {
-        log = host.reopen(context(space));
+        log = host.reopen(context(space, journal));
         thread.execute(log::start);
     }
 
@@ -107,16 +111,32 @@ final class Place implements AutoCloseable {
     }
 
     void begin(UUID space) throws IOException {
-        log = host.create(context(space));
+        log = host.create(context(space, journal));
         thread.execute(log::start);
     }
 
-    private ReplicaContext context(UUID space) {
+    /** Makes the log store all kinds of commands as a real host does. Must be called before the replica exists. */
+    Place withStandardFormat() {
+        format = CommandFormat.STANDARD;
+        return this;
+    }
+
+    /** Opens the log of an existing replica for the given state machine instead of the journal, without starting it. */
+    RatisLog reopenFor(UUID space, CommandLog.Replica replica) {
+        try {
+            log = host.reopen(context(space, replica));
+            return log;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private ReplicaContext context(UUID space, CommandLog.Replica replica) {
         return new ReplicaContext(
                 space,
                 thread,
-                journal,
-                new SmallFormat(),
+                replica,
+                format,
                 "127.0.0.1:" + (host.address().hashCode() & 0x3fff | 1024),
                 failures::add);
     }

@@ -178,10 +178,13 @@ class ServiceTermTest {
     }
 
     @Test
-    void leads_opensWhenTheNewTermIsApplied() {
+    void leads_opensWhenTheNewTermAndTheOldestServedLevelAreApplied() {
         service.start();
         assertThat(service.isOpen()).isFalse();
-        assertThat(log.commands).hasExactlyElementsOfTypes(ServiceCommand.BeginTerm.class);
+        assertThat(log.commands)
+                .hasExactlyElementsOfTypes(ServiceCommand.BeginTerm.class, ServiceCommand.RaiseLevel.class);
+        log.submitted.remove().run();
+        assertThat(service.isOpen()).isFalse();
         log.commit();
         assertThat(service.isOpen()).isTrue();
         assertThat(standing).containsExactly("opened");
@@ -232,7 +235,7 @@ class ServiceTermTest {
         back.handle(write(3));
         back.handle(new Request.TakeCensus(4));
         log.commit();
-        assertThat(again.replies.get(1)).isInstanceOf(Reply.Written.class);
+        assertThat(again.replies.get(2)).isInstanceOf(Reply.Written.class);
         assertThat(((Reply.Census) again.last()).lines().get(0).entries()).isEqualTo(1);
     }
 

@@ -49,11 +49,6 @@ class SpaceServiceTest {
         private CloseReason farewell;
 
         @Override
-        public int newestVersion() {
-            return 1;
-        }
-
-        @Override
         public void send(Reply reply) {
             replies.add(reply);
         }
@@ -193,7 +188,7 @@ class SpaceServiceTest {
         before.disconnected(); // arrives late and must not detach the second connection
         after.handle(new Request.TakeCensus(4));
         pass(400);
-        assertThat(first.replies).hasSize(1);
+        assertThat(first.last()).isInstanceOf(Reply.SessionOpened.class);
         assertThat(second.last()).isEqualTo(new Reply.NothingFound(2));
     }
 
@@ -204,7 +199,7 @@ class SpaceServiceTest {
         before.handle(take(2, 100));
         before.disconnected();
         pass(200);
-        assertThat(first.replies).hasSize(1);
+        assertThat(first.last()).isInstanceOf(Reply.SessionOpened.class);
         var second = new Port();
         SessionConnection after = service.connect(second);
         after.handle(new Request.AttachSession(1, 0, 1, 0));

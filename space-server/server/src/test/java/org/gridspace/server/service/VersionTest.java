@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gridspace.insight.Answer;
-import org.gridspace.insight.Question;
 import org.gridspace.server.engine.command.EngineLimits;
 import org.gridspace.server.engine.command.Polling;
 import org.gridspace.server.log.CommandLog;
@@ -16,11 +14,16 @@ import org.gridspace.wire.CloseReason;
 import org.gridspace.wire.Reply;
 import org.gridspace.wire.Request;
 import org.gridspace.wire.WireFormatException;
+import org.gridspace.wire.WireLimits;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests raising the feature level of a space while clients use it. */
 class VersionTest {
+    private static final int OLDEST = WireLimits.OLDEST_VERSION;
+    private static final int NEWEST = WireLimits.VERSION;
+    private static final Reply OPENED = new Reply.SessionOpened(1, 30_000);
+
     private DirectLog log;
     private long lastSession;
     private final SpaceService service = new SpaceService(
@@ -53,15 +56,17 @@ class VersionTest {
     }
 
     private SessionConnection open(Client client) throws WireFormatException {
-        // Pretend that the census request requires protocol version 2.
-        var attachment = new SessionConnection(
-                service, client, request -> request instanceof Request.TakeCensus ? 2 : request.since());
+        SessionConnection attachment = service.connect(client);
         attachment.handle(new Request.OpenSession(1, ++lastSession, 0, 30_000));
         return attachment;
     }
 
+    private static Request giveBack(long sequence) {
+        return new ClaimRequest.GiveBack(sequence, 1, 0, new long[] {1}, "");
+    }
+
     private void rise() {
-        log.rise(2);
+        log.rise(NEWEST);
     }
 
     @BeforeEach
@@ -71,58 +76,44 @@ class VersionTest {
 
     @Test
     void client_thatLivesThroughTheRise_isToldOnce() throws Exception {
-        Client client = speaking(2);
+        Client client = speaking(NEWEST);
         open(client);
-        assertThat(client.replies).containsExactly(new Reply.SessionOpened(1, 30_000));
+        assertThat(client.replies).containsExactly(new Reply.Version(0, OLDEST), OPENED);
+
         rise();
-        assertThat(client.replies).endsWith(new Reply.Version(0, 2)).hasSize(2);
+        assertThat(client.replies).endsWith(new Reply.Version(0, NEWEST)).hasSize(3);
         rise();
-        assertThat(client.replies).hasSize(2);
+        assertThat(client.replies).hasSize(3);
     }
 
     @Test
     void client_thatComesLater_isToldBeforeItsSessionIsOpen() throws Exception {
         rise();
-        Client client = speaking(2);
+        Client client = speaking(NEWEST);
         open(client);
-        assertThat(client.replies).containsExactly(new Reply.Version(0, 2), new Reply.SessionOpened(1, 30_000));
+        assertThat(client.replies).containsExactly(new Reply.Version(0, NEWEST), OPENED);
     }
 
     @Test
     void client_ofAnOlderRelease_hearsNothingThatItDoesntKnow() throws Exception {
-        Client client = speaking(1);
+        Client client = speaking(OLDEST);
         open(client);
         rise();
-        open(speaking(1));
-        assertThat(client.replies).containsExactly(new Reply.SessionOpened(1, 30_000));
-    }
-
-    @Test
-    void inspection_byAClientOfAnOlderRelease_isAnsweredInTheEncodingThatItKnows() throws Exception {
-        log.rise(ClaimRequest.SINCE);
-        Client older = speaking(ClaimRequest.SINCE - 1);
-        Client current = speaking(ClaimRequest.SINCE);
-
-        open(older).handle(new Request.Ask(2, new Question.Inspect(1)));
-        open(current).handle(new Request.Ask(2, new Question.Inspect(1)));
-
-        var page = new Answer.Page(List.of(), 1, true);
-        assertThat(older.replies).endsWith(new Reply.Told(2, page, false));
-        assertThat(current.replies).endsWith(new Reply.Told(2, page, true));
+        assertThat(client.replies).containsOnly(new Reply.Version(0, OLDEST), OPENED);
     }
 
     @Test
     void request_thatIsNewerThanTheSpace_isRefusedUntilThatRises() throws Exception {
-        Client client = speaking(2);
+        Client client = speaking(NEWEST);
         SessionConnection attachment = open(client);
-        attachment.handle(new Request.TakeCensus(2));
+        attachment.handle(giveBack(2));
         assertThat(client.replies)
                 .endsWith(new Reply.Refused(
                         2,
                         Refusal.BAD_REQUEST,
-                        "this request requires protocol version 2, which the space does not support yet"));
+                        "this request requires protocol version " + NEWEST + ", which the space does not support yet"));
         rise();
-        attachment.handle(new Request.TakeCensus(3));
-        assertThat(client.replies).endsWith(new Reply.Census(3, List.of()));
+        attachment.handle(giveBack(3));
+        assertThat(client.replies).last().isInstanceOf(Reply.Committed.class);
     }
 }

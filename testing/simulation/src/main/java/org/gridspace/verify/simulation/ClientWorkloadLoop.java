@@ -30,7 +30,7 @@ final class ClientWorkloadLoop implements Runnable {
                 claim();
             } else if (profile.wantsToListen()) {
                 new EventWorkload(this, client, context).run();
-            } else if (client.hasHeaps() && profile.wantsToShare()) {
+            } else if (profile.wantsToShare()) {
                 new SharedObjectWorkload(this, client, context).run();
             } else if (profile.wantsLock()) {
                 new LockWorkload(this, client, context).run();

@@ -50,8 +50,6 @@ final class EventWorkload {
 
         TypedSpace.@Nullable Watch watch;
         private long lastWatched;
-        private long session;
-        private boolean outlivesSessions;
         private final Set<Long> heard = new HashSet<>();
 
         Subscription(RecordedRequest.Listen listen) {
@@ -59,8 +57,6 @@ final class EventWorkload {
         }
 
         OperationResult register() throws Exception {
-            session = client.lastSession();
-            outlivesSessions = client.hasLastingRegistrations();
             if (listen.kind() == EventKind.VISIBLE
                     && listen.leaseMillis() == Lease.FOREVER
                     && context.kernel().percent(50)) {
@@ -116,12 +112,7 @@ final class EventWorkload {
          * has ended.
          */
         private boolean isRedelivered() {
-            return listen.leaseMillis() == Lease.FOREVER && !client.isFinished() && isCertainlyActive();
-        }
-
-        /** Returns whether the registration cannot have ended with a lost session. */
-        boolean isCertainlyActive() {
-            return outlivesSessions || client.lastSession() == session && client.hasSession();
+            return listen.leaseMillis() == Lease.FOREVER && !client.isFinished();
         }
 
         private void found(SimulatedEntry entry) {
@@ -158,9 +149,7 @@ final class EventWorkload {
         loop.think();
         long deliveredUpTo = last == null ? 0 : awaitMarkerEvent(last);
         for (Subscription subscription : subscriptions) {
-            long upTo = subscription.listen.leaseMillis() == Lease.FOREVER && subscription.isCertainlyActive()
-                    ? deliveredUpTo
-                    : 0;
+            long upTo = subscription.listen.leaseMillis() == Lease.FOREVER ? deliveredUpTo : 0;
             client.execute(new RecordedRequest.Unlisten(subscription.listen.registration(), upTo), subscription::end);
         }
     }
@@ -189,14 +178,12 @@ final class EventWorkload {
         long deadline = context.kernel().nowMillis() + TIMEOUT_MILLIS;
         long pause = 500;
         while (!subscription.heard.contains(item.id()) || client.machine().hasPendingListenerCalls()) {
-            if (!subscription.isCertainlyActive()) {
-                return 0;
-            } else if (context.kernel().nowMillis() > deadline) {
+            if (context.kernel().nowMillis() > deadline) {
                 return moment;
             }
             client.machine().sleep(pause);
             pause = Math.min(2 * pause, MAX_POLL_MICROS);
         }
-        return subscription.isCertainlyActive() ? moment : 0;
+        return moment;
     }
 }

@@ -44,7 +44,7 @@ final class GcWorkloadLoop implements Runnable {
     @Override
     public void run() {
         while (gcState.takeStep()) {
-            if (client.hasHeapGc() && holder.ensureRoots()) {
+            if (holder.ensureRoots()) {
                 work();
                 client.machine().sleep(kernel.around(THINK_MICROS));
             } else {

@@ -135,26 +135,6 @@ final class SimulatedClient {
         return session != 0 && !sessionEnd.isDone();
     }
 
-    /** Returns whether new event registrations survive the loss of a session. Requires feature level 2. */
-    boolean hasLastingRegistrations() {
-        return client != null && client.version() >= 2;
-    }
-
-    /** Returns whether the space supports shared heaps. Requires feature level 2. */
-    boolean hasHeaps() {
-        return client != null && client.version() >= 2;
-    }
-
-    /** Returns whether the space collects garbage in shared heaps. Requires feature level 3. */
-    boolean hasHeapGc() {
-        return client != null && client.version() >= 3;
-    }
-
-    /** Returns whether the space supports claims, also with groups and limits. Requires feature level 7. */
-    boolean hasClaims() {
-        return client != null && client.version() >= 7;
-    }
-
     /** Returns the number of the client's latest session. */
     long lastSession() {
         return session;

@@ -161,7 +161,7 @@ public final class Simulation implements SimulationContext {
             cluster.hosts().forEach(SimulatedHost::keepValuesOnDisk);
         }
         cluster.start();
-        // Otherwise the space reaches the feature level that these workloads require only in a later term, or never.
+        // Otherwise the space reaches the newest feature level only in a later term, or never.
         if (usesGcHeap || (profile.claims() || profile.hasLargeValues()) && kernel.percent(EARLY_UPGRADE_PERCENT)) {
             cluster.hosts().get(0).log().replica().raiseLevel(FeatureLevel.NEWEST);
         }
@@ -253,7 +253,7 @@ public final class Simulation implements SimulationContext {
             if (profile.shares()) {
                 new SharedObjectWorkload(new ClientWorkloadLoop(sweeper, this), sweeper, this).readAll();
             }
-            if (profile.claims() && sweeper.hasClaims()) {
+            if (profile.claims()) {
                 SimulatedConsumer.workload(sweeper, this).finish();
                 SimulatedConsumer.queues(sweeper, this).finish();
             }

@@ -6,7 +6,8 @@ import org.gridspace.entry.WholeNumbers;
  * The feature levels of a space, which let replicas of different releases behave identically. All replicas apply the
  * same commands, so the outcome of a command may change only at a log position that they all share: a
  * {@link ServiceCommand.RaiseLevel} command. Until that command is applied, the engine behaves like the release that
- * introduced the current level. Each release supports all levels up to its own, so that it can open any stored space.
+ * introduced the current level. Each release replays all levels up to its own, so that it can open any stored space, but it
+ * serves clients only from the level {@code WireLimits.OLDEST_VERSION} on.
  *
  * <ol>
  *   <li>The behavior of the first release. Every space starts at this level.
